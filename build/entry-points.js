@@ -1,6 +1,6 @@
 // Roots of the import graph in addition to cluster/bin and the tests.
 export const entries = [
-  'cluster/control/drivers/java/java-source.d.ts',
+  'cluster/control/drivers/java/raw-import.d.ts',
   'renderer/main.tsx',
   'renderer/gallery/main.tsx',
   'electron/main/main.ts',

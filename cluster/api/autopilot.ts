@@ -49,7 +49,7 @@ export const autopilotView = z.object({
       member: z.number().nullable(),
       what: displayText,
       todo: displayText,
-      /** The runbook page, as in `muster doctor PAGE`. */
+      /** The runbook page, as in `muster runbook PAGE`. */
       page: z.string(),
       /** The underlying finding, for clients that format their own message. */
       finding: healthReason.optional(),

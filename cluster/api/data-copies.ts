@@ -153,5 +153,7 @@ export const exportedHistory = z.object({
   znodes: z.number(),
   /** How many of them exist in the selected history with other data or another ACL. */
   conflicts: z.number(),
+  /** How many of them the selected history has also changed or deleted. A differing ACL always counts. */
+  changedInBoth: z.number(),
 });
 export type ExportedHistory = z.infer<typeof exportedHistory>;

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import { outageCauses } from './outage-causes.ts';
 import { processLogLevels } from './process-logs.ts';
+import { planStep, repairPlan } from './repair-plan.ts';
 
 const outageCause = z.enum(outageCauses);
 
@@ -15,10 +16,6 @@ const evidenceLine = z.object({
   text: z.string(),
 });
 export type EvidenceLine = z.infer<typeof evidenceLine>;
-
-/** `command` is for a POSIX shell. Values from the input are quoted in it. */
-const step = z.object({ text: displayText, command: z.string().nullable() });
-export type AdviceStep = z.infer<typeof step>;
 
 const diagnosedCause = z.object({
   cause: outageCause,
@@ -34,7 +31,8 @@ const diagnosedCause = z.object({
   /** See `logEntry.at`. */
   firstAt: z.number().nullable(),
   lastAt: z.number().nullable(),
-  steps: z.array(step),
+  /** The steps of the plan if this cause needs a server to be started or its data to be changed. */
+  steps: z.array(planStep),
   /** The runbook page, and the built-in drill that practises this cause. */
   page: z.string(),
   drill: z.string().nullable(),
@@ -106,6 +104,7 @@ export const inputKinds = [
   'fourLetterWord',
   'listing',
   'dataFile',
+  'manifest',
 ] as const;
 export type InputKind = (typeof inputKinds)[number];
 
@@ -115,6 +114,10 @@ export const outageDiagnosis = z.object({
   summary: displayText,
   /** Active causes come first, and among them the most fundamental. */
   causes: z.array(diagnosedCause),
+  /** Null if nothing needs to be done. */
+  plan: repairPlan.nullable(),
+  /** Whether every server serves all transactions of the earlier copies. Null if none were given. */
+  isVerified: z.boolean().nullable(),
   /** Settings that can lead to an outage. They are not causes. */
   risks: z.array(
     z.object({
@@ -126,7 +129,7 @@ export const outageDiagnosis = z.object({
   ),
   activity: z.array(activity),
   /** The evidence that is missing, with the commands that collect it. */
-  missing: z.array(step),
+  missing: z.array(planStep),
   servers: z.array(serverHistory),
   inputs: z.array(z.object({ file: z.string(), kinds: z.array(z.enum(inputKinds)) })),
   unrecognized: z.array(z.object({ file: z.string(), reason: displayText })),

@@ -101,6 +101,8 @@ const serverDirectory = z.object({
       zxid: decimalId,
       /** They load exactly the tree as of that transaction. */
       isConsistent: z.boolean(),
+      /** The largest valid record, if it exceeds the default `jute.maxbuffer` and the server's own limit is unknown. */
+      oversized: z.object({ file: z.string(), bytes: z.number() }).optional(),
     })
     .optional(),
 });

@@ -47,7 +47,7 @@ function rankPage(page: RunbookPage, phrase: string): PageMatch & { readonly ran
   // Without its title, its section headings, its diagrams, its links and the final list of links.
   const markdown = page.text
     .replace(/^#.*|```[^`]*```|^(?:\*|\d+\.) /gm, '')
-    .replace(/`muster\s+doctor\s+[\w-]+`/g, '…')
+    .replace(/`muster\s+runbook\s+[\w-]+`/g, '…')
     .replace(/\n\n[^\n…]{1,10}(?:…[^…]{1,2})+$/, '')
     .replace(/\s+/g, ' ')
     .trim();

@@ -1,4 +1,4 @@
-/** The impacts of health findings and the names of the runbook pages (`muster doctor PAGE`). */
+/** The impacts of health findings and the names of the runbook pages (`muster runbook PAGE`). */
 import { outageCauses, pageOfCause } from './outage-causes.ts';
 
 /**
@@ -28,7 +28,7 @@ export const pagesByGroup = {
   storage: ['full-disk', 'slow-disk', 'failing-disk', 'damaged-log', 'refused-directory', 'divergence'],
   clients: ['overload', 'expiring-sessions'],
   backups: ['no-backup', 'older-backup', 'deleted-data'],
-  zookeeperGuides: ['zookeeper-epochs', 'zookeeper-resync', 'zookeeper-server-down', 'zookeeper-overload'],
+  zookeeperGuides: ['zookeeper-compare-data', 'zookeeper-epochs', 'zookeeper-resync', 'zookeeper-overload'],
   zookeeperCauses: outageCauses.map(pageOfCause),
 } as const;
 

@@ -89,7 +89,7 @@ function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): st
     '',
     `Operator needed: ${what}`,
     `  action   ${todo}`,
-    `  runbook  muster doctor ${page}`,
+    `  runbook  muster runbook ${page}`,
   ]);
   return [table([['policy', '', 'last action'], ...rows]), ...escalations].join('\n');
 }

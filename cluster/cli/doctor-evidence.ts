@@ -1,22 +1,27 @@
 /** `diagnose`: diagnoses an outage from files, and formats the result. */
 import { randomUUID } from 'node:crypto';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import type { EnsembleView } from '../api/ensemble.ts';
-import type { AdviceStep, DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../api/outage-diagnosis.ts';
+import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../api/outage-diagnosis.ts';
 import type { RemoteStatus } from '../api/remote-status.ts';
+import type { PlanStep } from '../api/repair-plan.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { sizeText } from '../base/size-text.ts';
+import { configuredDirectories } from '../control/drivers/zookeeper-files/configured-directories.ts';
 import type { StatusResponse } from '../features/diagnosis/input/evidence.ts';
 import { diagnosisHtml } from '../features/diagnosis/report/html.ts';
+import { missingSteps, stepOutcome, stepTitle } from '../features/diagnosis/report/labels.ts';
 import { diagnosisMarkdown } from '../features/diagnosis/report/markdown.ts';
-import { diagnosePaths } from '../features/diagnosis/worker/diagnose.ts';
+import { type DiagnosisOptions, diagnosePaths } from '../features/diagnosis/worker/diagnose.ts';
 import { tryFileOperation } from '../features/tree-files/file-errors.ts';
+import { isInFolder } from '../features/tree-files/in-folder.ts';
 import { standardInput } from '../features/tree-files/input-files.ts';
 import { countText } from './count-text.ts';
-import { type CliFailure, toCliFailure, usageFailure, withInstalledCommand } from './outcome.ts';
+import { type CliFailure, showStatus, toCliFailure, usageFailure, withInstalledCommand } from './outcome.ts';
+import { withRemoval } from './temporary-folder.ts';
 import { fitTerminal } from './wrap.ts';
 
 export interface ReportOptions {
@@ -24,61 +29,84 @@ export interface ReportOptions {
   readonly replaceHosts?: true;
 }
 
-const progressPeriodMs = 200;
+export type PlanChoices = Pick<
+  DiagnosisOptions,
+  'deployment' | 'supervisor' | 'without' | 'survivor' | 'stopped' | 'verify'
+>;
+
 const listedFilesMax = 20;
 
 /** `remote` adds what the servers of a connection have just answered. */
 export async function diagnoseFiles(
   paths: readonly string[],
   remote: RemoteStatus | null,
+  choices: PlanChoices,
 ): Promise<Result<OutageDiagnosis, CliFailure>> {
   if (paths.includes(standardInput) && process.stdin.isTTY)
     return fail(
       usageFailure('Standard input is a terminal.', 'Pipe a log into the command, or name a file.'),
     );
-  let shownAt = Date.now();
-  const showProgress = (text: string) => process.stderr.isTTY && process.stderr.write(`\r\u001b[K${text}`);
-  // Data directories in an archive are copied here. They hold the user's data, so Ctrl-C must not leave them behind.
   const temporaryFolder = join(tmpdir(), `muster-${randomUUID()}`);
-  const removeCopies = () => rmSync(temporaryFolder, { recursive: true, force: true });
-  for (const signal of ['SIGINT', 'SIGTERM'] as const)
-    process.once(signal, () => {
-      removeCopies();
-      process.kill(process.pid, signal);
-    });
-  const diagnosis = await diagnosePaths(paths, {
-    temporaryFolder,
-    responses: (remote?.servers ?? []).flatMap(({ address, state }) => {
-      if (state.kind === 'answered') return [response(address, state.mode, Number(state.zxid))];
-      return state.kind === 'notServing' ? [response(address, null, null)] : [];
+  const diagnosis = await withRemoval(temporaryFolder, () =>
+    diagnosePaths(paths, {
+      ...choices,
+      temporaryFolder,
+      responses: (remote?.servers ?? []).flatMap(({ address, state }) => {
+        if (state.kind === 'answered') return [response(address, state.mode, Number(state.zxid))];
+        return state.kind === 'notServing' ? [response(address, null, null)] : [];
+      }),
+      onProgress: ({ done, total }) =>
+        showStatus(`Reading: ${sizeText(done)}${total === 0 ? '' : ` of ${sizeText(total)}`}`),
     }),
-    onProgress: ({ done, total }) => {
-      if (Date.now() - shownAt < progressPeriodMs) return;
-      shownAt = Date.now();
-      showProgress(`Reading: ${sizeText(done)}${total === 0 ? '' : ` of ${sizeText(total)}`}`);
-    },
-  }).finally(removeCopies);
-  showProgress('');
+  );
   return diagnosis.ok ? diagnosis : fail(toCliFailure(diagnosis.error));
 }
 
-/** Diagnoses the files of the servers that the ZooKeeper engine runs. Their data is left to `wal verify`. */
-export async function diagnoseServers({
-  members,
-}: EnsembleView): Promise<Result<OutageDiagnosis, CliFailure>> {
-  const paths = members.flatMap(({ dataFolder, logFile }) => {
-    const folder = dirname(logFile);
-    return [folder, join(folder, '../conf/zoo.cfg'), join(dataFolder, 'myid')].filter(existsSync);
+/** Diagnoses the servers that the ZooKeeper engine runs. Their data is read only if a repair needs it. */
+export async function diagnoseServers(
+  { members }: Pick<EnsembleView, 'members'>,
+  withData = false,
+): Promise<Result<OutageDiagnosis, CliFailure>> {
+  const engineFolder = join(members[0]?.logFile ?? '', '../../../..');
+  const servers = members.map(({ id, logFile, process, report }) => {
+    const folder = `${join(logFile, '../..').replaceAll(sep, '/')}/`;
+    const { data: dataDir, logs: dataLogDir } = configuredDirectories(engineFolder, id);
+    const config = `${folder}conf/zoo.cfg`;
+    const versions = [dataDir, dataLogDir].map((path) => join(path, 'version-2'));
+    const mode = report?.isStandalone ? 'standalone' : report?.role === 'leader' ? 'leader' : 'follower';
+    const isRunning = 'pid' in process;
+    const data = withData && versions.every((path) => isInFolder(path, folder)) ? 'complete' : undefined;
+    const values = {
+      name: `server-${id}`,
+      config,
+      dataDir,
+      dataLogDir,
+      data,
+      process: isRunning ? 'running' : 'stopped',
+    };
+    return {
+      paths: [dirname(logFile), config, join(dataDir, 'myid'), ...(withData ? versions : [])].filter(
+        existsSync,
+      ),
+      manifest: { folder, values },
+      status: {
+        ...response(`member ${id}`, process.kind === 'up' && report?.serving ? mode : null, null),
+        file: config,
+      },
+    };
   });
-  const diagnosis = await diagnosePaths(paths, {
-    responses: members.flatMap(({ id, process, report }) => {
-      const mode = report?.isStandalone ? 'standalone' : report?.role === 'leader' ? 'leader' : 'follower';
-      const isServing = process.kind === 'up' && report?.serving === true;
-      // A member's folder is named after its id.
-      return [{ ...response(`member ${id}`, isServing ? mode : null, null), label: String(id) }];
-    }),
-  });
-  return diagnosis.ok ? diagnosis : fail(toCliFailure(diagnosis.error));
+  const diagnosis = await diagnosePaths(
+    servers.flatMap(({ paths }) => paths),
+    {
+      engineFolder,
+      manifests: servers.map(({ manifest }) => manifest),
+      responses: servers.map(({ status }) => status),
+    },
+  );
+  if (!diagnosis.ok) return fail(toCliFailure(diagnosis.error));
+  return diagnosis.value.plan?.kind === 'evidence' && !withData
+    ? diagnoseServers({ members }, true)
+    : diagnosis;
 }
 
 function response(address: string, mode: string | null, zxid: number | null): StatusResponse {
@@ -104,7 +132,7 @@ const section = (title: string, lines: readonly string[]): readonly string[] =>
 
 /** Evidence and commands are not wrapped, so that they can be copied. */
 export function diagnosisText(diagnosis: OutageDiagnosis): string {
-  const { verdict, summary, causes, activity, risks, missing, inputs, unrecognized, servers } = diagnosis;
+  const { verdict, summary, causes, activity, risks, inputs, unrecognized, servers } = diagnosis;
   const ignored = unrecognized
     .slice(0, listedFilesMax)
     .map(({ file, reason }) => `  ${oneLine(file)}: ${reason}`);
@@ -112,7 +140,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
   const more = unrecognized.length - ignored.length;
   return [
     ...(verdict === 'active' ? [] : [prose(String(summary))]),
-    ...causesText(causes.filter(({ state }) => state === 'active')),
+    ...causesText(diagnosis),
     ...section(
       'History, followed by a recovery:',
       causes.filter(({ state }) => state === 'resolved').flatMap(historyLines),
@@ -125,7 +153,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
         ...(example === null ? [] : [`      ${example}`]),
       ]),
     ),
-    ...section('To find out more, collect this evidence:', stepLines(missing)),
+    ...section('To find out more, collect this evidence:', stepLines(missingSteps(diagnosis))),
     ...section(
       'Configuration risks:',
       risks.map(({ what, member }) => prose(`  * ${member === null ? '' : `Server ${member}: `}${what}`)),
@@ -138,35 +166,28 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
   ].join('\n\n');
 }
 
-/** One text for each cause. */
-export function causesText(causes: readonly DiagnosedCause[]): readonly string[] {
-  return causes.map((cause, index) => {
-    const { title, what, evidence, steps, page, drill, consequenceOf } = cause;
-    const origin = causes.find((other) => other.cause === consequenceOf);
-    const kind = index === 0 ? 'Cause' : origin === undefined ? 'Further cause' : 'Consequence';
-    // A consequence on another server ends with its cause. One on the same server needs a repair of its own.
-    const isSeparate =
-      origin === undefined ||
-      (origin.member === cause.member && !['noQuorum', 'clientCannotConnect'].includes(cause.cause));
-    const isRepeated = causes
-      .slice(0, index)
-      .some((other) => JSON.stringify(other.steps) === JSON.stringify(steps));
-    const needsRepair = isSeparate && !isRepeated;
+/** One text for each active cause, and then the plan. */
+export function causesText({ causes, plan }: OutageDiagnosis): readonly string[] {
+  const active = causes.filter(({ state }) => state === 'active');
+  const texts = active.map(({ title, what, evidence, page, drill, consequenceOf }, index) => {
+    const kind = index === 0 ? 'Cause' : consequenceOf === null ? 'Further cause' : 'Consequence';
+    const isNew = consequenceOf === null && active.findIndex((other) => other.page === page) === index;
+    const references = [
+      `  runbook   muster runbook ${page}`,
+      ...(drill === null ? [] : [`  practise  muster drill run ${drill}`]),
+    ];
     return [
       `${kind}: ${title}`,
       prose(`  ${what}`),
-      ...evidence.slice(0, needsRepair ? undefined : 2).flatMap(evidenceLines),
-      ...(needsRepair
-        ? [
-            '',
-            ...stepLines(steps),
-            '',
-            withInstalledCommand(`  runbook   muster doctor ${page}`),
-            ...(drill === null ? [] : [withInstalledCommand(`  practise  muster drill run ${drill}`)]),
-          ]
-        : []),
+      ...evidence.slice(0, isNew ? undefined : 4).flatMap(evidenceLines),
+      ...(isNew ? references.map(withInstalledCommand) : []),
     ].join('\n');
   });
+  const summary = plan?.summary.map((text) => prose(`  * ${text}`)) ?? [];
+  return [
+    ...texts,
+    ...section('Plan:', [...summary, ...(summary.length > 0 ? [''] : []), ...stepLines(plan?.steps ?? [])]),
+  ];
 }
 
 function historyLines({ title, member, lastAt, evidence }: DiagnosedCause): readonly string[] {
@@ -184,11 +205,12 @@ function evidenceLines(evidence: EvidenceLine): readonly string[] {
   return [`    ${location(evidence)}: ${oneLine(evidence.text.trim())}`];
 }
 
-function stepLines(steps: readonly AdviceStep[]): readonly string[] {
-  return steps.flatMap(({ text, command }, index) => [
-    prose(`  ${index + 1}. ${text}`),
-    ...(command === null
+function stepLines(steps: readonly PlanStep[]): readonly string[] {
+  return steps.flatMap((step, index) => [
+    prose(`  ${index + 1}. ${stepTitle(step)}`),
+    ...(step.command === null
       ? []
-      : [command.startsWith('muster ') ? withInstalledCommand(`       ${command}`) : `       ${command}`]),
+      : [(step.runOn === 'local' ? withInstalledCommand : String)(`       ${step.command}`)]),
+    ...(stepOutcome(step) === '' ? [] : [prose(`     ${stepOutcome(step)}`)]),
   ]);
 }

@@ -10,13 +10,15 @@ import { adviceWithCommands } from '../api/findings/actions.ts';
 import { findingImpact, findingText, membersOf, remedyFor, runbookPageOf } from '../api/findings/findings.ts';
 import type { Finding } from '../api/health.ts';
 import type { RemoteStatus } from '../api/remote-status.ts';
+import { deploymentNames, supervisorNames } from '../api/repair-plan.ts';
 import { unreportedFields } from '../api/unreported-fields.ts';
 import { durationText } from '../base/duration-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { DisplayText } from '../i18n/message.ts';
 import { asTitle } from '../i18n/message.ts';
-import type { ReportOptions } from './doctor-evidence.ts';
+import type { PlanChoices, ReportOptions } from './doctor-evidence.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
+import { integerParser } from './option-values.ts';
 import type { CliFailure } from './outcome.ts';
 import { exitCodes, formatOf, printLine, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { printRunbook } from './runbook-pages.ts';
@@ -34,7 +36,8 @@ Examples:
 
 const diagnoseHelp = `
 Reads the logs of servers and clients, the output of start scripts and four-letter words, configuration files,
-listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active.
+listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active or
+--verify fails. "muster collect" gathers the evidence.
 
 Examples:
   $ muster diagnose zk-1/ zk-2/ support-bundle.tar.gz
@@ -49,12 +52,27 @@ Examples:
   $ muster runbook zookeeper-disk-full
   $ muster runbook pages older than the last zxid`;
 
-interface DoctorOptions extends TargetOptions, ReportOptions {
+interface DoctorOptions extends TargetOptions, ReportOptions, PlanChoices {
   readonly from?: readonly string[];
 }
 
+const planOptions = () => [
+  new Option('--deployment <name>', 'the distribution or image, instead of the recognized one').choices(
+    deploymentNames,
+  ),
+  new Option('--supervisor <name>', 'what starts the servers, instead of the recognized one').choices(
+    supervisorNames,
+  ),
+  new Option('--without <ids>', 'plan without these servers and their data, such as 2,3').argParser((text) =>
+    text.split(',').map(integerParser({ min: 0 })),
+  ),
+  new Option('--survivor <history>', 'whose values to keep if the histories have diverged'),
+  new Option('--stopped', 'all servers are stopped, and the paths have all their data files'),
+  new Option('--verify <paths...>', 'earlier copies of the data, whose transactions every server must have'),
+];
+
 export function addDoctorCommands(program: Command): void {
-  withTargetOptions(program.command('doctor'))
+  const doctor = withTargetOptions(program.command('doctor'))
     .description('list the problems of a running ensemble')
     .argument('[page]', 'runbook page name, or "pages" to list them')
     .argument('[words...]', 'after "pages": words or a log line to search for')
@@ -68,9 +86,9 @@ export function addDoctorCommands(program: Command): void {
     .option('--replace-hosts', 'with --report: replace host names and addresses')
     .addHelpText('after', help)
     .action(runDoctor);
-  program
+  const diagnose = program
     .command('diagnose')
-    .description('name the cause of a ZooKeeper outage from its logs')
+    .description('name the cause of a ZooKeeper outage, and plan its repair')
     .argument('<paths...>', 'files, folders or archives; - for standard input')
     .option('--connection <name>', 'also ask the servers of a saved connection or a connection string')
     .option('--report <file>', 'also write a new .html or Markdown file, without secrets')
@@ -80,6 +98,8 @@ export function addDoctorCommands(program: Command): void {
     .action((from: readonly string[], options: DoctorOptions) =>
       runDoctor(undefined, [], { ...options, from }),
     );
+  for (const option of planOptions()) diagnose.addOption(option);
+  for (const option of planOptions()) doctor.addOption(option.hideHelp());
   program
     .command('runbook')
     .description('list, search or show the runbook pages')
@@ -106,6 +126,12 @@ async function runDoctor(
       ),
       formatOf(options),
     );
+  const planOption = planOptions().find((option) => option.attributeName() in options);
+  if (from === undefined && planOption !== undefined)
+    return reportFailure(
+      usageFailure(`${planOption.long} needs --from.`, 'Add the missing option.'),
+      formatOf(options),
+    );
   if (from === undefined)
     return page === undefined ? printFindings(options) : printRunbook(page, words, formatOf(options));
   if (page !== undefined)
@@ -128,7 +154,7 @@ async function printDiagnosis(
   options: DoctorOptions,
 ): Promise<Result<null, CliFailure>> {
   const { diagnoseFiles, diagnosisText, saveReport } = await import('./doctor-evidence.ts');
-  const diagnosis = await diagnoseFiles(paths, remote);
+  const diagnosis = await diagnoseFiles(paths, remote, options);
   if (!diagnosis.ok) return diagnosis;
   const saved = await saveReport(diagnosis.value, options);
   if (!saved.ok) return saved;
@@ -139,7 +165,8 @@ async function printDiagnosis(
   // `servers` keeps its meaning in `doctor --connection`.
   const json = live === null ? fields : { ...fields, loggedServers: fields.servers, ...live.json };
   printResult(formatOf(options), { human: live?.human ?? '', json });
-  if (fields.verdict === 'active' || live?.hasProblems) process.exitCode = exitCodes.refused;
+  if (fields.verdict === 'active' || fields.isVerified === false || live?.hasProblems)
+    process.exitCode = exitCodes.refused;
   return ok(null);
 }
 
@@ -147,7 +174,7 @@ const withheld: CliFailure = {
   exit: exitCodes.refused,
   code: 'unassisted',
   what: 'Findings are withheld in an unassisted drill.',
-  meaning: 'The runbook is still available: `muster doctor pages`.',
+  meaning: 'The runbook is still available: `muster runbook`.',
   todo: `Run \`muster drill doctor\` to see them for ${helpPrices(true).doctor} points.`,
   facts: {},
 };
@@ -175,8 +202,6 @@ function printFindings(options: TargetOptions): Promise<void> {
     const diagnosis = await evidence?.diagnoseServers(ensemble);
     if (diagnosis?.ok === false) return diagnosis;
     const causes = diagnosis?.value.causes;
-    // A healthy ensemble may have refused a request a moment ago, which is worth showing but is no problem of its own.
-    const active = causes?.filter(({ state }) => state === 'active') ?? [];
     printResult(formatOf(options), {
       human: doctorText(ensemble, Date.now()),
       json: {
@@ -185,11 +210,13 @@ function printFindings(options: TargetOptions): Promise<void> {
         findings,
         needsPerson,
         causes,
+        plan: diagnosis?.value.plan,
         measured: ensemble.members.map((member) => memberMetrics(member, ensemble.engine)),
       },
     });
-    if (formatOf(options) === 'human')
-      for (const text of evidence?.causesText(active) ?? []) printLine(`\n${text}`);
+    // A healthy ensemble may have refused a request a moment ago, which is worth showing but is no problem of its own.
+    if (formatOf(options) === 'human' && diagnosis !== undefined)
+      for (const text of evidence?.causesText(diagnosis.value) ?? []) printLine(`\n${text}`);
     if (hasProblems) process.exitCode = exitCodes.refused;
     return ok(null);
   });
@@ -220,7 +247,7 @@ function remoteFindings(status: RemoteStatus) {
 }
 
 function adviceLines(todo: DisplayText, page: string | null): readonly string[] {
-  return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster doctor ${page}`])];
+  return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster runbook ${page}`])];
 }
 
 function findingJson(finding: Finding, ensemble: EnsembleView) {

@@ -1,6 +1,6 @@
 /** Reads copies of ZooKeeper's data directories in the CLI's own process. Commands load this module on demand. */
 import { randomUUID } from 'node:crypto';
-import { rmSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { CommandName, CommandOutput } from '../api/commands.ts';
@@ -24,26 +24,11 @@ import {
   showStatus,
   toCliFailure,
 } from './outcome.ts';
+import { withRemoval } from './temporary-folder.ts';
 
 type Done = Promise<Result<null, CliFailure>>;
 
 export type OpenFiles = OpenState & Pick<InstanceClient, 'send'>;
-
-/** Runs `action` and then removes `folder`, also if a signal ends the process. */
-export async function withRemoval<Value>(folder: string, action: () => Promise<Value>): Promise<Value> {
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  const remove = (signal?: NodeJS.Signals): void => {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-    for (const name of signals) process.off(name, remove);
-    if (signal !== undefined && process.listenerCount(signal) === 0) process.kill(process.pid, signal);
-  };
-  for (const name of signals) process.on(name, remove);
-  try {
-    return await action();
-  } finally {
-    remove();
-  }
-}
 
 /** Gives `action` a function that scans copies. Prints any failure, including a thrown `Refusal`. */
 export async function withScanner(

@@ -21,6 +21,7 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
       names: ['doctor', 'diagnose', 'runbook'],
       load: async () => (await import('./doctor.ts')).addDoctorCommands,
     },
+    { names: ['collect'], load: async () => (await import('./collect.ts')).addCollectCommand },
     { names: ['autopilot'], load: async () => (await import('./autopilot.ts')).addAutopilotCommand },
     { names: ['settings'], load: async () => (await import('./change-settings.ts')).addSettingsCommand },
     { names: ['certificates'], load: async () => (await import('./certificates.ts')).addCertificatesCommand },

@@ -15,8 +15,9 @@ import {
 } from '../features/recovery/worker/copies/write-recovered.ts';
 import { comparisonText, exportedText, stepsText } from './copies-text.ts';
 import { type FileOptions, selectionOf } from './file-options.ts';
-import { withRemoval, withScanner } from './open-files.ts';
+import { withScanner } from './open-files.ts';
 import { exitCodes, formatOf, printLine, printResult, withInstalledCommand } from './outcome.ts';
+import { withRemoval } from './temporary-folder.ts';
 
 export interface CopiesOptions extends Omit<FileOptions, 'dir'> {
   readonly from?: readonly string[];

@@ -19,7 +19,7 @@ export function printRunbook(page: string, words: readonly string[], format: For
     const asked = [page, ...words].join(' ');
     const similar = similarPages(pageNames.map(readPage), asked);
     const suggestion = similar.length === 0 ? '' : `Similar pages: ${similar.join(', ')}. `;
-    const todo = `${suggestion}Run \`muster doctor pages\` to list all pages, or add words to search them.`;
+    const todo = `${suggestion}Run \`muster runbook pages\` to list all pages, or add words to search them.`;
     reportFailure(usageFailure(`The runbook has no page ${JSON.stringify(asked)}.`, todo), format);
   }
 }

@@ -47,11 +47,26 @@ it('controls no local member on a page about Apache ZooKeeper', () => {
     expect(textOf(name), name).not.toMatch(/`muster\s+(?:start|stop|restart|member|repair)\b/);
 });
 
+it('compares the data before it starts a stopped ZooKeeper server, clears or purges data, or writes an epoch', () => {
+  const risky =
+    /zkServer\.sh start|zkCleanup|mv version-2|version-2`[^.]*aside|(?:[Ww]rite|Raise|set)\b[^.]*Epoch|> myid/;
+  const repairs = pageNames.flatMap((name) => {
+    const steps =
+      (enginePages.includes(name)
+        ? /\* Recovery: .*/s
+        : /## (?:Resolution|Confirm).*?(?=## Prevention|$)/s
+      ).exec(textOf(name))?.[0] ?? '';
+    return risky.test(steps) ? [[name, steps.slice(0, steps.search(risky))]] : [];
+  });
+  expect(repairs.length).toBeGreaterThan(10);
+  for (const [name, before] of repairs) expect(before, name).toContain('zookeeper-compare-data');
+});
+
 it('has no unreachable pages or broken links', () => {
   // The autopilot links to these two pages, which have no finding.
   const reachable = new Set<string>([...findingPages, ...causePages, 'lost-majority', 'no-backup']);
   for (const page of reachable) {
-    for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster doctor ([\w-]+)`/g))
+    for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster runbook ([\w-]+)`/g))
       reachable.add(next);
   }
   expect([...reachable].sort()).toEqual([...pages.keys()].sort());

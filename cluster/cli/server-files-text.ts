@@ -63,9 +63,9 @@ export function problemLines(directory: SurveyedDirectory): readonly string[] {
 /** What the server's next start will do. */
 export function startLines(directory: SurveyedDirectory): readonly string[] {
   if (directory.kind !== 'server' || directory.start === undefined) return [];
-  const { refusedBy, zxid, isConsistent } = directory.start;
+  const { refusedBy, zxid, isConsistent, oversized } = directory.start;
   if (refusedBy === 'all') return ['ZooKeeper will not start.'];
-  const result = `start at zxid ${hexId(zxid)}${isConsistent ? '' : ', but the tree may lack writes or hold old values'}.`;
+  const result = `start at zxid ${hexId(zxid)}${oversized ? ` only with a jute.maxbuffer of at least ${oversized.bytes}` : ''}${isConsistent ? '' : ', but the tree may lack writes or hold old values'}.`;
   const subjects = {
     none: 'ZooKeeper will',
     'before3.9.3':

@@ -30,6 +30,7 @@ import { jobs } from './messages/jobs.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
+import { plan } from './messages/plan.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { rehearsal } from './messages/rehearsal.zh.ts';
 import { remote } from './messages/remote.zh.ts';
@@ -88,6 +89,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   member,
   membership,
   monitoring,
+  plan,
   recovery,
   rehearsal,
   remote,

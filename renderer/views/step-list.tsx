@@ -1,17 +1,29 @@
 /** Numbered steps, each with a command that can be copied. */
-import type { AdviceStep } from '../../cluster/api/outage-diagnosis.ts';
+import type { DisplayText } from '../../cluster/i18n/message.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import { CodeBlock } from '../ui/code-block.tsx';
 import { useOperations } from './operations-context.tsx';
 import { ServerText } from './server-text.tsx';
 
-export function StepList({ steps }: { readonly steps: readonly AdviceStep[] }) {
+interface Step {
+  readonly place?: DisplayText;
+  readonly text: DisplayText;
+  readonly command: string | null;
+  readonly outcome?: DisplayText;
+}
+
+export function StepList({ steps }: { readonly steps: readonly Step[] }) {
   const t = useTranslate();
   const { copyText } = useOperations();
   return (
-    <ol className="list-decimal pl-5 marker:text-ink-3">
-      {steps.map(({ text, command }) => (
-        <li key={`${text} ${command}`} className="mt-1 break-words not-first:mt-2">
+    <ol className="list-decimal pl-6 marker:text-ink-3">
+      {[...steps.entries()].map(([position, { place, text, command, outcome }]) => (
+        <li key={position} className="mt-1 break-words not-first:mt-3">
+          {place && (
+            <span className="mr-2 font-medium">
+              <ServerText text={place} />
+            </span>
+          )}
           <ServerText text={text} />
           {command !== null && (
             <CodeBlock
@@ -23,6 +35,11 @@ export function StepList({ steps }: { readonly steps: readonly AdviceStep[] }) {
               onCopy={copyText}
               className="mt-1 [&_pre]:break-words [&_pre]:whitespace-pre-wrap"
             />
+          )}
+          {outcome && (
+            <p className="mt-1 text-xs text-ink-2">
+              <ServerText text={outcome} />
+            </p>
           )}
         </li>
       ))}

@@ -15,8 +15,8 @@ interface Problem {
 }
 
 const noQuorum = { page: 'no-quorum', cause: 'noQuorum' } as const;
-const memberDown = { page: 'member-down', zookeeper: 'zookeeper-server-down' } as const;
-const diverged = { page: 'divergence', zookeeper: 'zookeeper-resync' } as const;
+const memberDown = { page: 'member-down', cause: 'serverDown' } as const;
+const diverged = { page: 'divergence', cause: 'incompleteTree' } as const;
 const listsDiffer = { page: 'membership', cause: 'serverListsDiffer' } as const;
 const brokenLink = { page: 'broken-link', cause: 'peerUnreachable' } as const;
 const noSession = { page: 'silent-member', cause: 'clientCannotConnect' } as const;
@@ -65,7 +65,7 @@ const problems = {
 /** Only the remote doctor reports these kinds. An empty entry is a remark that needs no page. */
 const remoteProblems = {
   memberReadOnly: noQuorum,
-  multipleLeaders: listsDiffer,
+  multipleLeaders: { ...listsDiffer, cause: 'splitBrain' },
   otherEnsemble: listsDiffer,
   notVoting: listsDiffer,
   duplicateServer: { cause: 'duplicateId' },

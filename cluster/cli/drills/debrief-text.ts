@@ -26,7 +26,7 @@ export function debriefSummary(report: DrillReport, language: Language): string 
         .map((text, index): Line => [index === 0 ? title : '', text]),
     ),
     ...runbookPagesFor(report).map(
-      (page, index): Line => [index === 0 ? labels.runbook : '', `muster doctor ${page}`],
+      (page, index): Line => [index === 0 ? labels.runbook : '', `muster runbook ${page}`],
     ),
   ];
   return paragraphs([

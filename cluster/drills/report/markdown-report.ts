@@ -75,7 +75,7 @@ function takeawayBlocks(report: DrillReport, context: RenderContext): readonly s
     excerpt === null ? '' : `> ${escapeMarkdown(excerpt)}`,
     escapeMarkdown(detail),
   ]);
-  const commands = runbookPagesFor(report).map((page) => `\`muster doctor ${page}\``);
+  const commands = runbookPagesFor(report).map((page) => `\`muster runbook ${page}\``);
   return commands.length === 0 ? blocks : [...blocks, `${context.labels.runbook}: ${commands.join(', ')}`];
 }
 

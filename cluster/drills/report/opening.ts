@@ -37,7 +37,7 @@ function takeawayList(report: DrillReport, context: RenderContext): Html {
     return html`<div><dt>${title}</dt><dd><b>${withCode(lead)}</b>${quotation}<p>${withCode(detail)}</p></dd></div>`;
   });
   if (items.length === 0) return html``;
-  const links = runbookPagesFor(report).map((page) => withCode(`\`muster doctor ${page}\``));
+  const links = runbookPagesFor(report).map((page) => withCode(`\`muster runbook ${page}\``));
   const runbook =
     links.length === 0
       ? ''

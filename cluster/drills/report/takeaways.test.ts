@@ -86,7 +86,7 @@ describe('the advice', () => {
 
 it.each([renderHtmlReport, renderMarkdownReport])('puts the takeaways before the score', (render) => {
   const text = render(reportWith({ evidence: [clue('Sets `initLimit`.')] }), [], 'en');
-  expect(text).toMatch(/What happened.*Decisive clue.*Next time.*muster doctor member-down.*\/ 100/s);
+  expect(text).toMatch(/What happened.*Decisive clue.*Next time.*muster runbook member-down.*\/ 100/s);
 });
 
 it.each(['inconsistentEpochs', 'directoryLost', 'zxidBehindClients'] as const)(

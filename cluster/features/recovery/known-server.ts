@@ -17,8 +17,9 @@ export interface KnownServer {
   readonly settings?: {
     /** The longest transaction or value that the server reads. */
     readonly recordBytesMax: number;
-    readonly trustsEmptySnapshot: boolean;
   };
+  /** True for release 3.4, and with `snapshot.trust.empty`. */
+  readonly startsWithoutSnapshot?: boolean;
   /** ZooKeeper compares the text of `dataDir` and `dataLogDir`, so to it `./data` and `data` are two folders. */
   readonly hasSeparateLogFolder?: boolean;
   /** The last transaction that the server is known to have applied. */
@@ -52,8 +53,8 @@ export function knownServer(
     maxBuffer,
     settings: {
       recordBytesMax: recordBytesMax(maxBuffer, integer(setting('jute.maxbuffer.extrasize'))),
-      trustsEmptySnapshot: setting('snapshot.trust.empty')?.toLowerCase() === 'true',
     },
+    startsWithoutSnapshot: setting('snapshot.trust.empty')?.toLowerCase() === 'true',
     seenZxid: recordedZxid(directory.folders.bootFile, incarnation),
   };
 }

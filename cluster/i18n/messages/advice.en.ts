@@ -50,7 +50,7 @@ export const adviceMessages = defineMessages('advice', {
 
   // Apache ZooKeeper has no recovery or membership commands.
   copySurvivor:
-    'Restore any data directories you can. Otherwise copy the `version-2` directories of the most up-to-date survivor to the others before you start them. A majority of empty servers can elect an empty leader.',
+    'Restore any data directories you can, and start no empty server: a majority of them can elect an empty leader. `muster recover` compares the files, and shows which survivor has every transaction.',
   restoreBackup:
     'Restore any data directories you can. If all are permanently lost, start the servers and restore the latest backup.',
   readElectionLogs:
@@ -69,7 +69,7 @@ export const adviceMessages = defineMessages('advice', {
   compareTrees:
     'Copy the `version-2` directories of every server before you change anything: a minority may hold the only copy of some znodes. Export the tree from each server and compare the exports. Then resynchronize the servers that have the wrong data.',
   rejoinEnsemble:
-    'Its clients make writes that the ensemble never sees. Export any that you need, and stop the member. Restore the server lines and `standaloneEnabled=false` in its zoo.cfg. If the others have a quorum, move its `version-2` directory aside before you start it, or it may keep those writes.',
+    'Its clients make writes that the ensemble never sees. Stop the member, and save those writes as `muster runbook zookeeper-split-brain` describes. Then restore the server lines and `standaloneEnabled=false` in its zoo.cfg, and resynchronize it.',
   checkClientSettings:
     'Check the authentication and connection throttling settings in its zoo.cfg and `java.env`. Muster does not use SASL with the servers that it runs.',
   correctDataDir:

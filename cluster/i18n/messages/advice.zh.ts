@@ -39,7 +39,7 @@ export const advice: Translation<typeof adviceMessages> = {
   promote: '若需要它投票，请将其提升为投票成员。',
   rollingRestart: '逐个重启成员，最后重启领导者。',
   copySurvivor:
-    '先找回能找回的数据目录。否则，请先将数据最新的幸存服务器的 `version-2` 目录复制给其他服务器，再启动它们。占多数的空服务器可能选出没有数据的领导者。',
+    '尽可能找回数据目录，并且不要启动空服务器：它们占多数时可能选出空的领导者。`muster recover` 会比较文件，并显示哪个幸存者拥有全部事务。',
   restoreBackup: '先找回能找回的数据目录。若全部永久丢失，请启动服务器并还原最新的备份。',
   readElectionLogs: '等待选举完成。若一直未完成，请查看进程日志，并比较各 zoo.cfg 中的 server 行。',
   checkLimits: '从进程日志查明跟随者离开领导者的原因。检查链路、initLimit 和 syncLimit。',
@@ -53,7 +53,7 @@ export const advice: Translation<typeof adviceMessages> = {
   compareTrees:
     '做任何改动之前，请先复制每台服务器的 `version-2` 目录：某些 Znode 的唯一副本可能在少数成员上。从每台服务器导出数据树并加以比较，然后重新同步数据有误的服务器。',
   rejoinEnsemble:
-    '它的客户端所做的写入不会被集群看到。请导出需要保留的数据并停止该成员，在其 zoo.cfg 中恢复 server 行和 `standaloneEnabled=false`。若其他成员满足法定人数，请在启动前移走其 `version-2` 目录，否则它可能保留这些写入。',
+    '它的客户端所做的写入，集群永远看不到。请停止该成员，并按照 `muster runbook zookeeper-split-brain` 保存这些写入。然后恢复其 zoo.cfg 中的 server 行和 `standaloneEnabled=false`，并重新同步它。',
   checkClientSettings:
     '请检查其 zoo.cfg 和 `java.env` 中的认证与连接限流设置。Muster 不会对自己运行的服务器使用 SASL。',
   correctDataDir:

@@ -5,7 +5,7 @@ export const capabilityMessages = defineMessages('capability', {
   unavailable: 'This operation is unavailable on the {engine} engine.',
   raftServerFiles: 'Embedded members have no configuration files or scripts. Use `muster settings`.',
   zookeeperMembership:
-    "These ZooKeeper servers use a static server list. To replace a server's data, stop it, move `data/version-2` aside and start it.",
+    "These ZooKeeper servers use a static server list. To replace a server's data, follow `muster runbook zookeeper-resync`.",
   zookeeperMemberActions:
     'ZooKeeper has no command to transfer leadership, start an election or roll a snapshot. Restart the leader to elect another.',
   zookeeperSettings: 'Each ZooKeeper server has its own settings. Edit its `conf/zoo.cfg` and restart it.',

@@ -6,7 +6,7 @@ export const capability: Translation<typeof capabilityMessages> = {
   unavailable: '{engine} 引擎不支持此操作。',
   raftServerFiles: '内置成员没有配置文件或脚本。请使用 `muster settings`。',
   zookeeperMembership:
-    '这些 ZooKeeper 服务器使用静态服务器列表。如需替换某台服务器的数据，请先停止它，移走 `data/version-2`，再启动。',
+    '这些 ZooKeeper 服务器使用静态服务器列表。要替换某台服务器的数据，请参照 `muster runbook zookeeper-resync`。',
   zookeeperMemberActions: 'ZooKeeper 没有转移领导权、发起选举或滚动快照的命令。重启领导者即可重新选举。',
   zookeeperSettings: '每台 ZooKeeper 服务器都有自己的设置。请编辑其 `conf/zoo.cfg` 并重启。',
   zookeeperForcedRecovery:

@@ -12,8 +12,7 @@ export const diagnosisReportMessages = defineMessages('diagnosisReport', {
   consequenceOf: 'Consequence of: {title}',
   period: '{from} to {to}',
   evidence: 'Evidence',
-  steps: 'Next steps',
-  runbook: 'Runbook: `muster doctor {page}`',
+  runbook: 'Runbook: `muster runbook {page}`',
   drill: 'Practice: `muster drill run {drill}`',
   servers: 'Servers over time',
   chartHelp:
@@ -41,6 +40,7 @@ export const diagnosisReportMessages = defineMessages('diagnosisReport', {
   missing: 'Missing evidence',
   inputs: 'Recognized files',
   unrecognized: 'Unrecognized files',
+  manifest: 'description of the server',
   serverLog: 'server log',
   clientLog: 'client log',
   configuration: 'configuration',

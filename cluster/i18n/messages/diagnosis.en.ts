@@ -18,6 +18,11 @@ export const diagnosisTitles = defineMessages('diagnosisTitle', {
   unresolvableHost: 'Host name does not resolve',
   addressInUse: 'Port already in use',
   serverListsDiffer: 'Server lists differ',
+  splitBrain: 'Split brain',
+  quorumLacksTransactions: 'The quorum lacks transactions',
+  incompleteTree: 'Incomplete tree',
+  serverDown: 'Server is not serving',
+  contradictoryEvidence: 'Contradictory evidence',
   tlsHandshake: 'TLS handshake fails',
   authenticationFailed: 'SASL authentication fails',
   requestTooLarge: 'Request too large',
@@ -72,8 +77,6 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   tlsOnPlainPort: 'A client uses TLS on a plaintext port of {server}.',
   authenticationFailed: 'SASL authentication with {server} fails.',
   requestTooLarge: 'A request exceeded the `jute.maxbuffer` of {server}, which closed the connection.',
-  recordTooLarge:
-    'A stored transaction or znode exceeds the `jute.maxbuffer` of {server}, so it cannot load it.',
   responseTooLarge: 'A value or a child list exceeds the `jute.maxbuffer` of {server}.',
   zxidBehindClients:
     'Clients have seen newer data than {server} has, so it refuses them. Its data was lost, restored from a backup, or has not caught up.',
@@ -112,6 +115,32 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   unexplainedError: 'The process of {server} ended with an error that Muster has no rule for.',
   noQuorum: 'Fewer than a majority of the voters are running or in contact.',
 
+  recordTooLarge:
+    'A stored record exceeds the default `jute.maxbuffer`, so {server} cannot load it without a higher limit.',
+  lengthTooLarge:
+    'The length of a stored record exceeds the `jute.maxbuffer` of {server}. Only its data files show whether the record is that large or the length is corrupt. In the second case, a higher limit would silently drop the rest of the log.',
+  logGap: 'The transaction logs of {server} have a gap, so the tree that it loads from them lacks writes.',
+  damagedWhileServing:
+    'A data file of {server} is damaged. It is serving from memory, but will not start again.',
+  incompleteTree: 'The tree of {server} is not the one that the ensemble’s transactions produce.',
+  splitBrain:
+    'There is more than one leader or standalone server, and each accepts writes that the others never see.',
+  divergedHistories:
+    'The servers have committed different writes, so a start would discard those of one side.',
+  quorumLacksTransactions: 'The quorum lacks writes that {server} has.',
+  quorumLacksWrites: {
+    one: 'The quorum lacks one write that {server} has. A server discards such writes when it joins.',
+    other: 'The quorum lacks {count} writes that {server} has. A server discards such writes when it joins.',
+  },
+  earlierCopy: 'an earlier copy',
+  serverDown: 'The process of {server} is not running, and its log shows no error that explains it.',
+  notJoined: 'The process of {server} is running, but it has not joined the quorum.',
+  contradictoryEvidence:
+    'These responses to `srvr` contradict each other, or their servers’ logs and files. They are probably older, and do not count as a recovery.',
+  verified:
+    'Verified: the servers form one quorum, and the files of each hold every transaction of the earlier copies.',
+  notVerified:
+    'Not verified: the evidence does not show that every server is serving with the transactions of the earlier copies.',
   withoutQuorum: 'For {duration}, {server} was not part of a quorum ({period}).',
   elections: 'Elections on {server}: {count} ({period}).',
   restarts: 'Restarts of {server}: {count} ({period}).',
@@ -144,77 +173,44 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   encrypted: 'It is encrypted. Extract it first.',
   otherCompression: 'It is compressed with {format}. Decompress it first.',
   nestedTooDeeply: 'It is inside more than {limit} archives. Extract it first.',
+  dataTooLarge: 'Its content was not checked, because it exceeds {limit} GiB.',
   zipTooLarge:
     'A zip archive over {limit} MiB can be read only as a file of its own. Extract or save it first.',
-  dataTooLarge: 'Its content was not checked, because it exceeds {limit} GiB. Use `muster wal verify`.',
 });
 
 export const diagnosisSteps = defineMessages('diagnosisStep', {
-  stop: 'Stop the affected server.',
-  start: 'Start the server.',
-  restart: 'Restart the server.',
-  verify: 'Confirm that it reports a `Mode`.',
-  copyData: 'Copy its data to a volume with enough space before you change anything.',
-  copyConfiguration: 'Copy the configuration before you edit it.',
-  onlyCopy: 'Keep these files: a standalone server has the only copy of its data.',
-  confirmQuorumFirst:
-    'The evidence does not show a healthy quorum elsewhere, so keep this server’s files: they may be the only current copy. Check whether a majority of the other servers is serving with one leader. If so, diagnose again with this output. If not, continue.',
-  confirmQuorumStill:
-    'Confirm that the other servers still form a majority with one leader, and that they have your data.',
-  moveDataAside: 'Move `version-2` aside and keep `myid`. The leader will send a new copy.',
-  findFullVolume: 'Find the full volume.',
-  copyToOtherVolume: 'Copy the data to another volume.',
-  freeSpace:
-    'Enlarge the volume, remove unrelated files, or purge all but three snapshots. Never remove the newest log or snapshot by hand.',
-  checkForEmptyLog:
-    'Check for an empty log, which a full disk can leave behind. If there is one, move only that file away.',
-  enableAutopurge: 'Set `autopurge.purgeInterval=1` in `zoo.cfg`.',
   compareOwner:
     'Compare the owner and mode of the files with the server’s user, and check that the volume is not mounted read-only.',
   changeOwner: 'Give the files to the server’s user. In Kubernetes, set `securityContext.fsGroup` instead.',
+  findFullVolume:
+    'Find the full volume. You can enlarge it or remove unrelated files, but do not purge or delete anything in `version-2` yourself.',
+  jvmOptions: 'the options of the JVM',
   raiseHeap:
-    'Raise the heap to several times the size of the newest snapshot, and keep it below the memory of the host or container.',
+    'In {setting}, raise the heap to several times the size of the newest snapshot, and keep it below the memory of the host or container.',
+  raiseMemoryLimit:
+    'Raise the memory limit of the container or host, or lower the heap in {setting}. The JVM needs memory beyond its heap, so a larger heap makes this worse.',
+  raiseMaxBuffer:
+    'To accept this size, add `-Djute.maxbuffer={bytes}` to {setting}. All servers and clients need the same value.',
+  compareIds:
+    'Compare `myid` with the server line that names this host. If the line is missing, add it. Once the data has been compared, the plan corrects a wrong or missing `myid`.',
+  rollingRestart:
+    'Restart each changed server that is serving, one at a time and the leader last. Wait for its `Mode` before the next.',
+  restartClient: 'Restart the client if you changed its files.',
+  findClient:
+    'Identify the application by the address or session in the evidence. This command needs `cons` in `4lw.commands.whitelist`.',
+  findEarlierData:
+    'If no server has the zxid that the clients have seen, the ensemble has lost data. Look for the earlier files, such as on a volume that is not mounted, and diagnose again with `--verify PATH` before clients write again.',
+  setVariable: 'Set the environment variable that the evidence names.',
   findGrowth: 'Find the subtree that has grown, and stop the application that fills it.',
-  checkMounted:
-    'Check that the data volume is mounted. If `version-2` is missing too, this may be the wrong folder.',
-  compareServerLists: 'Compare the server lines on all servers, and find the id of each host.',
-  writeMyid:
-    'If `myid` is wrong or missing, write the id of this host’s server line to it. No other server may have that id.',
-  addOwnLine: 'If the id is right, add its server line to `zoo.cfg`, or to the dynamic file if there is one.',
-  compareIds: 'On every server, compare `myid` with the server line that names its host.',
-  stopWrongServer: 'Stop the server whose id is wrong.',
   correctSetting:
     'Correct the setting that the evidence names. A server line has the form `server.N=HOST:2888:3888`, with an address of that host, and no comment may follow a value.',
-  startInForeground: 'Start the server in the foreground to see any further error.',
-  findEmptyLog: 'Find the log that is shorter than its header. It holds no transaction.',
-  moveEmptyLog: 'Move only that file away.',
-  locateDamage: 'Find the corrupt log.',
-  repairLog:
-    'Prefer a backup. For a checksum error only, write a repaired copy, `LOG.fixed`, and put it in place of the log only if the tool reports a fixed error. It corrects the checksum and not the data, so check the znode that it prints. It cannot repair a header or a length.',
-  restoreSnapshot:
-    'Otherwise restore a snapshot, with all later logs, from a backup or from the server with the highest zxid.',
-  trustEmptySnapshot:
-    'If snapshot files exist, check their size and permissions. Only if this is an upgrade from 3.4 and no snapshot was ever taken, set `snapshot.trust.empty=true` in `zoo.cfg` for one start.',
-  readEpochs: 'Read the epochs. The epoch of a zxid is its hexadecimal digits without the last eight.',
-  writeEpochs: 'Write the highest of these epochs, in decimal, to both files.',
-  compareWithLeader:
-    'Compare the leader’s zxid with the names of this server’s newest files. If this server is ahead, it may have the only current data: stop the others and recover from its files.',
-  raiseQuorumEpoch:
-    'If the leader has all the data, only the epoch files are wrong. Write the leader’s epoch to this server’s `acceptedEpoch`, and to `currentEpoch` if that is higher.',
   resolveName: 'Resolve the name on the host that logs the error.',
   correctName:
     'Correct the name, or its DNS record. In Kubernetes, check the cluster domain and set `publishNotReadyAddresses: true` on the headless service.',
-  restartIfStuck:
-    'Restart a server that still does not join. It stops trying to bind its own name after three attempts.',
   findListener:
     'Find the process that holds the port. It may be an earlier ZooKeeper process, or a server with the same `myid`.',
   freePort:
     'Stop that process, or change the port. The AdminServer uses 8080 unless `admin.serverPort` is set.',
-  alignServerLists: 'Give every server the same list. Add or remove only one voter at a time.',
-  rollingRestart:
-    'Restart each changed server in turn, the leader last, and wait for its `Mode` before the next.',
-  verifyOneLeader:
-    'Confirm that there is exactly one leader and no standalone server. Writes that a standalone server accepted are not in the ensemble.',
   inspectCertificate:
     'Check that both sides use TLS on this port, and that the certificate is valid and names the host.',
   inspectTrustStore: 'Check that each side trusts the issuer of the other’s certificate.',
@@ -222,20 +218,12 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
   findJaasFile: 'Find the JAAS file of each side.',
   alignCredentials:
     'Make the credentials agree: `Client` with `Server`, and `QuorumLearner` with `QuorumServer`. For Kerberos, check the principals, keytabs and clocks.',
-  restartChanged: 'Restart the client or server whose file you changed.',
-  findClient: 'Identify the application by the address or session in the evidence.',
   shrinkRequest: 'Make it send less: smaller values, fewer operations in a multi, or fewer watches.',
-  raiseMaxBuffer:
-    'To accept this size, set a larger `jute.maxbuffer` in `conf/java.env`, the same on all servers and clients.',
-  otherwiseCorrupt: 'If it then reports a checksum error, the file is corrupt instead. Diagnose again.',
   findLargeZnodes: 'Find the largest values and child lists.',
   raiseClientBuffer:
     'Give the client a `jute.maxbuffer` above the logged length. The servers need no change.',
   shrinkZnode:
     'Export the subtree with `muster export`, then remove the children or values that are no longer needed.',
-  compareZxids: 'Compare the zxid of every server with the one that the clients have seen.',
-  findEarlierData:
-    'If all are lower, the ensemble has lost data. Look for the earlier files, such as on a volume that is not mounted, and restore them before clients write again.',
   restartClients: 'If the loss is accepted, restart the clients, so that they forget the zxid.',
   countConnections: 'Count the connections from each address.',
   closeConnections:
@@ -257,7 +245,6 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
     'Compare `-Xms` and `-Xmx` with the free memory of the host or container. Lower them, or add memory.',
   openKeyStore:
     'Open the store with the configured password, and correct its location, type or password in the `ssl.` settings.',
-  setVariable: 'Set the environment variable that the evidence names, and start the container again.',
   createConfiguration:
     'Create the configuration file that the evidence names. A new installation has only `zoo_sample.cfg`.',
   bindReachableAddress:
@@ -305,18 +292,6 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
     'Make the probe use `srvr`, or add `{word}` to `4lw.commands.whitelist` in the configuration of each server.',
   readLastError:
     'Read the quoted error. Its last `Caused by` line is usually the most specific. If it only reports an exit, add the server’s log and standard error.',
-  findRunning: 'Find out which servers are running.',
-  checkBeforeStart:
-    'Check that each stopped server still has its data. Empty servers can form a quorum and replace it.',
-  startStopped:
-    'Start the stopped servers, those with the newest data first. If one exits, diagnose its log.',
-
-  collectLogs: 'Collect the log of every server from its last start, including standard error. With systemd:',
-  collectLogsOf: 'Collect the logs of the other servers ({members}), including standard error. With systemd:',
-  collectPodLogs: 'In Kubernetes, include the container that exited:',
-  collectStatus: 'Ask each server for its current role:',
-  collectConfiguration: 'Collect the configuration and `myid` of each server:',
-  collectListing: 'List the data files and the free space on each server:',
 });
 
 export const diagnosisRisks = defineMessages('diagnosisRisk', {
@@ -335,6 +310,12 @@ export const diagnosisErrors = defineErrors('diagnosis', {
     code: 'invalidInput',
     what: 'Cannot read the evidence: {problem}.',
     todo: 'Check the path and its permissions.',
+  },
+  noEarlierData: {
+    code: 'invalidInput',
+    reason: 'noEarlierData',
+    what: 'The paths after `--verify` hold no snapshot or transaction log.',
+    todo: 'Name a data directory, a backup, or an archive from `muster collect --with-data`.',
   },
   tooMuchInput: {
     code: 'invalidInput',

@@ -25,6 +25,11 @@ export const diagnosisTitle: Translation<typeof diagnosisTitles> = {
   unresolvableHost: '主机名无法解析',
   addressInUse: '端口已被占用',
   serverListsDiffer: '服务器列表不一致',
+  splitBrain: '脑裂',
+  quorumLacksTransactions: '法定人数缺少事务',
+  incompleteTree: '数据树不完整',
+  serverDown: '服务器未提供服务',
+  contradictoryEvidence: '证据相互矛盾',
   tlsHandshake: 'TLS 握手失败',
   authenticationFailed: 'SASL 认证失败',
   requestTooLarge: '请求过大',
@@ -78,7 +83,6 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   tlsOnPlainPort: '有客户端在{server}的明文端口上使用 TLS。',
   authenticationFailed: '与{server}的 SASL 认证失败。',
   requestTooLarge: '有请求超过了{server}的 `jute.maxbuffer`，连接因此被关闭。',
-  recordTooLarge: '已存储的某个事务或节点超过了{server}的 `jute.maxbuffer`，因此无法加载。',
   responseTooLarge: '某个值或子节点列表超过了{server}的 `jute.maxbuffer`。',
   zxidBehindClients: '客户端见过比{server}更新的数据，因此被它拒绝。它的数据已丢失、来自备份，或尚未追上。',
   tooManyConnections: '客户端已达到{server}的连接数上限。',
@@ -107,6 +111,23 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   unexplainedError: '{server}的进程因错误而结束，Muster 没有对应的规则。',
   noQuorum: '正在运行且能相互联系的投票成员不足半数。',
 
+  recordTooLarge: '一条已存储的记录超过了默认的 `jute.maxbuffer`，不提高上限时{server}无法加载它。',
+  lengthTooLarge:
+    '一条已存储记录的长度超过了{server}的 `jute.maxbuffer`。只有数据文件才能表明是记录确实如此大，还是长度已损坏。若是后者，提高上限会悄悄丢弃日志的其余部分。',
+  logGap: '{server}的事务日志存在缺口，由此加载的数据树会缺少写入。',
+  damagedWhileServing: '{server}的一个数据文件已损坏。它仍在依靠内存提供服务，但将无法再次启动。',
+  incompleteTree: '{server}的数据树与集群事务应产生的结果不一致。',
+  splitBrain: '存在多个领导者或单机服务器，各自接受着其他服务器看不到的写入。',
+  divergedHistories: '各服务器提交了不同的写入，启动会丢弃其中一方的写入。',
+  quorumLacksTransactions: '法定人数缺少{server}拥有的写入。',
+  quorumLacksWrites: '法定人数缺少{server}拥有的 {count} 次写入。服务器加入时会丢弃这些写入。',
+  earlierCopy: '较早的副本',
+  serverDown: '{server}的进程未在运行，其日志中也没有可以解释的错误。',
+  notJoined: '{server}的进程正在运行，但尚未加入法定人数。',
+  contradictoryEvidence:
+    '这些 `srvr` 响应相互矛盾，或与对应服务器的日志和文件矛盾。它们很可能是较早的，不能视为已恢复。',
+  verified: '已验证：各服务器组成一个法定人数，且每台服务器的文件都包含较早副本的全部事务。',
+  notVerified: '未通过验证：证据无法表明每台服务器都在带着较早副本的事务提供服务。',
   withoutQuorum: '{server}有 {duration} 未加入法定人数（{period}）。',
   elections: '{server}的选举次数：{count}（{period}）。',
   restarts: '{server}的重启次数：{count}（{period}）。',
@@ -133,10 +154,14 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   encrypted: '它已加密，请先解压。',
   otherCompression: '它使用 {format} 压缩，请先解压。',
   nestedTooDeeply: '它嵌套在超过 {limit} 层归档中，请先解压。',
+  dataTooLarge: '它超过 {limit} GiB，内容未经检查。',
   zipTooLarge: '超过 {limit} MiB 的 zip 归档只能作为单独的文件读取，请先解压或保存。',
-  dataTooLarge: '它超过 {limit} GiB，内容未经检查。请使用 `muster wal verify`。',
 
   unreadablePath: { what: '无法读取证据：{problem}。', todo: '请检查路径及其权限。' },
+  noEarlierData: {
+    what: '`--verify` 后的路径中没有快照或事务日志。',
+    todo: '请指定数据目录、备份，或由 `muster collect --with-data` 生成的归档。',
+  },
   tooMuchInput: {
     what: '证据超过 {files} 个文件或 {size} GiB。',
     todo: '请只指定 ZooKeeper 的日志、配置和数据目录。',
@@ -144,76 +169,41 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
 };
 
 export const diagnosisStep: Translation<typeof diagnosisSteps> = {
-  stop: '停止受影响的服务器。',
-  start: '启动该服务器。',
-  restart: '重启该服务器。',
-  verify: '确认它报告了 `Mode`。',
-  copyData: '改动之前，先将它的数据复制到空间足够的卷。',
-  copyConfiguration: '编辑配置之前，先保留一份副本。',
-  onlyCopy: '请保留这些文件：单机服务器持有数据的唯一副本。',
-  confirmQuorumFirst:
-    '证据未表明其他服务器已形成健康的法定多数，因此请保留这台服务器的文件：它们可能是唯一的最新副本。请检查其他服务器中是否有多数正在同一领导者下提供服务。如果是，请带上此输出重新诊断；否则继续。',
-  confirmQuorumStill: '确认其他服务器仍在同一领导者下构成多数，并且持有你的数据。',
-  moveDataAside: '移走 `version-2`，保留 `myid`。领导者会发来新的副本。',
-  findFullVolume: '找出已满的卷。',
-  copyToOtherVolume: '将数据复制到另一个卷。',
-  freeSpace: '扩大该卷、删除无关文件，或只保留三个快照。切勿手动删除最新的日志或快照。',
-  checkForEmptyLog: '检查是否有磁盘写满后留下的空日志。如果有，只移走该文件。',
-  enableAutopurge: '在 `zoo.cfg` 中设置 `autopurge.purgeInterval=1`。',
   compareOwner: '将文件的属主和权限与服务器的用户对比，并检查该卷是否以只读方式挂载。',
   changeOwner: '将文件交给服务器的用户。在 Kubernetes 中，请改为设置 `securityContext.fsGroup`。',
-  raiseHeap: '将堆调大到最新快照大小的数倍，但要低于主机或容器的内存。',
+  findFullVolume: '找出已满的卷。可以扩大该卷或删除无关文件，但不要自行清理或删除 `version-2` 中的任何内容。',
+  jvmOptions: 'JVM 选项',
+  raiseHeap: '在 {setting} 中将堆调大到最新快照大小的数倍，但要低于主机或容器的内存。',
+  raiseMemoryLimit:
+    '提高容器或主机的内存上限，或在 {setting} 中调小堆。JVM 在堆之外也需要内存，因此调大堆只会更糟。',
+  raiseMaxBuffer:
+    '如要接受此大小，请在 {setting} 中加入 `-Djute.maxbuffer={bytes}`。所有服务器和客户端都需要相同的值。',
+  compareIds:
+    '将 `myid` 与指向本主机的 server 行比较。如果缺少该行，请补上。比较数据之后，计划会更正错误或缺失的 `myid`。',
+  rollingRestart: '逐台重启已更改且正在服务的服务器，领导者最后。等它报告 `Mode` 后再处理下一台。',
+  restartClient: '如果更改了客户端的文件，请重启客户端。',
+  findClient: '根据证据中的地址或会话确定是哪个应用。此命令要求 `4lw.commands.whitelist` 中包含 `cons`。',
+  findEarlierData:
+    '如果没有服务器拥有客户端见过的 zxid，说明集群已丢失数据。请查找较早的文件（例如在未挂载的卷上），并在客户端再次写入之前使用 `--verify PATH` 重新诊断。',
+  setVariable: '设置证据中提到的环境变量。',
   findGrowth: '找出增长的子树，并停止向其写入的应用。',
-  checkMounted: '检查数据卷是否已挂载。如果 `version-2` 也不存在，目录可能不对。',
-  compareServerLists: '对比所有服务器上的服务器列表，确定每台主机的 ID。',
-  writeMyid: '如果 `myid` 有误或缺失，请写入本主机在服务器列表中的 ID。其他服务器不得使用该 ID。',
-  addOwnLine: '如果 ID 正确，请将它的服务器行加入 `zoo.cfg`；如有动态配置文件，则加入该文件。',
-  compareIds: '在每台服务器上，将 `myid` 与写有其主机名的服务器行对比。',
-  stopWrongServer: '停止 ID 有误的服务器。',
   correctSetting:
     '更正证据中指出的设置。服务器行的格式为 `server.N=HOST:2888:3888`，地址须属于该主机，值的后面不能跟注释。',
-  startInForeground: '在前台启动服务器，查看是否还有其他错误。',
-  findEmptyLog: '找出比文件头还短的日志。它不包含任何事务。',
-  moveEmptyLog: '只移走该文件。',
-  locateDamage: '找出损坏的日志。',
-  repairLog:
-    '优先使用备份。仅在校验和错误时生成修复后的副本 `LOG.fixed`，并且只有在工具报告已修复错误时才用它替换原日志。它只更正校验和而不更正数据，因此请检查它输出的节点。它无法修复文件头或长度。',
-  restoreSnapshot: '否则，请从备份或 zxid 最大的服务器恢复一个快照及其后的全部日志。',
-  trustEmptySnapshot:
-    '如果快照文件存在，请检查其大小和权限。仅当这是从 3.4 升级且从未生成过快照时，才在 `zoo.cfg` 中设置 `snapshot.trust.empty=true`，并且只用于一次启动。',
-  readEpochs: '读取各纪元。zxid 的纪元是其十六进制表示去掉最后八位后的部分。',
-  writeEpochs: '将其中最大的纪元以十进制写入这两个文件。',
-  compareWithLeader:
-    '将领导者的 zxid 与这台服务器最新文件的名称对比。如果这台服务器更新，它可能持有唯一的最新数据：请停止其他服务器，并用它的文件恢复。',
-  raiseQuorumEpoch:
-    '如果领导者持有全部数据，则只是纪元文件有误。请将领导者的纪元写入这台服务器的 `acceptedEpoch`；若 `currentEpoch` 更大，也一并写入。',
   resolveName: '在记录该错误的主机上解析这个名称。',
   correctName:
     '更正该名称或其 DNS 记录。在 Kubernetes 中，请检查集群域名，并在无头服务上设置 `publishNotReadyAddresses: true`。',
-  restartIfStuck: '重启仍未加入的服务器。它绑定自身名称失败三次后就不再尝试。',
   findListener: '找出占用该端口的进程。它可能是之前的 ZooKeeper 进程，或 `myid` 相同的服务器。',
   freePort: '停止该进程或更换端口。除非设置了 `admin.serverPort`，AdminServer 会使用 8080。',
-  alignServerLists: '让所有服务器使用同一份列表。每次只增加或移除一个投票成员。',
-  rollingRestart: '逐台重启改动过的服务器，领导者放在最后；每台报告 `Mode` 后再继续。',
-  verifyOneLeader: '确认恰有一个领导者，且没有单机服务器。单机服务器接受的写入不在集群中。',
   inspectCertificate: '检查双方是否都在该端口上使用 TLS，以及证书是否有效并包含该主机名。',
   inspectTrustStore: '检查双方是否都信任对方证书的颁发者。',
   replaceCertificate: '先保留密钥库和信任库的副本，再替换有误的那个。',
   findJaasFile: '找到双方的 JAAS 文件。',
   alignCredentials:
     '使凭据一致：`Client` 对应 `Server`，`QuorumLearner` 对应 `QuorumServer`。使用 Kerberos 时，请检查主体、keytab 和时钟。',
-  restartChanged: '重启文件有改动的客户端或服务器。',
-  findClient: '根据证据中的地址或会话确定是哪个应用。',
   shrinkRequest: '让它减少发送量：更小的值、更少的 multi 操作或更少的监视。',
-  raiseMaxBuffer:
-    '若要接受该大小，请在 `conf/java.env` 中调大 `jute.maxbuffer`，所有服务器和客户端须使用相同的值。',
-  otherwiseCorrupt: '如果随后报告校验和错误，说明其实是文件损坏。请重新诊断。',
   findLargeZnodes: '找出最大的值和子节点列表。',
   raiseClientBuffer: '将客户端的 `jute.maxbuffer` 调到大于日志中的长度。服务器无需改动。',
   shrinkZnode: '先用 `muster export` 导出该子树，再删除不再需要的子节点或值。',
-  compareZxids: '将每台服务器的 zxid 与客户端见过的 zxid 对比。',
-  findEarlierData:
-    '如果全都更小，说明集群丢失了数据。请查找原有文件（例如在未挂载的卷上），并在客户端再次写入之前恢复。',
   restartClients: '如果接受该损失，请重启客户端，使其忘记该 zxid。',
   countConnections: '统计每个地址的连接数。',
   closeConnections:
@@ -230,7 +220,6 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
     '如果无法消除延迟，请调大 `zoo.cfg` 中的 `initLimit` 或 `syncLimit`。请保留数据：空的服务器需要完整的快照。',
   lowerHeap: '将 `-Xms` 和 `-Xmx` 与主机或容器的可用内存比较，然后调低它们或增加内存。',
   openKeyStore: '用配置的密码打开该库，并在 `ssl.` 设置中更正其位置、类型或密码。',
-  setVariable: '设置证据中提到的环境变量，然后重新启动容器。',
   createConfiguration: '创建证据中提到的配置文件。全新安装只有 `zoo_sample.cfg`。',
   bindReachableAddress:
     '在每台服务器上，删除 `/etc/hosts` 中将其名称映射到回环地址的行，或设置 `quorumListenOnAllIPs=true`。',
@@ -268,16 +257,6 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
   allowWord: '让探测改用 `srvr`，或在每台服务器配置的 `4lw.commands.whitelist` 中加入 `{word}`。',
   readLastError:
     '阅读所引用的错误，其中最后一行 `Caused by` 通常最具体。如果它只报告了退出，请补充服务器的日志和标准错误输出。',
-  findRunning: '确定哪些服务器正在运行。',
-  checkBeforeStart: '检查每台已停止的服务器是否仍有数据。空的服务器可能组成法定多数并覆盖数据。',
-  startStopped: '启动已停止的服务器，数据最新的优先。如有服务器退出，请诊断它的日志。',
-
-  collectLogs: '收集每台服务器自上次启动以来的日志，包括标准错误。使用 systemd 时：',
-  collectLogsOf: '收集其他服务器（{members}）的日志，包括标准错误。使用 systemd 时：',
-  collectPodLogs: '在 Kubernetes 中，请包含已退出的容器：',
-  collectStatus: '查询每台服务器当前的角色：',
-  collectConfiguration: '收集每台服务器的配置和 `myid`：',
-  collectListing: '列出每台服务器的数据文件和剩余空间：',
 };
 
 export const diagnosisRisk: Translation<typeof diagnosisRisks> = {

@@ -1,4 +1,4 @@
-/** One cause with its evidence, its next steps, its runbook page and its drill. */
+/** One cause with its evidence, its runbook page and its drill. */
 import { BookOpen, ChevronRight, Flag } from 'lucide-react';
 import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
 import { isPageName } from '../../../cluster/api/runbook.ts';
@@ -13,7 +13,6 @@ import { Tag } from '../../ui/tag.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
-import { StepList } from '../step-list.tsx';
 import { entryIndexOf } from './merged-log.tsx';
 
 interface LogProps {
@@ -47,12 +46,7 @@ export function CausePanel(
         <Tag tone={cause.state === 'active' ? 'bad' : 'idle'}>{localize(messages[cause.state])}</Tag>
         <span className="text-ink-2">{causeFacts(cause, causes).map(localize).join(' · ')}</span>
       </summary>
-      <div
-        className={classNames(
-          'grid gap-x-6 gap-y-3 px-3 pb-3 *:min-w-0',
-          cause.steps.length > 0 && '@4xl:grid-cols-2 @4xl:grid-rows-[auto_1fr]',
-        )}
-      >
+      <div className="grid gap-x-6 gap-y-3 px-3 pb-3 *:min-w-0 @4xl:grid-cols-[1fr_2fr]">
         <div>
           <p className="text-md break-words">
             <ServerText text={cause.what} />
@@ -69,12 +63,6 @@ export function CausePanel(
             )}
           </div>
         </div>
-        {cause.steps.length > 0 && (
-          <div className="@4xl:row-span-2">
-            <h4 className={headingClass}>{localize(messages.steps)}</h4>
-            <StepList steps={cause.steps} />
-          </div>
-        )}
         <div>
           {cause.evidence.length > 0 && <h4 className={headingClass}>{localize(messages.evidence)}</h4>}
           <EvidenceLines evidence={cause.evidence} log={log} onShow={onShow} />

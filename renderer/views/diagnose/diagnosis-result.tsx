@@ -1,11 +1,18 @@
-/** A diagnosis: the causes and next steps, the summary, the chart, the merged log, and then what is risky, missing or unread. */
+/** A diagnosis: the causes, the plan, the summary, the chart, the merged log, and then what is risky, missing or unread. */
 import { CircleAlert, CircleHelp, History } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
+import type { PlanStep } from '../../../cluster/api/repair-plan.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { isSummaryRepeated, kindsText } from '../../../cluster/features/diagnosis/report/labels.ts';
-import type { DisplayText } from '../../../cluster/i18n/message.ts';
+import {
+  isSummaryRepeated,
+  kindsText,
+  missingSteps,
+  stepOutcome,
+} from '../../../cluster/features/diagnosis/report/labels.ts';
+import { type DisplayText, uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
+import { planMessages } from '../../../cluster/i18n/messages/plan.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ServerText } from '../server-text.tsx';
@@ -21,18 +28,21 @@ const verdictIcons = {
   unknown: <CircleHelp size="1.125rem" className="mt-0.5 shrink-0 text-warn" aria-hidden />,
 } as const;
 
+const withOutcome = (step: PlanStep) => ({ ...step, outcome: stepOutcome(step) });
+
 export const DiagnosisResult = memo(function DiagnosisResult({
   diagnosis,
 }: {
   readonly diagnosis: OutageDiagnosis;
 }) {
-  const { verdict, summary, causes, activity, risks, missing, inputs, unrecognized, log } = diagnosis;
+  const { verdict, summary, causes, plan, activity, risks, inputs, unrecognized, log } = diagnosis;
   const [requested, setRequested] = useState<EvidenceLine | null>(null);
   // A new object scrolls the log even if the same line is chosen again.
   const lines = { log, onShow: (line: EvidenceLine) => setRequested({ ...line }) };
+  const missing = missingSteps(diagnosis);
   const missingSection = missing.length > 0 && (
     <Section title={messages.missing}>
-      <StepList steps={missing} />
+      <StepList steps={missing.map(withOutcome)} />
     </Section>
   );
   return (
@@ -55,6 +65,18 @@ export const DiagnosisResult = memo(function DiagnosisResult({
           isFirst={index === 0}
         />
       ))}
+      {plan !== null && (
+        <Section title={planMessages.title}>
+          <ul className="mb-3 list-disc pl-6 text-md marker:text-ink-3 empty:hidden">
+            {uniqueTexts(plan.summary).map((text) => (
+              <li key={String(text)} className="break-words">
+                <ServerText text={text} />
+              </li>
+            ))}
+          </ul>
+          <StepList steps={plan.steps.map(withOutcome)} />
+        </Section>
+      )}
       {activity.length > 0 && (
         <Section title={messages.activity}>
           <ul>

@@ -24,7 +24,7 @@ export function ReportFrame({ page }: { readonly page: string }) {
       {links.map(({ id, container, runbook }) => (
         <Portal.Root key={id} container={container} asChild>
           <span>
-            <RunbookText text={`\`muster doctor ${runbook}\``} />
+            <RunbookText text={`\`muster runbook ${runbook}\``} />
           </span>
         </Portal.Root>
       ))}

@@ -1,4 +1,4 @@
-/** A line of text with inline code, in which `muster doctor PAGE` is a link to that runbook page. */
+/** A line of text with inline code, in which `muster runbook PAGE` is a link to that runbook page. */
 import { isPageName, type PageName } from '../../../cluster/api/runbook.ts';
 import { codeParts } from '../../format/markdown.ts';
 import { classNames } from '../../ui/class-names.ts';
@@ -13,7 +13,7 @@ export function RunbookText(props: { readonly text: string; readonly onOpen?: (p
   return codeParts(props.text).map((part, index) => {
     if (!part.code) return part.text;
     const key = `${index} ${part.text}`;
-    const [, page = ''] = /^muster\s+doctor\s+([\w-]+)$/.exec(part.text) ?? [];
+    const [, page = ''] = /^muster\s+(?:runbook|doctor)\s+([\w-]+)$/.exec(part.text) ?? [];
     return isPageName(page) ? (
       <button
         key={key}

@@ -1,28 +1,24 @@
 /** Turns the evidence into the diagnosis that users see. */
 
 import { pageOfCause } from '../../../api/outage-causes.ts';
-import type {
-  AdviceStep,
-  DiagnosedCause,
-  EvidenceLine,
-  OutageDiagnosis,
-} from '../../../api/outage-diagnosis.ts';
+import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
+import type { PlanStep } from '../../../api/repair-plan.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import {
   diagnosisMessages as messages,
-  diagnosisSteps as texts,
   diagnosisTitles as titles,
 } from '../../../i18n/messages/diagnosis.en.ts';
 import { type Evidence, evidenceLimits } from '../input/evidence.ts';
+import { Planner, type PlanOptions } from '../plan/plan.ts';
 import { deviatingServers } from '../rules/deductions.ts';
 import { findRisks } from '../rules/risks.ts';
+import type { RankedFinding } from '../rules/rule.ts';
 import { rules } from '../rules/rules.ts';
-import { dataPath, step, surveyCommand } from '../rules/steps.ts';
 import { assembleEnsemble, type Ensemble } from '../servers/ensemble.ts';
-import { documentsOf, hasStopped, hostOf, isServing } from '../servers/queries.ts';
+import { dataOf, hasStopped, hostOf, isServing, statusOf } from '../servers/queries.ts';
 import { summarizeActivity } from './activity.ts';
-import { findCauses, type RankedFinding } from './findings.ts';
+import { findCauses } from './findings.ts';
 import { displayed, mergeLogs, serverHistories } from './merged-log.ts';
 import { serverText } from './names.ts';
 
@@ -30,7 +26,7 @@ const causesMax = 50;
 const evidenceLinesMax = 10;
 const lineLengthMax = 500;
 
-export function analyze(evidence: Evidence): OutageDiagnosis {
+export async function analyze(evidence: Evidence, options: PlanOptions): Promise<OutageDiagnosis> {
   const ensemble = assembleEnsemble(evidence);
   // Lists that differ without harm are a risk, and not a cause that has ended.
   const isRisk = ({ cause, isActive }: RankedFinding) =>
@@ -38,7 +34,13 @@ export function analyze(evidence: Evidence): OutageDiagnosis {
   const findings = findCauses(ensemble)
     .filter((finding) => !isRisk(finding))
     .slice(0, causesMax);
-  const causes = findings.map((finding) => describeCause(finding, ensemble));
+  const active = findings.filter(({ isActive }) => isActive);
+  const planner = new Planner(ensemble, evidence, active, options);
+  const isVerified = options.verify.length === 0 ? null : planner.isVerified;
+  const plan = active.length > 0 || isVerified === false ? await planner.plan() : null;
+  const stepsOf = (finding: RankedFinding) =>
+    planner.needsRepair(finding) ? (plan?.steps ?? []) : planner.adviceSteps(finding);
+  const causes = findings.map((finding) => describeCause(finding, finding.isActive ? stepsOf(finding) : []));
   const [first] = causes;
   const verdict = first?.state ?? 'unknown';
   // These can have a deeper cause on the servers whose logs are missing.
@@ -51,13 +53,15 @@ export function analyze(evidence: Evidence): OutageDiagnosis {
   const omission = messages.tooManyParticipants({ limit: evidenceLimits.participants });
   return {
     verdict,
-    summary: summarize(first, { ensemble, evidence }),
+    summary: summarize(first, { ensemble, evidence, isVerified }),
     causes,
+    plan,
+    isVerified,
     risks: findRisks(ensemble).flatMap((risk) =>
       isListed(risk.risk) ? [] : [{ ...risk, evidence: shownLines(risk.evidence) }],
     ),
     activity: summarizeActivity(ensemble),
-    missing: isExplained ? [] : missingEvidence(ensemble),
+    missing: isExplained || isVerified || !lacksEvidence(ensemble) ? [] : planner.evidenceSteps(),
     servers: serverHistories(ensemble),
     inputs: evidence.inputs.map(({ file, kinds }) => ({ file: escapeControls(file), kinds })),
     // The output of a start script is recognized only by the error in it.
@@ -72,20 +76,11 @@ export function analyze(evidence: Evidence): OutageDiagnosis {
   };
 }
 
-function describeCause(finding: RankedFinding, ensemble: Ensemble): DiagnosedCause {
-  const { cause, variant, server, member, values, entries, isActive, consequenceOf } = finding;
+function describeCause(finding: RankedFinding, steps: PlanStep[]): DiagnosedCause {
+  const { cause, variant, member, entries, isActive, consequenceOf } = finding;
   const rule = rules[cause];
   const since = entries[0]?.at ?? null;
   const lastAt = entries.at(-1)?.at ?? null;
-  // A quorum elsewhere must have been serving at the last failure, not only at the first.
-  const situation = {
-    ensemble,
-    server: server?.isServer ? server : undefined,
-    client: finding.scope === 'client' ? server : undefined,
-    member,
-    values,
-    since: lastAt,
-  };
   return {
     cause,
     state: isActive ? 'active' : 'resolved',
@@ -96,7 +91,7 @@ function describeCause(finding: RankedFinding, ensemble: Ensemble): DiagnosedCau
     consequenceOf,
     firstAt: since,
     lastAt,
-    steps: isActive ? [...(variant.steps ?? rule.steps)(situation)] : [],
+    steps,
     page: pageOfCause(cause),
     drill: variant.drill ?? rule.drill,
   };
@@ -123,9 +118,10 @@ function shownLines(lines: readonly EvidenceLine[]): EvidenceLine[] {
 
 function summarize(
   first: DiagnosedCause | undefined,
-  { ensemble, evidence }: { readonly ensemble: Ensemble; readonly evidence: Evidence },
+  { ensemble, evidence, isVerified }: { ensemble: Ensemble; evidence: Evidence; isVerified: boolean | null },
 ): DisplayText {
   if (first?.state === 'active') return first.what;
+  if (isVerified !== null) return isVerified ? messages.verified : messages.notVerified;
   if (evidence.inputs.length === 0) return messages.nothingRecognized;
   const failing = ensemble.servers.filter(
     (server) => server.history.state !== 'unknown' && (!isServing(server) || hasStopped(server, ensemble)),
@@ -135,48 +131,15 @@ function summarize(
   return first === undefined ? messages.noCause : messages.onlyHistory;
 }
 
-function missingEvidence(ensemble: Ensemble): AdviceStep[] {
-  const { servers, voters, voterCount } = ensemble;
-  const logged = servers.filter(({ streams }) => streams.some(({ writer }) => writer === 'server'));
-  const isStandalone = logged.length > 0 && logged.every(({ history }) => history.role === 'standalone');
-  const absent = voters.filter((id) => !logged.some((server) => server.id === id));
-  const lacksLogs = !isStandalone && (absent.length > 0 || logged.length < voterCount);
-  const lacksStart = logged.some(
-    (server) => !isServing(server) && !server.observations.some((it) => it.signature.startsProcess),
-  );
-  const situation = { ensemble, server: servers[0], member: null, values: {}, since: null };
-  const hasAll = (has: (server: (typeof servers)[number]) => boolean) =>
-    servers.length > 0 && servers.every(has);
-  const which =
-    absent.length > 0 && logged.length > 0
-      ? texts.collectLogsOf({ members: absent.join(', ') })
-      : texts.collectLogs;
-  return [
-    ...(lacksLogs || lacksStart
-      ? [
-          step(which, 'journalctl -u zookeeper --since=-1day > zookeeper.log'),
-          step(texts.collectPodLogs, '{ kubectl logs --previous POD; kubectl logs POD; } > POD.log'),
-        ]
-      : []),
-    ...(hasAll((server) => documentsOf(server, 'status').length > 0)
-      ? []
-      : [step(texts.collectStatus, isStandalone ? 'zkServer.sh status' : surveyCommand(situation))]),
-    ...(hasAll(({ settings }) => settings.size > 0)
-      ? []
-      : [step(texts.collectConfiguration, `cp conf/zoo.cfg* ${dataPath(situation, 'myid')} EVIDENCE/`)]),
-    ...(hasAll((server) => documentsOf(server, 'listedFile').length > 0)
-      ? []
-      : [
-          step(
-            texts.collectListing,
-            `{ ls -l ${dataPath(situation, 'version-2')}; df -h ${dataPath(situation)}; } > listing.txt`,
-          ),
-        ]),
-  ];
+/** A server that is serving can still lack writes, which only the data of all servers shows. */
+function lacksEvidence({ servers, voterCount }: Ensemble): boolean {
+  const count = Math.max(...servers.map(({ listed }) => listed?.all.length ?? voterCount), 1);
+  return servers.filter((server) => dataOf(server) !== null && statusOf(server) !== undefined).length < count;
 }
 
 function hostNames(ensemble: Ensemble): string[] {
-  const names = ensemble.participants.flatMap(({ observations, streams, documents, settings }) => [
+  const names = ensemble.participants.flatMap(({ observations, streams, documents, settings, manifest }) => [
+    ...['name', 'host', 'namespace'].map((name) => manifest?.values[name]),
     ...[...streams, ...documents].map(({ label }) => label),
     ...observations.flatMap(({ values }) => [values['host'], values['hostName'], values['serverHost']]),
     ...[...settings].flatMap(

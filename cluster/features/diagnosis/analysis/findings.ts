@@ -2,7 +2,7 @@
 
 import { type OutageCause, outageCauses } from '../../../api/outage-causes.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
-import type { ErrorSignature, Finding } from '../rules/rule.ts';
+import type { ErrorSignature, Finding, RankedFinding } from '../rules/rule.ts';
 import { rules } from '../rules/rules.ts';
 import { cached } from '../servers/cached.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
@@ -11,13 +11,9 @@ import { normalName } from '../servers/owners.ts';
 import { evidenceOf, hostOf, isServing, serverWithId, signsOf } from '../servers/queries.ts';
 import { signs } from '../servers/signs.ts';
 import { isAboutFollower, isFromServer } from './attribution.ts';
-import { compareFindings, explains, isUnplaced } from './ranking.ts';
+import { compareFindings, explains, isUnplaced, stopsServer } from './ranking.ts';
 import { isResolved } from './recovery.ts';
 import { unexplainedErrors } from './unexplained.ts';
-
-export interface RankedFinding extends Finding {
-  readonly consequenceOf: OutageCause | null;
-}
 
 const causeOfSignature = new Map<Signature, OutageCause>(
   outageCauses.flatMap((cause) => rules[cause].signatures.map((signature) => [signature, cause] as const)),
@@ -41,8 +37,14 @@ export function findCauses(ensemble: Ensemble): readonly RankedFinding[] {
     }),
   );
   const known = [...logged, ...deduced];
+  const all = [...known, ...unexplainedErrors(ensemble, known)];
+  const isExplained = (down: Finding) =>
+    down.cause === 'serverDown' &&
+    all.some(
+      (other) => other !== down && other.isActive && other.server === down.server && stopsServer(other),
+    );
   // Of two servers with the same cause, the one that more evidence names comes first.
-  const ranked = mergeFindings([...known, ...unexplainedErrors(ensemble, known)].sort(compareFindings)).sort(
+  const ranked = mergeFindings(all.filter((finding) => !isExplained(finding)).sort(compareFindings)).sort(
     (a, b) => compareFindings(a, b) || b.evidence.length - a.evidence.length,
   );
   return ranked.map((finding, index) => ({

@@ -33,6 +33,7 @@ export const stopsServer = ({ scope }: Finding): boolean => scope === 'startup' 
 
 export function explains(earlier: Finding, later: Finding): boolean {
   if (earlier.cause === later.cause || earlier.isActive !== later.isActive) return false;
+  if (['contradictoryEvidence', 'quorumLacksTransactions'].includes(later.cause)) return false;
   if (later.scope === 'quorum') return true;
   if (rules[later.cause].followsServerFaults && earlier.scope !== 'client') return !earlier.variant.isSymptom;
   if (earlier.scope === 'client' && earlier.server !== later.server) return false;

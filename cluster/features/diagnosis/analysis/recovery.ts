@@ -11,6 +11,7 @@ import {
   serverWithId,
   servingVoters,
   signsOf,
+  statusOf,
 } from '../servers/queries.ts';
 import { type Sign, signOf } from '../servers/signs.ts';
 
@@ -54,7 +55,9 @@ function isSuperseded({ last, later }: LastError): boolean {
 }
 
 /** Every voter has answered `srvr` with its role, even if it is not known which response is whose. */
-const haveAllResponded = ({ ensemble }: LastError): boolean =>
+const haveAllResponded = ({ ensemble, reporter }: LastError): boolean =>
+  statusOf(reporter)?.mode !== null &&
+  !documentsOf(reporter, 'outdatedStatus').length &&
   servingVoters(ensemble).filter(hasResponded).length >= ensemble.voterCount;
 
 function isProcessRecovered(error: LastError): boolean {

@@ -111,6 +111,8 @@ export class DocumentReader {
         facts.push({ ...base, kind: 'volume', mount, isFull: percent === '100' || Number(available) === 0 });
       else if (role !== undefined) facts.push({ ...base, kind: 'status', mode: role, zxid });
       else if (notServing.test(text)) facts.push({ ...base, kind: 'status', mode: null, zxid: null });
+      const [last, count] = [facts.at(-1), /^Node count: (\d+)/.exec(text)?.[1]];
+      if (last?.kind === 'status' && count !== undefined) last.znodes ??= Number(count);
       zxid = /^Zxid: 0x/.test(text) ? Number(text.slice('Zxid: '.length)) : null;
       previous = text;
     }

@@ -3,12 +3,11 @@ import type { EvidenceLine, InputKind } from '../../../api/outage-diagnosis.ts';
 import type { ProcessLogLevel } from '../../../api/process-logs.ts';
 import type { Assignment } from '../../../control/drivers/zookeeper/properties.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import type { ServerData } from '../servers/server-data.ts';
 
 export const evidenceLimits = {
   /** All text after decompression. */
   totalBytes: 64 * 2 ** 30,
-  /** The snapshots and transaction logs of one folder. */
-  dataFolderBytes: 2 * 2 ** 30,
   /** The rest of a longer line is ignored. */
   lineLength: 32 * 1024,
   /** The containers, pods or programs in one file. Further ones are read as one. */
@@ -144,6 +143,7 @@ export interface StatusResponse extends Fact {
   readonly kind: 'status';
   readonly mode: string | null;
   readonly zxid: number | null;
+  znodes?: number;
 }
 
 /** A snapshot, transaction log or epoch file in a listing or a data directory. */
@@ -164,10 +164,26 @@ export type Document =
   | StatusResponse
   | ListedFile
   | FileDamage
+  | ServerData
+  /** A response that is older than its server's log or files. */
+  | (Fact & { readonly kind: 'outdatedStatus' })
   | (Fact & { readonly kind: 'myid'; readonly id: number | null })
   | (Fact & { readonly kind: 'volume'; readonly mount: string; readonly isFull: boolean });
 
+/** What the script of `muster collect` found out about the server whose files start with `folder`. */
+export interface Manifest {
+  readonly folder: string;
+  readonly values: Values;
+}
+
 export interface Evidence {
+  /** The operator states that all servers are stopped, and that all their data files are included. */
+  readonly isStopped: boolean;
+  readonly manifests: Map<string, Manifest>;
+  /** Copies whose transactions the servers must hold. */
+  readonly earlierCopies: ServerData[];
+  /** The lines of `/zookeeper/config` in the newest data. */
+  readonly storedServerLines: string[];
   readonly streams: LogStream[];
   readonly documents: Document[];
   readonly inputs: { readonly file: string; readonly kinds: InputKind[] }[];

@@ -1,16 +1,21 @@
 /** The content of a saved diagnosis, independent of its format. Every text from the input is redacted here. */
-import type {
-  AdviceStep,
-  DiagnosedCause,
-  EvidenceLine,
-  OutageDiagnosis,
-} from '../../../api/outage-diagnosis.ts';
+import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
+import type { PlanStep } from '../../../api/repair-plan.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { inChinese } from '../../../i18n/chinese.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../i18n/messages/diagnosis-report.en.ts';
+import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { hostReplacer } from './hosts.ts';
-import { causeFacts, isSummaryRepeated, kindsText, locationText } from './labels.ts';
+import {
+  causeFacts,
+  isSummaryRepeated,
+  kindsText,
+  locationText,
+  missingSteps,
+  stepOutcome,
+  stepTitle,
+} from './labels.ts';
 import { layOutRoleChart, type RoleChart } from './role-chart.ts';
 import { secretRemover, withoutContinuedSecrets } from './secrets.ts';
 
@@ -25,7 +30,11 @@ export type Block =
   | { readonly kind: 'list'; readonly items: readonly string[] }
   | {
       readonly kind: 'steps';
-      readonly steps: readonly { readonly text: string; readonly command: string | null }[];
+      readonly steps: readonly {
+        readonly text: string;
+        readonly command: string | null;
+        readonly outcome: string;
+      }[];
     }
   | {
       readonly kind: 'lines';
@@ -71,7 +80,8 @@ export function reportBlocks(diagnosis: OutageDiagnosis, options: ReportOptions)
 }
 
 function blocksOf(diagnosis: OutageDiagnosis, write: Writer): readonly Block[] {
-  const { summary, causes, activity, risks, missing, inputs, unrecognized } = diagnosis;
+  const { summary, causes, plan, activity, risks, inputs, unrecognized } = diagnosis;
+  const missing = missingSteps(diagnosis);
   const section = (title: DisplayText, isPresent: boolean, blocks: readonly Block[]): readonly Block[] =>
     isPresent ? [{ kind: 'heading', text: write.label(title) }, ...blocks] : [];
   const fileItem = (file: string, detail: string) =>
@@ -79,6 +89,10 @@ function blocksOf(diagnosis: OutageDiagnosis, write: Writer): readonly Block[] {
   return [
     ...(isSummaryRepeated(diagnosis) ? [] : [{ kind: 'paragraph', text: write.text(summary) } as const]),
     ...causes.flatMap((cause) => causeBlocks(cause, causes, write)),
+    ...section(planMessages.title, plan !== null, [
+      ...(plan?.summary ?? []).map((text): Block => ({ kind: 'paragraph', text: write.text(text) })),
+      stepsBlock(plan?.steps ?? [], write),
+    ]),
     ...section(
       messages.activity,
       activity.length > 0,
@@ -112,7 +126,7 @@ function causeBlocks(
   causes: readonly DiagnosedCause[],
   write: Writer,
 ): readonly Block[] {
-  const { state, title, what, steps, evidence, page, drill } = cause;
+  const { state, title, what, evidence, page, drill } = cause;
   const subsection = (text: DisplayText, blocks: readonly Block[]): readonly Block[] =>
     blocks.length === 0 ? [] : [{ kind: 'subheading', text: write.label(text) }, ...blocks];
   const references = [messages.runbook({ page }), ...(drill === null ? [] : [messages.drill({ drill })])];
@@ -120,18 +134,18 @@ function causeBlocks(
     { kind: 'heading', text: write.text(title) },
     { kind: 'note', text: [messages[state], ...causeFacts(cause, causes)].map(write.text).join(' · ') },
     { kind: 'paragraph', text: write.text(what) },
-    ...subsection(messages.steps, steps.length === 0 ? [] : [stepsBlock(steps, write)]),
     ...subsection(messages.evidence, evidenceBlocks(evidence, write)),
     { kind: 'note', text: references.map(write.label).join(' · ') },
   ];
 }
 
-function stepsBlock(steps: readonly AdviceStep[], write: Writer): Block {
+function stepsBlock(steps: readonly PlanStep[], write: Writer): Block {
   return {
     kind: 'steps',
-    steps: steps.map(({ text, command }) => ({
-      text: write.text(text),
-      command: command === null ? null : write.text(command),
+    steps: steps.map((step) => ({
+      text: write.text(stepTitle(step)),
+      command: step.command && write.text(step.command),
+      outcome: write.text(stepOutcome(step)),
     })),
   };
 }

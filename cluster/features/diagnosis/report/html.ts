@@ -51,8 +51,8 @@ function renderBlock(block: Block, localize: Localize): Html {
       return html`<ul>${block.items.map((item) => html`<li>${withCode(item)}</li>`)}</ul>`;
     case 'steps':
       return html`<ol>${block.steps.map(
-        ({ text, command }) =>
-          html`<li>${withCode(text)}${command === null ? '' : html`<pre><code>${command}</code></pre>`}</li>`,
+        ({ text, command, outcome }) =>
+          html`<li>${withCode(text)}${command === null ? '' : html`<pre><code>${command}</code></pre>`}<p class="quiet">${withCode(outcome)}</p></li>`,
       )}</ol>`;
     case 'lines':
       return html`<div class="lines" lang="en">${block.lines.map(

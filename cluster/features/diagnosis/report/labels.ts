@@ -7,8 +7,10 @@ import type {
   OutageDiagnosis,
   ServerHistory,
 } from '../../../api/outage-diagnosis.ts';
-import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import type { PlanStep } from '../../../api/repair-plan.ts';
+import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../i18n/messages/diagnosis-report.en.ts';
+import { planMessages } from '../../../i18n/messages/plan.en.ts';
 
 export function locationText({ file, line }: Pick<EvidenceLine, 'file' | 'line'>): string {
   return line === null ? file : `${file}:${line}`;
@@ -48,3 +50,18 @@ export function causeFacts(cause: DiagnosedCause, causes: readonly DiagnosedCaus
 export function letters(index: number): string {
   return `${index < 26 ? '' : letters(Math.floor(index / 26) - 1)}${String.fromCharCode(97 + (index % 26))}`;
 }
+
+export const stepTitle = ({ place, text }: PlanStep): DisplayText => concatText`${place}: ${text}`;
+
+export const stepOutcome = ({ expect, otherwise }: PlanStep): DisplayText =>
+  joinText(
+    [
+      ...(expect === null ? [] : [planMessages.expected({ text: expect })]),
+      ...(otherwise === null ? [] : [planMessages.failed({ text: otherwise })]),
+    ],
+    ' ',
+  );
+
+/** Empty if the plan collects the evidence anyway. */
+export const missingSteps = ({ plan, missing }: OutageDiagnosis): readonly PlanStep[] =>
+  plan?.steps.some(({ action }) => action === 'collect') ? [] : missing;

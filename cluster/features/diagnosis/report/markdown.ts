@@ -31,10 +31,10 @@ function renderBlock(block: Block, localize: Localize): string {
       return block.items.map((item) => `* ${inline(item)}`).join('\n');
     case 'steps':
       return block.steps
-        .map(({ text, command }, index) => {
+        .map(({ text, command, outcome }, index) => {
           const marker = `${index + 1}. `;
           const code = command === null ? '' : `\n\n${indent(fenced(command, 'sh'), marker.length)}`;
-          return `${marker}${inline(text)}${code}`;
+          return `${marker}${inline(text)}${code}${outcome && `\n\n${indent(inline(outcome), marker.length)}`}`;
         })
         .join('\n\n');
     case 'lines': {

@@ -14,16 +14,17 @@ import {
   factOf,
   hasStopped,
   isServing,
+  needsSnapshot,
   serverWithId,
   servingVoters,
   signsOf,
 } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import type { Deduction } from './rule.ts';
-import { copyConfiguration, restart, step, verify } from './steps.ts';
+import { step } from './steps.ts';
 import { connectionRefused } from './system-errors.ts';
 
-type Deduce = (ensemble: Ensemble) => readonly Deduction[];
+export type Deduce = (ensemble: Ensemble) => readonly Deduction[];
 
 /** Applies a check of one server's files, unless that server is serving and so disproves it. */
 const ownFiles =
@@ -35,16 +36,23 @@ const ownFiles =
     });
 
 /** A server that has reached an election has read its configuration and its data. */
-const hasStarted = ({ history }: Participant): boolean =>
-  ['looking', 'follower', 'leader'].includes(history.role);
+const hasStarted = ({ history, manifest }: Participant): boolean =>
+  manifest?.values['process'] !== 'stopped' && ['looking', 'follower', 'leader'].includes(history.role);
 
 const serverLines = ({ settings }: Participant) =>
   [...settings.values()].filter(({ server }) => server !== null);
 
-export const damagedFiles = (name: RegExp): Deduce =>
-  ownFiles((server) =>
-    documentsOf(server, 'damage').flatMap((file) => (name.test(file.name) ? [file.evidence] : [])),
-  );
+/** A server that is serving has its tree in memory, and finds the damage only at its next start. */
+export const damagedFiles =
+  (name: RegExp): Deduce =>
+  ({ servers }) =>
+    servers.flatMap((server): Deduction[] => {
+      const evidence = documentsOf(server, 'damage').flatMap((file) =>
+        name.test(file.name) ? [file.evidence] : [],
+      );
+      const variant = isServing(server) ? { what: messages.damagedWhileServing } : {};
+      return evidence.length === 0 ? [] : [{ scope: 'startup', server, evidence, ...variant }];
+    });
 
 export const emptyLogs = ownFiles((server) =>
   documentsOf(server, 'listedFile').flatMap(({ name, isEmpty, evidence }) =>
@@ -56,10 +64,10 @@ export const emptyLogs = ownFiles((server) =>
 export const logsWithoutSnapshot = ownFiles((server) => {
   const files = documentsOf(server, 'listedFile');
   const named = (pattern: RegExp) => files.filter(({ name }) => pattern.test(name));
-  const isRequired =
-    !factOf(server, 'version')?.startsWith('3.4') && !server.settings.has('snapshot.trust.empty');
   const isMissing = named(/^snapshot/).length === 0 && named(/Epoch/).length > 0;
-  return isRequired && isMissing && !hasStarted(server) ? named(/^log/).map(({ evidence }) => evidence) : [];
+  return needsSnapshot(server) && isMissing && !hasStarted(server)
+    ? named(/^log/).map(({ evidence }) => evidence)
+    : [];
 });
 
 /** ZooKeeper ignores a truncated snapshot, and then reports that it has none. */
@@ -243,7 +251,7 @@ export const loopbackListeners: Deduce = ({ servers }) =>
       /address \S*\/(?!127\.|0\.)\d+\./.test(entry.text),
     );
     if (remote === undefined) return [];
-    const steps = () => [copyConfiguration, step(texts.bindReachableAddress), restart, verify];
+    const steps = () => [step(texts.bindReachableAddress)];
     return [
       {
         scope: 'peer',

@@ -7,7 +7,6 @@ import type { CauseRule } from './rule.ts';
 import { atStartup, inScript } from './signatures.ts';
 import { step } from './steps.ts';
 
-const startInForeground = step(texts.startInForeground, 'zkServer.sh start-foreground');
 const checkJava = step(texts.checkJava, 'java -version; echo "$JAVA_HOME"');
 const fatal = { isGeneric: true, endsProcess: true } as const;
 /** `/entrypoint.sh: line 7: `, `cp: `, or the error of a container runtime or systemd. */
@@ -26,19 +25,19 @@ export const launchFailed: CauseRule = {
       {
         ...fatal,
         unless: /ZooKeeperMain|FourLetterWordMain|kafka\.Kafka/,
-        steps: () => [step(texts.checkDistribution), startInForeground],
+        steps: () => [step(texts.checkDistribution)],
       },
     ),
     // The launcher translates its message, as in `Fehler: Hauptklasse org.apache.…`.
     ...atStartup(' org.apache.zookeeper.server.quorum.QuorumPeerMain', {
       ...fatal,
       pattern: /^(?:[\p{Lo}\p{Lm}]{2,3}|Fehler|Erreur|Erro|Errore|Error|\ufffd+) ?[:：]/u,
-      steps: () => [step(texts.checkDistribution), startInForeground],
+      steps: () => [step(texts.checkDistribution)],
     }),
     ...atStartup(['UnsupportedClassVersionError', 'NoClassDefFoundError', 'NoSuchMethodError'], {
       ...fatal,
       pattern: /Exception in thread "main"|LinkageError|UnsupportedClassVersion/,
-      steps: () => [checkJava, step(texts.checkDistribution), startInForeground],
+      steps: () => [checkJava, step(texts.checkDistribution)],
     }),
     ...atStartup(
       [
@@ -55,11 +54,11 @@ export const launchFailed: CauseRule = {
         "missing `server' JVM",
         'jdk.internal.platform.cgroupv2',
       ],
-      { ...fatal, steps: () => [checkJava, step(texts.correctJvmOptions), startInForeground] },
+      { ...fatal, steps: () => [checkJava, step(texts.correctJvmOptions)] },
     ),
     ...inScript(['JAVA_HOME is ', 'Unable to locate a Java Runtime', 'No Java runtime present'], {
       pattern: /is not (?:set|defined)|is incorrect|Java [Rr]untime/,
-      steps: () => [checkJava, startInForeground],
+      steps: () => [checkJava],
     }),
     ...inScript(
       [
@@ -96,6 +95,6 @@ export const launchFailed: CauseRule = {
     ...inScript('ermission denied', { pattern: /(?:\.sh|\/java)[\\"]*: [Pp]ermission denied/ }),
   ],
   what: messages.launchFailed,
-  steps: () => [step(texts.correctScript), checkJava, startInForeground],
+  steps: () => [step(texts.correctScript), checkJava],
   drill: null,
 };

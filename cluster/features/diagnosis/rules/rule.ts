@@ -1,9 +1,10 @@
 /** The form of the rule for one cause. */
 
 import type { OutageCause } from '../../../api/outage-causes.ts';
-import type { AdviceStep, EvidenceLine } from '../../../api/outage-diagnosis.ts';
+import type { EvidenceLine } from '../../../api/outage-diagnosis.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import type { Entry, Observation, Signature, Values } from '../input/evidence.ts';
+import type { Site } from '../plan/site.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 
 /**
@@ -24,15 +25,24 @@ export interface Situation {
   readonly client?: Participant | undefined;
   readonly member: number | null;
   readonly values: Values;
-  /** The time of the first evidence. */
-  readonly since: number | null;
+  readonly site: Site | undefined;
+}
+
+/** A step that neither starts a stopped server nor changes its data. Only the plan does that. */
+export interface Advice {
+  readonly text: DisplayText;
+  readonly command: string | null;
+  readonly user?: 'root';
 }
 
 /** Replaces the rule's own text or steps for one variant of its cause. */
 export interface Variant {
   readonly what?: (params: { readonly server: DisplayText }) => DisplayText;
-  readonly steps?: (situation: Situation) => readonly AdviceStep[];
+  readonly steps?: (situation: Situation) => readonly Advice[];
   readonly drill?: string;
+  /** Nothing may be done about it before the servers' data files have been compared. */
+  readonly needsData?: true;
+  readonly isAboutMyid?: true;
   /** The message accompanies many faults, so every other active cause ranks above it. */
   readonly isSymptom?: true;
 }
@@ -70,7 +80,7 @@ export interface Deduction extends Variant {
   readonly evidence: readonly EvidenceLine[];
 }
 
-export interface CauseRule extends Required<Pick<Variant, 'what' | 'steps'>> {
+export interface CauseRule extends Required<Pick<Variant, 'what'>>, Pick<Variant, 'steps' | 'needsData'> {
   readonly signatures: readonly ErrorSignature[];
   /** Returns only causes that are active. */
   readonly deduce?: (ensemble: Ensemble) => readonly Deduction[];
@@ -96,4 +106,8 @@ export interface Finding {
   readonly evidence: readonly EvidenceLine[];
   /** The first and the last occurrences, oldest first. Empty for a deduction. */
   readonly entries: readonly Entry[];
+}
+
+export interface RankedFinding extends Finding {
+  readonly consequenceOf: OutageCause | null;
 }

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { outageCauses } from '../../../api/outage-causes.ts';
-import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
 import { excerpts } from '../testing/excerpts.ts';
 import {
   activeCauses,
@@ -15,8 +14,17 @@ import {
 } from '../testing/outages.ts';
 import { rules } from './rules.ts';
 
-const commandsOf = ({ causes }: OutageDiagnosis) =>
-  causes[0]?.steps.flatMap(({ command }) => command ?? []) ?? [];
+/** The active causes in the evidence that `npm run outages -- --repair` saved, which includes the data. */
+const withData: Readonly<Record<string, readonly string[]>> = {
+  'split-scale-down': ['serverListsDiffer on 1', 'splitBrain on null'],
+  'stale-majority': ['damagedLog on 3', 'quorumLacksTransactions on 3'],
+  'log-gap': ['damagedLog on 1', 'incompleteTree on 1'],
+  'stale-srvr': ['damagedLog on 2', 'damagedLog on 3', 'contradictoryEvidence on null'],
+  'two-volumes-no-myid': ['missingMyid on 1', 'missingMyid on 2', 'serverDown on 3'],
+  'disk-full-purge': ['diskFull on null'],
+  'oversized-record': ['requestTooLarge on null'],
+  'standalone-length-data': ['damagedLog on null'],
+};
 
 const recorded = await clientLogs();
 
@@ -31,11 +39,21 @@ describe('evidence from real servers', () => {
       expect(causes).toContainEqual(expect.objectContaining({ cause, state }));
   });
 
+  it.each(Object.entries(withData))('%s, with its data', async (name, expected) => {
+    const found = activeCauses(
+      await diagnoseAt(fixturePath(`repairs/${name}.tar.gz`), fixturePath('repairs')),
+    );
+    expect(found).toEqual(expected.length === 1 ? expected : expect.arrayContaining([...expected]));
+  });
+
   it.each(outageCauses)('covers %s, whose drill exists', (cause) => {
     expect([
       ...Object.values(expectations).flatMap((expected) =>
         expected.state === 'active' ? [expected.cause] : [],
       ),
+      ...Object.values(withData)
+        .flat()
+        .map((found) => found.split(' ')[0]),
       ...[...recorded.keys()].map((name) => name.split('-')[0]),
     ]).toContain(cause);
     const { drill } = rules[cause];
@@ -59,8 +77,8 @@ describe('clients and start scripts', () => {
   it.each([...recorded])('%s', async (name, log) => {
     const cause = await firstCause(log);
     expect(cause?.cause ?? 'none').toBe(name.split('-')[0]);
-    const commands = cause?.steps.map(({ command }) => command).join() ?? '';
-    expect(commands.includes('zkServer.sh')).toBe(/^(?:launch|unexplained|command)/.test(name));
+    const isOnServer = cause?.steps.some(({ runOn }) => runOn === 'server') ?? false;
+    expect(isOnServer).toBe(/^(?:launch|unexplained|command)/.test(name));
   });
 
   it.each(excerpts)('%s gives the cause %s', async (_, cause, text) => {
@@ -125,9 +143,7 @@ describe('reasoning', () => {
     const { verdict, summary, missing } = await diagnoseFiles({ log });
     expect(verdict).toBe('unknown');
     expect(String(summary)).toContain('cannot show that the ensemble is healthy');
-    expect(missing.map(({ command }) => command).join('\n')).toMatch(
-      /journalctl[\s\S]*echo srvr \| nc zk-3 2181/,
-    );
+    expect(missing.map(({ command }) => command).join('\n')).toMatch(/muster collect .*\| ssh zk-3 sh/);
   });
 
   it('ignores the same errors in the log of another program', async () => {
@@ -165,58 +181,5 @@ describe('reasoning', () => {
   ])('finds the cause of %s without any log', async (name, cause) => {
     const files = Object.entries(await outageFiles(name)).filter(([path]) => !path.endsWith('.log'));
     expect(activeCauses(await diagnoseFiles(Object.fromEntries(files)))).toEqual([cause]);
-  });
-});
-
-describe('advice', () => {
-  const clearsData = /\b(?:mv|rm) \S*version-2 /;
-  const damaged = 'damagedLog-checksum-3.6.4';
-
-  it('replaces a server’s data only after a copy, when the others form a quorum', async () => {
-    const commands = commandsOf(await diagnoseFiles(await outageFiles(damaged)));
-    const copy = commands.findIndex((command) => command.startsWith('tar '));
-    expect(copy).toBeGreaterThan(commands.indexOf('zkServer.sh stop'));
-    expect(commands.findIndex((command) => clearsData.test(command))).toBeGreaterThan(copy);
-  });
-
-  it.each<[string, (path: string, text: string) => string | null]>([
-    ['the other servers are missing', (path, text) => (path.startsWith('zk-2') ? text : null)],
-    ['one of them is missing', (path, text) => (path.startsWith('zk-1') ? null : text)],
-    [
-      'their logs are older',
-      (path, text) =>
-        path.startsWith('zk-2') ? text : path.endsWith('.log') ? text.replace(/^2\d{3}/gm, '2001') : null,
-    ],
-    ['their data is older', (_, text) => text.replace(/^Zxid: .*/m, 'Zxid: 0x2')],
-  ])('keeps the data if %s', async (_, change) => {
-    const files = Object.entries(await outageFiles(damaged)).flatMap(([path, text]) => {
-      const changed = change(path, text);
-      return changed === null ? [] : [[path, changed]];
-    });
-    const diagnosis = await diagnoseFiles(Object.fromEntries(files));
-    expect(activeCauses(diagnosis)).toEqual(['damagedLog on 2']);
-    expect(commandsOf(diagnosis).join('\n')).not.toMatch(clearsData);
-    expect(diagnosis.causes[0]?.steps.map(({ text }) => String(text)).join()).toContain(
-      'does not show a healthy quorum',
-    );
-  });
-
-  it('never clears a server whose epoch is above the leader’s', async () => {
-    const diagnosis = await diagnoseFiles(await outageFiles('inconsistentEpochs-acceptedAboveLeader-3.8.4'));
-    expect(commandsOf(diagnosis)).toContain('zkServer.sh stop');
-    expect(commandsOf(diagnosis).join('\n')).not.toMatch(clearsData);
-  });
-
-  it.each([
-    ["/data/$(id); it's", String.raw`'/data/$(id); it'\''s'/version-2`],
-    ['--help', '/path/to/dataDir/version-2'],
-    ['/', '/path/to/dataDir/version-2'],
-    [String.raw`/a\u001b[2J`, '/path/to/dataDir/version-2'],
-  ])('keeps the dataDir %s one argument', async (folder, argument) => {
-    const files = await outageFiles(damaged);
-    const configuration =
-      files['zk-2/zoo.cfg']?.replace(/^dataDir=.*/m, () => `dataDir=${folder}\ndataLogDir=${folder}`) ?? '';
-    const commands = commandsOf(await diagnoseFiles({ ...files, 'zk-2/zoo.cfg': configuration }));
-    expect(commands.find((command) => command.startsWith('mv '))).toContain(`mv ${argument} ${argument}.`);
   });
 });

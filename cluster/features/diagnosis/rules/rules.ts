@@ -1,5 +1,5 @@
 /**
- * The rule for each cause: the messages that show it, as ZooKeeper 3.4 to 3.9 log them, and the steps that repair it.
+ * The rule for each cause: the messages that show it, as ZooKeeper 3.4 to 3.9 log them, and the advice for it.
  * `outageCauses` gives the order from the most fundamental cause.
  */
 
@@ -9,9 +9,18 @@ import {
   diagnosisSteps as texts,
 } from '../../../i18n/messages/diagnosis.en.ts';
 import type { Observation, Values } from '../input/evidence.ts';
-import { documentsOf, hostOf } from '../servers/queries.ts';
+import { dataOf, hostOf } from '../servers/queries.ts';
 import { address, electionPeer } from '../servers/signs.ts';
 import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
+import {
+  contradictions,
+  incompleteTrees,
+  logGaps,
+  oversizedRecords,
+  splitBrains,
+  stoppedServers,
+  writesOutsideQuorum,
+} from './data-deductions.ts';
 import {
   damagedFiles,
   dataVolumes,
@@ -31,7 +40,7 @@ import {
   unlistedIds,
 } from './deductions.ts';
 import { launchFailed } from './launch-rule.ts';
-import type { CauseRule, Situation } from './rule.ts';
+import type { Advice, CauseRule, Situation } from './rule.ts';
 import {
   allOf,
   atStartup,
@@ -46,21 +55,7 @@ import {
   optional,
   withPeer,
 } from './signatures.ts';
-import {
-  argument,
-  copyConfiguration,
-  copyData,
-  dataPath,
-  dataPaths,
-  restart,
-  resynchronizeOr,
-  start,
-  step,
-  stop,
-  surveyCommand,
-  verify,
-  word,
-} from './steps.ts';
+import { argument, askCommand, dataPaths, settingOf, step } from './steps.ts';
 import { addressNotAvailable, noPermission, noSpace, otherWriteError } from './system-errors.ts';
 
 const dataFile = /(?<dataDir>\/[^\s:'"]+?)\/(?:version-2|myid)\b/;
@@ -105,17 +100,34 @@ const hasSessionAfter = (delayMs: number) => (later: Observation, error: Observa
 const hasLargerBuffer = (later: Observation, error: Observation) =>
   Number(later.values['maxBuffer']) > Number(error.values['size']);
 
-const emptyLogName = ({ server }: Situation) =>
-  server &&
-  documentsOf(server, 'listedFile').find(({ name, isEmpty }) => isEmpty && name.startsWith('log.'))?.name;
-const findEmptyLogs = (situation: Situation) =>
-  `find ${dataPath(situation, 'version-2', 'dataLogDir')} -name 'log.*' -size -16c`;
 const peerHost = ({ ensemble, member, values }: Situation) =>
   argument(values['host'] ?? (member === null ? undefined : hostOf(ensemble, member)), 'HOST');
-const raiseBuffer = step(texts.raiseMaxBuffer, 'export JVMFLAGS="$JVMFLAGS -Djute.maxbuffer=BYTES"');
 const findLargeZnodes = step(texts.findLargeZnodes, 'muster du --connection HOST:2181');
-const compareServerLists = step(texts.compareServerLists, "grep -H '^server\\.' conf/zoo.cfg*");
-const writeMyid = (situation: Situation) => step(texts.writeMyid, `echo ID > ${dataPath(situation, 'myid')}`);
+const compareIds = (situation: Situation) =>
+  situation.server && dataOf(situation.server) ? [] : [step(texts.compareIds)];
+
+function changeOwner(situation: Situation): readonly Advice[] {
+  const paths = dataPaths(situation);
+  const user = situation.site?.user;
+  // The folder's owner, from which the user may be known, can be the very mistake.
+  const command = `chown -R ${user === 'root' ? 'USER' : argument(user, 'USER')}: ${paths} && chmod -R u+rwX ${paths}`;
+  return [
+    step(texts.compareOwner, `ls -lnaR ${paths}`),
+    { ...step(texts.changeOwner, command), user: 'root' },
+  ];
+}
+
+function raiseBuffer(situation: Situation): Advice {
+  const { server, site, values } = situation;
+  const size = (server && dataOf(server)?.oversized?.bytes) ?? Number(values['size']);
+  const bytes = (Math.ceil(size / 2 ** 20) + 1) * 2 ** 20;
+  const file =
+    site?.deploymentName === 'apache' && site.home ? argument(`${site.home}/conf/java.env`, '') : null;
+  const command =
+    file && `printf '\\n%s\\n' 'SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Djute.maxbuffer=${bytes}"' >> ${file}`;
+  return { ...step(texts.raiseMaxBuffer({ bytes, ...settingOf(situation, 'jvm') }), command), user: 'root' };
+}
+
 const inspectTls = (situation: Situation) => [
   step(
     texts.inspectCertificate,
@@ -127,14 +139,7 @@ const inspectTls = (situation: Situation) => [
 
 const oversizedRecord: Details = {
   what: messages.recordTooLarge,
-  steps: (situation) => [
-    stop,
-    copyData(situation),
-    raiseBuffer,
-    start,
-    step(texts.otherwiseCorrupt),
-    findLargeZnodes,
-  ],
+  steps: (situation) => [raiseBuffer(situation)],
   drill: 'Z07',
 };
 
@@ -173,18 +178,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       'inconsistentEpochs',
     ],
     what: messages.diskFull,
-    steps: (situation) => [
-      step(texts.findFullVolume, `df -h ${dataPaths(situation).join(' ')}`),
-      step(
-        texts.copyToOtherVolume,
-        `tar -czf /other/volume/zookeeper-data.tar.gz ${dataPaths(situation).join(' ')}`,
-      ),
-      step(texts.freeSpace, 'zkCleanup.sh -n 3'),
-      step(texts.checkForEmptyLog, findEmptyLogs(situation)),
-      restart,
-      verify,
-      step(texts.enableAutopurge),
-    ],
+    steps: (situation) => [step(texts.findFullVolume, `df -h ${dataPaths(situation)}`)],
     drill: 'Z13',
   },
   permissionDenied: {
@@ -224,15 +218,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     ],
     explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
     what: messages.permissionDenied,
-    steps: (situation) => [
-      step(texts.compareOwner, `ls -lnaR ${dataPaths(situation).join(' ')}`),
-      step(
-        texts.changeOwner,
-        `chown -R USER: ${dataPaths(situation).join(' ')} && chmod -R u+rwX ${dataPaths(situation).join(' ')}`,
-      ),
-      restart,
-      verify,
-    ],
+    steps: changeOwner,
     drill: 'Z16',
   },
   outOfMemory: {
@@ -242,20 +228,20 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         isGeneric: true,
         endsProcess: true,
         what: messages.hostOutOfMemory,
-        steps: () => [step(texts.lowerHeap, 'free -m'), start, verify],
+        steps: () => [step(texts.lowerHeap, 'free -m')],
       }),
       ...inProcess(['OOMKilled', 'Out of memory: Kill', "result 'oom-kill'"], {
         isGeneric: true,
         pattern: /OOMKilled|\(java\)|zookeeper/i,
         what: messages.killedForMemory,
+        steps: (situation) => [step(texts.raiseMemoryLimit(settingOf(situation, 'heap')))],
       }),
     ],
     explains: ['damagedSnapshot', 'diskSlow'],
     what: messages.outOfMemory,
     steps: (situation) => [
-      step(texts.raiseHeap, `echo 'SERVER_JVMFLAGS="$SERVER_JVMFLAGS -XmxSIZE"' >> conf/java.env`),
-      restart,
-      step(texts.findGrowth, `muster du --dir ${dataPath(situation)}`),
+      step(texts.raiseHeap(settingOf(situation, 'heap'))),
+      step(texts.findGrowth, 'muster du --dir COPY'),
     ],
     drill: 'Z15',
   },
@@ -265,27 +251,14 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       pattern: allOf(optional(dataFile)),
     }),
     what: messages.missingMyid,
-    steps: (situation) => [
-      step(texts.checkMounted, `ls -la ${dataPath(situation)}`),
-      compareServerLists,
-      writeMyid(situation),
-      start,
-      verify,
-    ],
+    steps: compareIds,
     drill: 'Z12',
   },
   idNotInPeerList: {
     signatures: atStartup(['not in the peer list', 'No QuorumServer correspoding to myid']),
     deduce: unlistedIds,
     what: messages.idNotInPeerList,
-    steps: (situation) => [
-      compareServerLists,
-      writeMyid(situation),
-      copyConfiguration,
-      step(texts.addOwnLine),
-      start,
-      verify,
-    ],
+    steps: compareIds,
     drill: 'Z12',
   },
   duplicateId: {
@@ -293,13 +266,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     deduce: sharedIds,
     explains: ['addressInUse', 'invalidConfiguration', 'serverListsDiffer'],
     what: messages.duplicateId,
-    steps: (situation) => [
-      step(texts.compareIds, `cat ${dataPath(situation, 'myid')}`),
-      step(texts.stopWrongServer, 'zkServer.sh stop'),
-      writeMyid(situation),
-      start,
-      verify,
-    ],
+    steps: compareIds,
     drill: 'Z04',
   },
   invalidConfiguration: {
@@ -312,7 +279,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...atStartup('is not a number', {
         pattern: /serverid .* is not a number/,
         what: messages.invalidMyid,
-        steps: (situation) => [compareServerLists, writeMyid(situation), start, verify],
+        steps: compareIds,
+        isAboutMyid: true,
       }),
       ...atStartup(['Invalid arguments, exiting', 'does not have the form'], { unless: /ConfigException/ }),
       ...atStartup(['Check if dataLogDir and dataDir configuration', "SSL isn't supported in NIOServerCnxn"]),
@@ -335,7 +303,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
           isGeneric: true,
           unless: inClientCode,
           what: messages.unreadableKeyStore,
-          steps: () => [step(texts.openKeyStore, 'keytool -list -keystore FILE'), restart, verify],
+          steps: () => [step(texts.openKeyStore, 'keytool -list -keystore FILE')],
         },
       ),
       ...inScript(['is required', 'environment variable'], {
@@ -345,17 +313,13 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
       ...inScript('o such file or directory', {
         pattern: /^grep: .*\.cfg: /,
-        steps: () => [step(texts.createConfiguration), start, verify],
+        steps: () => [step(texts.createConfiguration)],
       }),
     ],
     deduce: (ensemble) => [...malformedSettings(ensemble), ...reusedPorts(ensemble)],
     explains: ['addressInUse', 'unresolvableHost', 'launchFailed'],
     what: messages.invalidConfiguration,
-    steps: () => [
-      copyConfiguration,
-      step(texts.correctSetting),
-      step(texts.startInForeground, 'zkServer.sh start-foreground'),
-    ],
+    steps: () => [step(texts.correctSetting)],
     drill: 'Z05',
   },
   emptyTransactionLog: {
@@ -370,17 +334,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     deduce: emptyLogs,
     explains: ['damagedLog'],
     what: messages.emptyTransactionLog,
-    steps: (situation) => [
-      stop,
-      copyData(situation),
-      step(texts.findEmptyLog, findEmptyLogs(situation)),
-      step(
-        texts.moveEmptyLog,
-        `mv ${dataPath(situation, `version-2/${emptyLogName(situation) ?? 'log.ZXID'}`, 'dataLogDir')} ~/`,
-      ),
-      start,
-      verify,
-    ],
+    needsData: true,
     drill: 'Z13',
   },
   damagedLog: {
@@ -392,21 +346,18 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         accepts: (values) => !isPlausibleRecord(values),
       }),
     ],
-    deduce: damagedFiles(/^log\./),
+    deduce: (ensemble) => [...damagedFiles(/^log\./)(ensemble), ...logGaps(ensemble)],
     what: messages.damagedLog,
-    steps: resynchronizeOr((situation) => [
-      step(
-        texts.locateDamage,
-        `for log in ${dataPath(situation, 'version-2', 'dataLogDir')}/log.*; do echo "$log"; zkTxnLogToolkit.sh "$log" 2>&1 | grep -E 'CRC|Exception|magic'; done`,
-      ),
-      step(texts.repairLog, 'zkTxnLogToolkit.sh --recover LOG'),
-    ]),
+    needsData: true,
     drill: 'Z01',
   },
   damagedSnapshot: {
     signatures: [
       ...atStartup('Not able to find valid snapshots'),
       ...atStartup(['problem reading snap file', 'Invalid snapshot '], {
+        // ZooKeeper falls back to an older snapshot.
+        holds: (server) => !dataOf(server)?.hasValidSnapshot,
+        isClearedBy: (later) => hasSign('role')(later) || later.signature.keyword.startsWith('Snapshotting'),
         isTolerated: true,
         isGeneric: true,
       }),
@@ -414,7 +365,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     deduce: (ensemble) => [...damagedFiles(/^snapshot\./)(ensemble), ...ignoredSnapshots(ensemble)],
     explains: ['missingSnapshot'],
     what: messages.damagedSnapshot,
-    steps: resynchronizeOr(() => [step(texts.restoreSnapshot)]),
+    needsData: true,
     drill: 'Z02',
   },
   missingSnapshot: {
@@ -423,38 +374,20 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     }),
     deduce: logsWithoutSnapshot,
     what: messages.missingSnapshot,
-    steps: resynchronizeOr(() => [step(texts.trustEmptySnapshot), step(texts.restoreSnapshot)]),
+    needsData: true,
     drill: 'Z02',
   },
   inconsistentEpochs: {
     signatures: [
       ...atStartup(['is older than the last zxid', 'is less than the current epoch']),
       ...atStartup('IOException: Found ', { pattern: /Found .* in .*(?:current|accepted)Epoch/ }),
-      // Clearing this server could destroy the only current data, because the quorum may have started empty.
       ...inProcess(['is less than accepted epoch', 'is less than our accepted epoch'], {
         what: messages.epochAboveLeader,
-        steps: (situation) => [
-          stop,
-          copyData(situation),
-          step(texts.compareWithLeader, surveyCommand(situation)),
-          step(texts.raiseQuorumEpoch),
-          start,
-          verify,
-        ],
       }),
     ],
     deduce: damagedFiles(/Epoch$/),
     what: messages.inconsistentEpochs,
-    steps: resynchronizeOr((situation) => [
-      step(
-        texts.readEpochs,
-        `grep -H . ${dataPath(situation, 'version-2')}/*Epoch; ls ${dataPaths(situation, 'version-2').join(' ')}`,
-      ),
-      step(
-        texts.writeEpochs,
-        `printf EPOCH | tee ${dataPath(situation, 'version-2/currentEpoch')} > ${dataPath(situation, 'version-2/acceptedEpoch')}`,
-      ),
-    ]),
+    needsData: true,
     drill: 'Z03',
   },
   unresolvableHost: {
@@ -486,7 +419,6 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     steps: (situation) => [
       step(texts.resolveName, `getent hosts ${peerHost(situation)}`),
       step(texts.correctName),
-      step(texts.restartIfStuck, 'zkServer.sh restart'),
     ],
     drill: 'Z11',
   },
@@ -515,8 +447,6 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         values['port'] === undefined ? 'ss -ltnp' : `ss -ltnp sport = :${values['port']}`,
       ),
       step(texts.freePort),
-      restart,
-      verify,
     ],
     drill: 'Z04',
   },
@@ -537,14 +467,30 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     ),
     deduce: (ensemble) => [...differingLists(ensemble), ...standaloneMembers(ensemble)],
     what: messages.serverListsDiffer,
-    steps: (situation) => [
-      compareServerLists,
-      copyConfiguration,
-      step(texts.alignServerLists),
-      step(texts.rollingRestart, 'zkServer.sh restart'),
-      step(texts.verifyOneLeader, surveyCommand(situation)),
-    ],
+    explains: ['splitBrain'],
+    needsData: true,
     drill: 'Z05',
+  },
+  splitBrain: {
+    signatures: [],
+    deduce: splitBrains,
+    what: () => messages.splitBrain,
+    needsData: true,
+    drill: 'Z17',
+  },
+  quorumLacksTransactions: {
+    signatures: [],
+    deduce: writesOutsideQuorum,
+    what: messages.quorumLacksTransactions,
+    needsData: true,
+    drill: 'Z18',
+  },
+  incompleteTree: {
+    signatures: [],
+    deduce: incompleteTrees,
+    what: messages.incompleteTree,
+    needsData: true,
+    drill: null,
   },
   tlsHandshake: {
     signatures: [
@@ -574,13 +520,13 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...inClient(tlsErrors, {
         pattern: inClientCode,
         unless: /closed already/,
-        steps: (situation) => [...inspectTls(situation), step(texts.restartChanged)],
+        steps: (situation) => [...inspectTls(situation), step(texts.restartClient)],
         isClearedBy: hasSign('connected'),
       }),
     ],
     explains: ['clientCannotConnect'],
     what: messages.tlsHandshake,
-    steps: (situation) => [...inspectTls(situation), step(texts.rollingRestart, 'zkServer.sh restart')],
+    steps: (situation) => [...inspectTls(situation), step(texts.rollingRestart)],
     drill: null,
   },
   authenticationFailed: {
@@ -619,7 +565,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     steps: () => [
       step(texts.findJaasFile, "ps -ef | grep -o 'java.security.auth.login.config=[^ ]*'"),
       step(texts.alignCredentials),
-      step(texts.restartChanged),
+      step(texts.restartClient),
+      step(texts.rollingRestart),
     ],
     drill: null,
   },
@@ -628,6 +575,10 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...inRequest('Len error', { pattern: /(?:Len error|length of) (?<size>\d+)/, accepts: isRealLength }),
       ...atStartup('Unreasonable length', {
         ...oversizedRecord,
+        what: messages.lengthTooLarge,
+        needsData: true,
+        // With the files, `oversizedRecords` or `damagedLog` says which it is.
+        holds: (server) => dataOf(server) === null,
         pattern: allOf(unreasonableLength, /FileTxnLog|readTxnBytes/),
         accepts: isPlausibleRecord,
       }),
@@ -637,11 +588,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         accepts: isPlausibleRecord,
       }),
     ],
+    deduce: (ensemble) => oversizedRecords(ensemble).map((found) => ({ ...found, ...oversizedRecord })),
     what: messages.requestTooLarge,
     steps: (situation) => [
-      step(texts.findClient, word('cons', situation)),
+      step(texts.findClient, `bash -c '${askCommand('cons', situation.site)}'`),
       step(texts.shrinkRequest),
-      raiseBuffer,
+      raiseBuffer(situation),
     ],
     drill: 'Z14',
   },
@@ -673,11 +625,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       pattern: allOf(optional(/seen zxid (?<seenZxid>0x[\da-f]+)/)),
     }),
     what: messages.zxidBehindClients,
-    steps: (situation) => [
-      step(texts.compareZxids, surveyCommand(situation)),
-      step(texts.findEarlierData, `ls -la ${dataPaths(situation, 'version-2').join(' ')}`),
-      step(texts.restartClients),
-    ],
+    needsData: true,
+    steps: () => [step(texts.findEarlierData), step(texts.restartClients)],
     drill: 'Z10',
   },
   tooManyConnections: {
@@ -689,10 +638,10 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     steps: (situation) => [
       step(
         texts.countConnections,
-        `ss -Htn sport = :${argument(situation.server?.settings.get('clientPort')?.value, '2181')} | awk '{ sub(/:[0-9]+$/, "", $5); print $5 }' | sort | uniq -c`,
+        `ss -Htn sport = :${situation.site?.client.port ?? 2181} | awk '{ sub(/:[0-9]+$/, "", $5); print $5 }' | sort | uniq -c`,
       ),
       step(texts.closeConnections),
-      step(texts.rollingRestart, 'zkServer.sh restart'),
+      step(texts.rollingRestart),
     ],
     drill: 'Z08',
   },
@@ -740,25 +689,24 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     what: messages.syncTimeout,
     steps: (situation) => [
       step(texts.findPause, 'ps -o pid,stat,pcpu,rss -C java; vmstat 1 5'),
-      step(texts.compareSnapshotSize, `ls -lh ${dataPath(situation, 'version-2')}`),
+      step(texts.compareSnapshotSize, `ls -lh ${argument(situation.site?.dataDir, 'DATA_DIR')}/version-2`),
       step(texts.raiseLimits),
-      step(texts.rollingRestart, 'zkServer.sh restart'),
+      step(texts.rollingRestart),
     ],
     drill: 'Z06',
   },
+  serverDown: { signatures: [], deduce: stoppedServers, what: messages.serverDown, drill: 'D01' },
   noQuorum: {
     signatures: [],
     deduce: lostQuorum,
     what: () => messages.noQuorum,
-    steps: (situation) => [
-      step(texts.findRunning, surveyCommand(situation)),
-      step(
-        texts.checkBeforeStart,
-        `ls -l ${dataPath({ ...situation, server: situation.ensemble.servers[0] }, 'version-2')}`,
-      ),
-      step(texts.startStopped, 'zkServer.sh start'),
-    ],
     drill: 'D05',
+  },
+  contradictoryEvidence: {
+    signatures: [],
+    deduce: contradictions,
+    what: () => messages.contradictoryEvidence,
+    drill: null,
   },
   ...clientRules,
   commandNotAllowed: {
@@ -769,18 +717,14 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     what: () => messages.commandNotAllowed,
     steps: ({ values }) => [
       step(texts.allowWord({ word: values['word'] ?? 'ruok' })),
-      step(texts.rollingRestart, 'zkServer.sh restart'),
+      step(texts.rollingRestart),
     ],
     drill: null,
   },
   unexplainedError: {
     signatures: [],
     what: messages.unexplainedError,
-    steps: (situation) => [
-      step(texts.readLastError),
-      copyData(situation),
-      step(texts.startInForeground, 'zkServer.sh start-foreground'),
-    ],
+    steps: () => [step(texts.readLastError)],
     drill: null,
   },
 };

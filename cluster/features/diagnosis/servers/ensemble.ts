@@ -8,12 +8,14 @@ import {
   type Evidence,
   evidenceLimits,
   type LogStream,
+  type Manifest,
   type Observation,
 } from '../input/evidence.ts';
 import type { Group } from './group.ts';
 import { groupEvidence } from './groups.ts';
 import { type History, readHistory } from './history.ts';
 import { copyName } from './owners.ts';
+import type { ServerData } from './server-data.ts';
 import { signOf } from './signs.ts';
 
 export interface Setting extends EvidenceLine {
@@ -35,6 +37,7 @@ export interface Participant {
   readonly settings: ReadonlyMap<string, Setting>;
   /** The ids in its own server list; null if the list is not in the evidence. */
   readonly listed: { readonly voters: readonly number[]; readonly all: readonly number[] } | null;
+  readonly manifest: Manifest | undefined;
   readonly history: History;
   readonly lastAt: number | null;
 }
@@ -49,6 +52,7 @@ export interface Ensemble {
   readonly majority: number;
   /** The files of the servers and clients beyond the limit. */
   readonly omittedFiles: readonly string[];
+  readonly earlierCopies: readonly ServerData[];
 }
 
 export function assembleEnsemble(evidence: Evidence): Ensemble {
@@ -76,6 +80,7 @@ export function assembleEnsemble(evidence: Evidence): Ensemble {
     servers,
     voters,
     voterCount,
+    earlierCopies: evidence.earlierCopies,
     majority: majorityOf(voterCount),
     omittedFiles: [...new Set(omitted.map(({ file }) => file))],
   };
@@ -108,11 +113,12 @@ export function mostCommon(lists: readonly (readonly number[])[]): readonly numb
 }
 
 function describe(group: Group, name: string): Participant {
-  const { streams } = group;
-  const documents = withoutCopies(group.documents);
+  const { streams, manifest } = group;
   const observations = streams
     .flatMap((stream) => stream.observations)
     .sort((a, b) => (a.entry.at ?? 0) - (b.entry.at ?? 0));
+  const documents =
+    manifest === undefined ? markOutdated(withoutCopies(group.documents), observations) : group.documents;
   const settings = readSettings(documents.filter((document) => document.kind === 'configuration'));
   const lines = [...settings.values()].flatMap(({ server }) => server ?? []);
   const idsOf = (servers: typeof lines) => servers.map(({ id }) => id).sort((a, b) => a - b);
@@ -128,7 +134,9 @@ function describe(group: Group, name: string): Participant {
   return {
     id: group.id,
     name,
+    manifest,
     isServer:
+      manifest !== undefined ||
       streams.some(({ writer }) => writer === 'server' || writer === 'script') ||
       documents.some(({ kind }) => kind !== 'volume') ||
       (hasServerSigns &&
@@ -144,6 +152,25 @@ function describe(group: Group, name: string): Participant {
     history: readHistory(observations, documents.findLast((document) => document.kind === 'status') ?? null),
     lastAt: times.length === 0 ? null : Math.max(...times),
   };
+}
+
+/** A response that was saved by hand is taken to be the latest evidence, unless the log or the files disprove that. */
+function markOutdated(
+  documents: readonly Document[],
+  observations: readonly Observation[],
+): readonly Document[] {
+  if (!documents.some(({ kind }) => kind === 'status')) return documents;
+  const { loggedState } = readHistory(observations, null);
+  const hasFailed = loggedState === 'down' || loggedState === 'notServing';
+  const isDamaged = documents.some(({ kind }) => kind === 'damage');
+  const logged = observations.findLast(({ values }) => values['zxid'] !== undefined)?.values['zxid'] ?? '0';
+  const last =
+    documents.find((document) => document.kind === 'data')?.lastZxid ?? Number.parseInt(logged, 16);
+  return documents.map((document) => {
+    if (document.kind !== 'status' || document.mode === null || loggedState === 'serving') return document;
+    const signs = [hasFailed, isDamaged, (document.zxid ?? last) < last];
+    return signs.filter(Boolean).length > 1 ? { ...document, kind: 'outdatedStatus' } : document;
+  });
 }
 
 /** Operators keep copies of a data directory beside the one that the server reads. */

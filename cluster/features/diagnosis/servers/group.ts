@@ -1,5 +1,5 @@
 /** The logs and documents of one server or client, with the facts that distinguish it from another. */
-import type { Document, Entry, LogStream } from '../input/evidence.ts';
+import type { Document, Entry, LogStream, Manifest } from '../input/evidence.ts';
 
 export const entriesOf = ({ observations, entries }: LogStream): readonly Entry[] => [
   ...observations.map(({ entry }) => entry),
@@ -13,6 +13,7 @@ export class Group {
   readonly documents: Document[] = [];
   /** Set when the groups are merged. */
   id: number | null = null;
+  manifest: Manifest | undefined;
   readonly #kinds = new Set<Document['kind']>();
   readonly #startTimes = new Set<number | null>();
   readonly #configFiles = new Set<string | undefined>();
@@ -44,7 +45,7 @@ export class Group {
   isOtherServer(other: Group): boolean {
     const bothHave = (kind: Document['kind']) => this.#kinds.has(kind) && other.#kinds.has(kind);
     const areInOneFile = this.#labelledFile !== undefined && this.#labelledFile === other.#labelledFile;
-    if (bothHave('myid') || areInOneFile) return true;
+    if ((this.manifest && other.manifest) || bothHave('myid') || areInOneFile) return true;
     return this.#hasOtherStarts(other) && (bothHave('configuration') || this.#overlaps(other));
   }
 

@@ -1,11 +1,35 @@
 /** Decides which logs and documents belong to the same server or client. */
 import { parseServerSetting } from '../../../base/server-setting.ts';
-import { type Document, type Evidence, evidenceLimits, type LogStream } from '../input/evidence.ts';
+import { manifestOf } from '../collect/manifest.ts';
+import {
+  type Document,
+  type Evidence,
+  evidenceLimits,
+  type LogStream,
+  type Origin,
+} from '../input/evidence.ts';
 import { entriesOf, Group } from './group.ts';
 import { normalName, ownerNames, withoutRotation } from './owners.ts';
 
 export function groupEvidence(evidence: Evidence): readonly Group[] {
-  return shareConfiguration(mergeById(groupByOwner(evidence)));
+  const collected = new Map(
+    [...evidence.manifests.values()].map((manifest) => [
+      manifest,
+      Object.assign(new Group(manifest.values['name'] ?? manifest.folder), { manifest }),
+    ]),
+  );
+  const groupOf = ({ file }: Origin) => {
+    const manifest = manifestOf(evidence, file);
+    return manifest && collected.get(manifest);
+  };
+  for (const stream of evidence.streams) groupOf(stream)?.add({ streams: [stream] });
+  for (const document of evidence.documents) groupOf(document)?.add({ documents: [document] });
+  const isLoose = (origin: Origin) => groupOf(origin) === undefined;
+  const loose = groupByOwner({
+    streams: evidence.streams.filter(isLoose),
+    documents: evidence.documents.filter(isLoose),
+  });
+  return shareConfiguration(mergeById([...collected.values(), ...loose]));
 }
 
 function lastIdOf(streams: readonly LogStream[]): number | null {
@@ -22,7 +46,7 @@ function idOf({ streams, documents }: Group): number | null {
   return lastIdOf(streams) ?? written[0] ?? (Number(reported?.value) || null);
 }
 
-function groupByOwner({ streams, documents }: Evidence): readonly Group[] {
+function groupByOwner({ streams, documents }: Pick<Evidence, 'streams' | 'documents'>): readonly Group[] {
   const ownerOf = ownerNames([...streams, ...documents], (file) =>
     'kind' in file ? (file.kind === 'myid' ? file.id : null) : lastIdOf([file]),
   );
@@ -53,12 +77,17 @@ function groupByOwner({ streams, documents }: Evidence): readonly Group[] {
   }
   for (const inFile of listsBy(documents, ({ file, label }) => `${label} ${file}`).values()) {
     // A file with the responses of several servers does not say whose each one is.
-    const responses = inFile.filter(({ kind }) => kind === 'status');
-    const suffixes = new Map(
-      responses.length > 2 ? responses.map((response, index) => [response, String(index)]) : [],
-    );
-    for (const document of inFile)
-      groupOf(ownerOf(document), suffixes.get(document)).add({ documents: [document] });
+    const responses = inFile.filter((document) => document.kind === 'status');
+    const modes = new Set(responses.flatMap(({ mode }) => mode ?? []));
+    const filtered = responses.filter(({ zxid, znodes }) => zxid !== null && znodes === undefined);
+    const isSurvey = responses.length > 2 || modes.size > 1 || (responses.length > 1 && filtered.length > 0);
+    for (const [index, document] of inFile.entries()) {
+      const isAnonymous = isSurvey && document.kind === 'status' && document.label === '';
+      const group = isAnonymous
+        ? groupOf(`response in ${document.file}`, `${document.file} ${index}`)
+        : groupOf(ownerOf(document));
+      group.add({ documents: [document] });
+    }
   }
   return [...groups.values()];
 }

@@ -5,6 +5,7 @@ import type { Document, Observation } from '../input/evidence.ts';
 import { connectionRefused } from '../rules/system-errors.ts';
 import { cached } from './cached.ts';
 import type { Ensemble, Participant } from './ensemble.ts';
+import type { ServerData } from './server-data.ts';
 import { type Sign, signOf } from './signs.ts';
 
 export const isServing = ({ history }: Participant): boolean => history.state === 'serving';
@@ -14,6 +15,17 @@ export function documentsOf<Kind extends Document['kind']>({ documents }: Partic
     (document): document is Extract<Document, { kind: Kind }> => document.kind === kind,
   );
 }
+
+export const statusOf = (server: Participant) => documentsOf(server, 'status').at(-1);
+
+/** Null unless the evidence has exactly one whole copy of the server's data. */
+export function dataOf(server: Participant): ServerData | null {
+  const [data, other] = documentsOf(server, 'data');
+  return data?.isWhole && other === undefined ? data : null;
+}
+
+export const needsSnapshot = (server: Participant): boolean =>
+  !factOf(server, 'version')?.startsWith('3.4') && !server.settings.has('snapshot.trust.empty');
 
 /** The server has answered `srvr` with its role. */
 export const hasResponded = (server: Participant): boolean =>
@@ -52,6 +64,8 @@ const lastRefusedAt = cached(({ servers }: Ensemble, id: number): number =>
 /** A server that is killed logs nothing, so only its peers show that it has stopped. */
 export function hasStopped(server: Participant, ensemble: Ensemble): boolean {
   const { id, lastAt, history } = server;
+  const process = server.manifest?.values['process'];
+  if (process !== undefined) return process === 'stopped';
   if (history.state === 'down') return true;
   return id !== null && lastAt !== null && !hasResponded(server) && lastRefusedAt(ensemble, id) > lastAt;
 }
@@ -59,7 +73,7 @@ export function hasStopped(server: Participant, ensemble: Ensemble): boolean {
 /** The voters other than `except` that are known to be serving in a quorum. */
 export function servingVoters(ensemble: Ensemble, except?: Participant): readonly Participant[] {
   return ensemble.servers.filter((server) => {
-    const role = documentsOf(server, 'status').at(-1)?.mode ?? server.history.role;
+    const role = statusOf(server)?.mode ?? server.history.role;
     const isVoter = role === 'leader' || role === 'follower';
     return server !== except && isVoter && isServing(server) && !hasStopped(server, ensemble);
   });

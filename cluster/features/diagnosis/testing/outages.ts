@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
-import { diagnosePaths } from '../worker/diagnose.ts';
+import { type DiagnosisOptions, diagnosePaths } from '../worker/diagnose.ts';
 import { archiveTexts } from './archive-texts.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -47,13 +47,18 @@ export function writeEvidence(files: Files): string {
   return folder;
 }
 
-export async function diagnoseAt(path: string, relativeTo = path): Promise<OutageDiagnosis> {
-  const diagnosis = await diagnosePaths([path], { relativeTo });
+export async function diagnoseAt(
+  path: string,
+  relativeTo = path,
+  options: DiagnosisOptions = {},
+): Promise<OutageDiagnosis> {
+  const diagnosis = await diagnosePaths([path], { relativeTo, ...options });
   if (!diagnosis.ok) throw new Error(String(diagnosis.error.what));
   return diagnosis.value;
 }
 
-export const diagnoseFiles = (files: Files): Promise<OutageDiagnosis> => diagnoseAt(writeEvidence(files));
+export const diagnoseFiles = (files: Files, options?: DiagnosisOptions): Promise<OutageDiagnosis> =>
+  diagnoseAt(writeEvidence(files), undefined, options);
 
 /** For example `diskFull on 2`. */
 export const activeCauses = ({ causes }: OutageDiagnosis): readonly string[] =>

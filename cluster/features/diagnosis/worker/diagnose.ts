@@ -1,5 +1,10 @@
 /** Reads logs, configuration files and data directories, and diagnoses the outage that they show. */
 
+import { randomUUID } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { hostname, tmpdir } from 'node:os';
+import { join, relative, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiError } from '../../../api/errors.ts';
 import type { InputKind, OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
@@ -8,21 +13,34 @@ import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisErrors, diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
 import { inputLimits, listFiles, readFile, type Source, TooMuchInput } from '../../tree-files/input-files.ts';
+import { Refusal } from '../../tree-files/worker/unusable-file.ts';
 import { analyze } from '../analysis/analyze.ts';
 import { allSignatures } from '../analysis/findings.ts';
+import { isManifest, readManifest } from '../collect/manifest.ts';
 import {
   type Document,
   type Evidence,
   evidenceLimits,
   type LogStream,
+  type Manifest,
   type StatusResponse,
 } from '../input/evidence.ts';
 import { KeywordSearch } from '../input/keywords.ts';
 import { TextReader } from '../input/text-reader.ts';
 import { serverName } from '../input/writers.ts';
-import { DataFolders, dataFileOf } from './data-folders.ts';
+import type { MemberOptions } from '../plan/members.ts';
+import { compareData } from './compare-data.ts';
+import { DataFolders, isDataFile, readEarlierCopies } from './data-folders.ts';
+import { recoveryPreviewer } from './preview-recovery.ts';
 
-export interface DiagnosisOptions {
+export interface DiagnosisOptions extends MemberOptions {
+  /** Earlier copies of the data, whose transactions the servers must hold. */
+  readonly verify?: readonly string[] | undefined;
+  readonly survivor?: string | undefined;
+  /** All servers are stopped, and the input has all their data files. */
+  readonly stopped?: boolean | undefined;
+  /** Describes servers whose files are read in place. */
+  readonly manifests?: readonly Manifest[];
   /** Files are named relative to this folder. */
   readonly relativeTo?: string;
   /** Where the data directories in archives are copied for checking. */
@@ -40,12 +58,46 @@ export async function diagnosePaths(
   paths: readonly string[],
   options: DiagnosisOptions = {},
 ): Promise<Result<OutageDiagnosis, ApiError>> {
-  const evidence: Evidence = { streams: [], documents: [], inputs: [], unrecognized: [] };
-  const dataFolders = new DataFolders(evidence, options.temporaryFolder);
+  const evidence: Evidence = {
+    isStopped: options.stopped === true,
+    manifests: new Map(options.manifests?.map((manifest) => [manifest.folder, manifest])),
+    earlierCopies: [],
+    storedServerLines: [],
+    streams: [],
+    documents: [],
+    inputs: [],
+    unrecognized: [],
+  };
+  const { relativeTo, verify = [] } = options;
+  const temporary = join(options.temporaryFolder ?? tmpdir(), `muster-diagnosis-${randomUUID()}`);
+  const dataFolders = new DataFolders(evidence, join(temporary, 'servers'));
   try {
-    await readEvidence(paths, { evidence, dataFolders, options });
-    await dataFolders.survey();
+    const isRepeatable = await readEvidence(paths, { evidence, dataFolders, options });
+    evidence.documents.push(...(options.responses ?? []));
+    const earlier = await readEarlierCopies(verify, join(temporary, 'earlier'));
+    if (verify.length > 0 && earlier.length === 0) return fail(diagnosisErrors.noEarlierData());
+    const copies = [...dataFolders.copies(), ...earlier];
+    if (copies.length > 0) await compareData(copies, evidence);
+    // An upload is named by the files that the user chose.
+    const named =
+      relativeTo === undefined
+        ? paths
+        : paths.flatMap((path) => relative(relativeTo, path) || readdirSync(path));
+    const inputs = [...paths, ...verify].map((path) => resolve(path));
+    const plan = {
+      paths: isRepeatable ? named : [],
+      verify,
+      folder: newFolder(named),
+      localHost: hostname(),
+      previewRecovery: isRepeatable
+        ? recoveryPreviewer(inputs, { temporaryFolder: join(temporary, 'recovery') })
+        : null,
+    };
+    return ok(await analyze(evidence, { ...options, ...plan }));
   } catch (failure) {
+    if (failure instanceof Refusal) return fail(failure.error);
+    if (failure instanceof TooMuchInput && failure.cause !== undefined)
+      return fail(diagnosisErrors.unreadablePath({ problem: errorText(failure.cause) }));
     if (failure instanceof TooMuchInput)
       return fail(
         diagnosisErrors.tooMuchInput({
@@ -56,12 +108,19 @@ export async function diagnosePaths(
     if (!(failure instanceof Error && 'syscall' in failure)) throw failure;
     return fail(diagnosisErrors.unreadablePath({ problem: errorText(failure) }));
   } finally {
-    await dataFolders.removeCopies();
+    await rm(temporary, { recursive: true, force: true });
   }
-  evidence.documents.push(...(options.responses ?? []));
-  return ok(analyze(evidence));
 }
 
+/** Each round of evidence gets the next number. */
+function newFolder(paths: readonly string[]): string {
+  const used = paths.map((path) => Number(/evidence-(\d{1,6})\b/.exec(path)?.[1] ?? 0));
+  let number = Math.max(0, ...used) + 1;
+  while (existsSync(`evidence-${number}`)) number += 1;
+  return `evidence-${number}`;
+}
+
+/** Returns whether the input can be read again. */
 async function readEvidence(
   paths: readonly string[],
   {
@@ -69,7 +128,7 @@ async function readEvidence(
     dataFolders,
     options,
   }: { evidence: Evidence; dataFolders: DataFolders; options: DiagnosisOptions },
-): Promise<void> {
+): Promise<boolean> {
   const reject = (file: string, reason: DisplayText) => {
     if (evidence.unrecognized.push({ file, reason }) > inputLimits.files) throw new TooMuchInput();
   };
@@ -90,8 +149,8 @@ async function readEvidence(
     fileCount += 1;
     if (fileCount > inputLimits.files) throw new TooMuchInput();
     const source = { ...stored, chunks: counted(stored.chunks) };
-    const dataFile = dataFileOf(source);
-    return dataFile === null ? readText(source, evidence) : dataFolders.add(source, dataFile);
+    if (isManifest(source)) return readManifest(source, evidence);
+    return isDataFile(source) ? dataFolders.add(source) : readText(source, evidence);
   };
   for (const file of files) {
     const end = done + (file.sizeBytes ?? Number.POSITIVE_INFINITY);
@@ -102,6 +161,7 @@ async function readEvidence(
     await readFile(file, { read, reject, progress });
     if (file.sizeBytes !== null) progress(file.sizeBytes);
   }
+  return files.every(({ sizeBytes }) => sizeBytes !== null);
 }
 
 async function readText({ name: file, head, chunks }: Source, evidence: Evidence): Promise<void> {

@@ -32,12 +32,14 @@ export interface Start {
   /** Only what a check of each file by itself does not find. */
   readonly damage: readonly ServerDamage[];
   readonly warnings: readonly DisplayText[];
+  readonly oversized?: Findings['oversized'];
 }
 
 interface Findings {
   readonly server: KnownServer;
   readonly damage: ServerDamage[];
   readonly warnings: DisplayText[];
+  oversized?: { readonly file: string; readonly bytes: number } | undefined;
 }
 
 const compressionMagic = { gz: '\x1f\x8b', snappy: '\x82SNAPPY\0' };
@@ -57,7 +59,7 @@ export function predictStart(
   const base = candidates.findLast(
     (snapshot) => snapshot.damage === null && fitsBuffer(snapshot.path, snapshot.valueBytesMax, findings),
   );
-  const needsSnapshot = candidates.length > 0 || (logs.length > 0 && !server.settings?.trustsEmptySnapshot);
+  const needsSnapshot = candidates.length > 0 || (logs.length > 0 && !server.startsWithoutSnapshot);
   if (base === undefined && needsSnapshot)
     return { refusedBy: 'all', zxid: 0, isInOrder: false, damage, warnings };
   const after = base?.zxid ?? 0;
@@ -68,7 +70,7 @@ export function predictStart(
     after,
     findings,
   );
-  return { ...replayed, damage, warnings };
+  return { ...replayed, damage, warnings, oversized: findings.oversized };
 }
 
 /** `SnapStream.isValidSnapshot`. A server without any candidate behaves as if it had no snapshot. */
@@ -148,9 +150,12 @@ function* zxidsIn(ranges: readonly IndexRange[]): Generator<number> {
 }
 
 /** Assumes that it fits if the server's settings are unknown. */
-function fitsBuffer(path: string, size: number, { server, damage, warnings }: Findings): boolean {
+function fitsBuffer(path: string, size: number, findings: Findings): boolean {
+  const { server, damage, warnings, oversized } = findings;
   const limit = server.settings?.recordBytesMax;
   if (size <= (limit ?? recordBytesMax())) return true;
+  if (limit === undefined && size > (oversized?.bytes ?? 0))
+    findings.oversized = { file: basename(path), bytes: size };
   if (limit === undefined) warnings.push(messages.needsLargerBuffer({ file: basename(path), size }));
   else damage.push({ ...damageIn(path, messages.recordTooLarge({ size, limit })), isConfiguration: true });
   return limit === undefined;

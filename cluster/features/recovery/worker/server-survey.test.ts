@@ -80,13 +80,13 @@ it.each([
   ['-Djute.maxbuffer=0x10000', '', 131_072, false],
   ['-Djute.maxbuffer=10M', 'snapshot.trust.empty=true', 2_097_150, true],
   ['-Djute.maxbuffer=100 -Dzookeeper.snapshot.trust.empty=true', 'jute.maxbuffer.extrasize=1', 1_124, true],
-])('reads the settings from %j and %j', (flags, configuration, recordBytesMax, trustsEmptySnapshot) => {
+])('reads the settings from %j and %j', (flags, configuration, recordBytesMax, startsWithoutSnapshot) => {
   mkdirSync(join(data, 'members/1/conf'), { recursive: true });
   write('members/1/conf/java.env', `SERVER_JVMFLAGS="${flags}"\n`);
   write('members/1/conf/zoo.cfg', configuration);
-  expect(knownServer(data, { id: 1, incarnation: 1 }).settings).toEqual({
-    recordBytesMax,
-    trustsEmptySnapshot,
+  expect(knownServer(data, { id: 1, incarnation: 1 })).toMatchObject({
+    settings: { recordBytesMax },
+    startsWithoutSnapshot,
   });
 });
 

@@ -159,6 +159,7 @@ async function describeFiles(
     start: {
       refusedBy: layout.isRefused || refusals.length > 0 ? 'all' : start.refusedBy,
       zxid: String(start.zxid),
+      ...(start.oversized && { oversized: start.oversized }),
       // A running server may have logged more since the tree was read.
       isConsistent: start.isInOrder && tree !== null && tree.zxid <= start.zxid && tree.digest !== 'differs',
     },

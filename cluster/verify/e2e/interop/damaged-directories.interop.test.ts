@@ -83,7 +83,7 @@ function compareWithServer({ fetch }: { readonly fetch: boolean }): void {
     const home = join(root, `muster-${index}`);
     const directories = { data: join(home, 'data'), logs: join(home, logs) };
     const [outcome, zxidOrError, served = ''] = results.get(configurationFile(index)) ?? [];
-    const settings = { recordBytesMax: recordBytesMax(), trustsEmptySnapshot: false };
+    const settings = { recordBytesMax: recordBytesMax() };
     const directory = await surveyServer(directories, { id: 1, settings, seenZxid: original.zxid });
     expect(conditionOf(directory)).toBe(condition);
 

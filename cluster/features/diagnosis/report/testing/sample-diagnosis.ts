@@ -7,7 +7,20 @@ const startMs = Date.UTC(2025, 2, 4, 9, 15);
 export function sampleDiagnosis(text = 'No space left on device'): OutageDiagnosis {
   const file = 'zk-a1/zookeeper.log';
   const evidence = [{ file, line: 7, text }];
-  const steps = [{ text: `Check ${text}`, command: `ssh zk-a1 echo ${text}` }];
+  const steps = [
+    {
+      action: 'advice',
+      member: 1,
+      runOn: 'server',
+      user: null,
+      place: 'On zk-a1',
+      text: `Check ${text}`,
+      command: `ssh zk-a1 echo ${text}`,
+      expect: text,
+      otherwise: text,
+      nextOnFailure: null,
+    } as const,
+  ];
   const at = startMs + 60_000;
   return {
     verdict: 'active',
@@ -28,6 +41,8 @@ export function sampleDiagnosis(text = 'No space left on device'): OutageDiagnos
         drill: 'D07',
       },
     ],
+    plan: { kind: 'advice', newest: [], doNotStart: [], deployment: null, summary: [text], steps },
+    isVerified: null,
     risks: [{ risk: 'noAutopurge', member: 1, what: text, evidence }],
     activity: [],
     missing: steps,

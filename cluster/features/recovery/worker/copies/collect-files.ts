@@ -86,7 +86,7 @@ export function tooLarge(): Refusal {
   return new Refusal(copiesErrors.tooLarge({ copies, files: inputLimits.files, ...sizes }));
 }
 
-class Collector {
+export class Collector {
   /** By name, so that a folder that was given twice counts once. */
   readonly files = new Map<string, FoundFile>();
   readonly warnings: DisplayText[] = [];
@@ -117,7 +117,7 @@ class Collector {
         reject,
         read: (source) => {
           if (input.path === path && source.name === input.name) isArchive = false;
-          return this.#add(source);
+          return this.add(source);
         },
         progress: (bytes) => {
           done += bytes;
@@ -153,7 +153,7 @@ class Collector {
     return true;
   }
 
-  async #add(source: Source): Promise<void> {
+  async add(source: Source): Promise<void> {
     const kind = dataFileKind(source);
     if (kind === null || (source.path !== null && this.#addPlain({ ...source, path: source.path }))) return;
     const { folder, file } = splitName(source.name);
@@ -215,11 +215,11 @@ function splitName(name: string): Pick<FoundFile, 'folder' | 'file'> {
 /** `zkTxnLogToolkit --recover` writes `log.N.fixed`, in which corrupt records have valid checksums. */
 export const isPatchedLog = (name: string): boolean => name.endsWith('.fixed');
 
-function dataFileKind({ name, head }: Pick<Source, 'name' | 'head'>): FoundFile['kind'] | null {
+export function dataFileKind({ name, head }: Pick<Source, 'name' | 'head'>): FoundFile['kind'] | null {
   const { file } = splitName(name);
   if (file === 'myid') return 'myid';
   if (file === 'zoo.cfg') return 'configuration';
-  if (/^(current|accepted)Epoch$/.test(file)) return 'epoch';
+  if (/^(current|accepted)Epoch(\.tmp)?$/.test(file)) return 'epoch';
   if (/^snapshot\.[\da-f]{1,14}(\.[\w.-]+)?$/.test(file)) return 'snapshot';
   if (!/^log\.[\da-f]{1,14}(\.[\w.-]+)?$/.test(file) || isPatchedLog(file)) return null;
   // `log.1` is also a name for a rotated text log.

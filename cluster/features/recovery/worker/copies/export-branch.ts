@@ -17,25 +17,33 @@ import { rebuildTree } from './rebuild-tree.ts';
 import { branchOf } from './relate-histories.ts';
 import { historyLetter } from './select-state.ts';
 
-/** With several other histories, the name of each file gets the letter of its history. Throws `Refusal`. */
-export async function exportBranches(comparison: Comparison, path: string): Promise<ExportedHistory[]> {
-  const { scan, histories, main, view } = comparison;
-  if (view.plan === null) throw new Refusal(copiesErrors.survivorRequired());
-  const others = histories.filter((other) => other !== main && other.relation?.kind !== 'altered');
-  if (others.length === 0) throw new Refusal(copiesErrors.oneHistory());
-  const exported: ExportedHistory[] = [];
-  for (const other of others) {
-    const history = historyLetter(histories.indexOf(other));
-    const { dir, name, ext } = parse(path);
-    const file = others.length === 1 ? path : format({ dir, name: `${name}-${history}`, ext });
-    if (existsSync(file)) throw new Refusal(copiesErrors.outputExists({ path: file }));
+const othersOf = ({ histories, main }: Comparison) =>
+  histories.filter((other) => other !== main && other.relation?.kind !== 'altered');
+
+/** With several other histories, the name of each file gets the letter of its history. */
+export function exportName(comparison: Comparison, path: string, history: string): string {
+  const { dir, name, ext } = parse(path);
+  return othersOf(comparison).length === 1 ? path : format({ dir, name: `${name}-${history}`, ext });
+}
+
+export async function* otherBranches(comparison: Comparison) {
+  const { scan, histories, main, tree } = comparison;
+  for (const other of othersOf(comparison)) {
     const { last } = other.head;
     const { imported } = await rebuildTree(scan, other, last);
-    const { tree, ...counts } = ownZnodes(
-      imported.tree,
-      comparison.tree.imported.tree,
-      branchOf(other, main).common,
-    );
+    const own = ownZnodes(imported.tree, tree.imported.tree, branchOf(other, main).common);
+    yield { ...own, history: historyLetter(histories.indexOf(other)), last };
+  }
+}
+
+/** Throws `Refusal`. */
+export async function exportBranches(comparison: Comparison, path: string): Promise<ExportedHistory[]> {
+  if (comparison.view.plan === null) throw new Refusal(copiesErrors.survivorRequired());
+  if (othersOf(comparison).length === 0) throw new Refusal(copiesErrors.oneHistory());
+  const exported: ExportedHistory[] = [];
+  for await (const { tree, history, last, ...counts } of otherBranches(comparison)) {
+    const file = exportName(comparison, path, history);
+    if (existsSync(file)) throw new Refusal(copiesErrors.outputExists({ path: file }));
     await writeBundle(file, { tree, path: rootPath, origin: rootPath, ensemble: history, zxid: zxid(last) });
     exported.push({ history, file, ...counts });
   }
@@ -45,7 +53,7 @@ export async function exportBranches(comparison: Comparison, path: string): Prom
 /** Their ancestors have the values of the kept tree, so that an import does not change them. */
 function ownZnodes(other: Tree, kept: Tree, common: number) {
   const tree = new Tree();
-  const counts = { znodes: 0, conflicts: 0 };
+  const counts = { znodes: 0, conflicts: 0, changedInBoth: 0 };
   const add = (znode: Znode | undefined) =>
     znode && tree.load({ ...copyOf(znode), acl: tree.internAcl(znode.acl.acl) });
   for (const { what, before, after } of compareTrees(
@@ -60,6 +68,9 @@ function ownZnodes(other: Tree, kept: Tree, common: number) {
     add(after);
     counts.znodes += 1;
     if (before !== undefined) counts.conflicts += 1;
+    const isChanged =
+      before === undefined ? after.czxid <= common : before.mzxid > common || !hasSameAcl(before, after);
+    if (isChanged) counts.changedInBoth += 1;
   }
   add(kept.get(rootPath));
   return { tree, ...counts };

@@ -96,8 +96,12 @@ export function serverCopy(id: number, { data, logs }: ServerDirectories): Copy 
   const regular = files.filter(
     ({ path }) => !isPatchedLog(path) && statSync(path, { throwIfNoEntry: false })?.isFile(),
   );
-  return { ...toCopy({ name: data, parts: [], files: regular }, `member ${id}`), myid: id };
+  return { ...copyOfFiles(data, regular), name: `member ${id}`, myid: id };
 }
+
+/** For files that are known to belong to one server. */
+export const copyOfFiles = (name: string, files: FoundFile[]): Copy =>
+  toCopy({ name, parts: [], files }, name);
 
 function sharedParts(a: Folder, b: Folder): number {
   const index = a.parts.findIndex((part, at) => part !== b.parts[at]);

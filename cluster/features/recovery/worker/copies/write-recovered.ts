@@ -15,6 +15,7 @@ import { isInFolder } from '../../../tree-files/in-folder.ts';
 import { readBase } from '../../../tree-files/worker/server-tree.ts';
 import { Refusal, withFileContext } from '../../../tree-files/worker/unusable-file.ts';
 import { snapshotName, writeVersionFolder } from '../../../tree-files/worker/version-folder.ts';
+import { inheritOwnerCommand, moveAsideCommand } from '../../install-commands.ts';
 import type { Comparison } from './compare-copies.ts';
 
 export const incompleteFolder = (out: string): string => join(out, 'incomplete');
@@ -84,22 +85,21 @@ function fingerprintOf(imported: ImportedTree): string {
 }
 
 function installSteps({ epoch }: CopiesPlan, folder: string): RecoveredDirectory['steps'] {
-  const old = `${versionFolder}.before-${epoch}`;
   const required = (name: string) => `"\${${name}:?}"`;
-  const [data, logs, recovered] = ['DATA_DIR', 'DATA_LOG_DIR', 'RECOVERED'].map(required);
+  const [data, logs, recovered] = [required('DATA_DIR'), required('DATA_LOG_DIR'), required('RECOVERED')];
   const target = `${data}/${versionFolder}`;
   return [
     { text: messages.stepStop, command: null },
     { text: messages.stepTransfer({ folder }), command: null },
     {
       text: messages.stepMoveAside,
-      command: `for d in ${data} ${logs}; do [ ! -e "$d/${versionFolder}" ] || mv "$d/${versionFolder}" "$d/${old}-$(date +%s)"; done`,
+      command: moveAsideCommand([data, logs]),
     },
     {
       text: messages.stepInstall,
       command: [
         `[ ! -e ${target} ] && mkdir -p ${target}.new && cp ${recovered}/* ${target}.new`,
-        `{ [ "$(id -u)" != 0 ] || chown -R "$(stat -Lc %u:%g ${data})" ${target}.new; }`,
+        inheritOwnerCommand(data, `${target}.new`),
         `mv ${target}.new ${target}`,
       ].join(' && '),
     },

@@ -1,4 +1,4 @@
-/** A real, unprivileged sshd on loopback with generated keys. No file in `~/.ssh` or `/etc/ssh` is read. */
+/** A real sshd on loopback with generated keys. No file in `~/.ssh` or `/etc/ssh` is read. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,14 +14,16 @@ export const hasSshd = existsSync(sshd) && existsSync(ssh);
 export type TestSshd = Awaited<ReturnType<typeof startSshd>>;
 
 /** Destinations: `bastion` logs in, `jumped` uses it as a jump host, `wrong-key`, `unknown-host` and `changed-host` fail. */
-export async function startSshd() {
+export async function startSshd({ hasShell = false } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'muster-sshd-'));
   const path = (name: string): string => join(folder, name);
   const write = (name: string, lines: readonly string[], mode = 0o644): void =>
     writeFileSync(path(name), `${lines.join('\n')}\n`, { mode });
   const [port] = await freePorts(1);
   // Root runs sshd as an account without a shell, like a typical bastion user.
-  const account = process.getuid?.() === 0 ? { username: 'daemon', uid: 1, gid: 1 } : userInfo();
+  const account = process.getuid?.() === 0 && !hasShell ? { username: 'daemon', uid: 1, gid: 1 } : userInfo();
+  // As root, sshd needs its privilege separation folder.
+  if (account.uid === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 });
   for (const key of ['host', 'user', 'other'])
     execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path(key)]);
   for (const owned of [folder, path('host')]) chownSync(owned, account.uid, account.gid);

@@ -4,3 +4,9 @@ declare module '*.java?raw' {
   // biome-ignore lint/style/noDefaultExport: Vite defines the shape of this module.
   export default source;
 }
+
+declare module '*.sh?raw' {
+  const source: string;
+  // biome-ignore lint/style/noDefaultExport: Vite defines the shape of this module.
+  export default source;
+}

@@ -1,0 +1,30 @@
+/** The shell script that `muster collect` prints. */
+import { shellQuote } from '../../../base/command-text.ts';
+import { deployments } from '../plan/deployments.ts';
+import body from './collect.sh?raw';
+
+export interface CollectSettings {
+  readonly withData?: boolean;
+  readonly name?: string;
+  readonly config?: string;
+  readonly dataDir?: string;
+  readonly dataLogDir?: string;
+}
+
+export function collectScript({ withData, name, config, dataDir, dataLogDir }: CollectSettings): string {
+  const usual = Object.values(deployments).flatMap(({ configurations }) => configurations);
+  const variables = [
+    ['with_data', withData ? 'yes' : ''],
+    ['name', name],
+    ['config', config],
+    ['data_dir', dataDir],
+    ['data_log_dir', dataLogDir],
+    ['usual_configurations', usual.join(' ')],
+  ];
+  return [
+    '#!/bin/sh',
+    ...variables.map(([variable, value = '']) => `${variable}=${shellQuote(value)}`),
+    '',
+    body,
+  ].join('\n');
+}

@@ -1,0 +1,195 @@
+/** Predicts how one server starts on its files, with the survey that `muster wal verify` uses. */
+import { statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { ComparedCopy } from '../../../api/data-copies.ts';
+import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import type { ServerDirectory } from '../../../api/recovery.ts';
+import { hex, hexId } from '../../../base/ids.ts';
+import { fileHeaderBytes } from '../../../engine/store/apache-files/txn-log.ts';
+import { isPatchedLog } from '../../recovery/worker/copies/collect-files.ts';
+import type { Copy } from '../../recovery/worker/copies/group-copies.ts';
+import { surveyServer } from '../../recovery/worker/server-survey.ts';
+import { pathOfManifest } from '../collect/manifest.ts';
+import type { Evidence, FileDamage } from '../input/evidence.ts';
+import { documentsOf, isServing, needsSnapshot } from '../servers/queries.ts';
+import type { ServerData } from '../servers/server-data.ts';
+import type { FoundCopy } from './data-folders.ts';
+
+export interface CopyVerdict extends ComparedCopy {
+  readonly isAltered: boolean;
+  /** The size of the tree that all copies together give at its last transaction, if that is known. */
+  readonly expectedZnodes: number | null;
+}
+
+type Compared = CopyVerdict | undefined;
+
+/** `compared` is undefined if no copy has a readable file. */
+export async function describeData(
+  found: FoundCopy,
+  compared: Compared,
+  evidence: Evidence,
+): Promise<{ readonly data: ServerData; readonly damage: readonly FileDamage[] }> {
+  const { copy, files, server } = found;
+  const survey = server === undefined ? null : await surveyCopy(found, evidence);
+  const own = server && documentsOf(server, 'listedFile').find(({ file }) => files.has(file));
+  const { file = '', label = '' } = own ?? server?.documents[0] ?? server?.streams[0] ?? { file: copy.name };
+  const nameOf = (name: string) => [...files].find(([, it]) => it.file === name)?.[0] ?? file;
+  const lastZxid = Number(compared?.lastZxid ?? 0);
+  const unreadable = (survey?.damage ?? [])
+    .map((it) => it.file)
+    .filter((name) => name.startsWith('snapshot.'));
+  const snapshot = copy.snapshots.findLast((it) => !unreadable.includes(it.file));
+  const emptyLogs = copy.logs
+    .filter(({ path }) => statSync(path).size < fileHeaderBytes)
+    .map((it) => it.file);
+  // ZooKeeper falls back to an older snapshot.
+  const invalidFiles = [...emptyLogs, ...(snapshot === undefined ? [] : unreadable)];
+  const gaps = compared?.gaps ?? [];
+  const refusals =
+    survey?.start?.refusedBy === 'all' ? survey.damage.filter((it) => !invalidFiles.includes(it.file)) : [];
+  const isRefused = refusals.some((it) => !/Epoch$|^myid$/.test(it.file));
+  const wrongTree = isRefused || survey === null ? null : findWrongTree(survey, compared, snapshot?.file);
+  const oversized = survey?.start?.oversized;
+  const paths = server?.manifest === undefined ? copy.folders : [pathOfManifest(server.manifest)];
+  const text = lastZxid === 0 ? 'no transactions' : `last zxid ${hex(lastZxid)}`;
+  const data: ServerData = {
+    kind: 'data',
+    file,
+    label,
+    evidence: { file: paths[0] ?? file, line: null, text },
+    paths,
+    isWhole: isWhole(found, evidence),
+    lastZxid,
+    votedZxid: Number(survey?.start?.zxid ?? 0),
+    hasLogs: copy.logs.length > 0,
+    hasValidSnapshot: snapshot !== undefined,
+    isLoadable:
+      survey === null
+        ? copy.logs.length + copy.snapshots.length === 0
+        : !isRefused && wrongTree === null && gaps.length === 0 && !hasStrayFiles(found, evidence),
+    wrongTree,
+    hasFlawedLogs: hasFlawedLogs(compared),
+    invalidFiles,
+    epochs: epochsOf(copy, survey),
+    needed: snapshot === undefined ? null : neededFiles(copy, snapshot.zxid),
+    snapshotBytes: snapshot === undefined ? 0 : statSync(snapshot.path).size,
+    oversized:
+      oversized && !isRefused && wrongTree === null ? { ...oversized, file: nameOf(oversized.file) } : null,
+    lacks: new Map(),
+  };
+  const damage = refusals.map(({ file: name, offset, what }): FileDamage => {
+    const line = {
+      file: nameOf(name),
+      line: null,
+      text: offset === null ? String(what) : `at byte ${offset}: ${what}`,
+    };
+    return { kind: 'damage', file, label, name, evidence: line };
+  });
+  return { data, damage };
+}
+
+async function surveyCopy(
+  { copy, files, server }: FoundCopy,
+  evidence: Evidence,
+): Promise<ServerDirectory | null> {
+  const logs = copy.logs.at(-1)?.path;
+  const data = [...files.values()].find(({ kind }) => kind !== 'log')?.path ?? logs;
+  if (data === undefined || server === undefined) return null;
+  const survey = await surveyServer(
+    { data: dirname(data), logs: dirname(logs ?? data) },
+    {
+      id: null,
+      startsWithoutSnapshot: !needsSnapshot(server) || (isServing(server) && copy.snapshots.length === 0),
+    },
+  );
+  if (survey.kind === 'unreadable')
+    evidence.unrecognized.push({ file: copy.folders[0] ?? '', reason: survey.error.what });
+  return survey.kind === 'server' ? survey : null;
+}
+
+function findWrongTree(
+  { start, state, damage }: ServerDirectory,
+  compared: Compared,
+  snapshot: string | undefined,
+): ServerData['wrongTree'] {
+  const [gap] = compared?.gaps ?? [];
+  if (gap !== undefined)
+    return { isGap: true, text: `no readable record of ${hexId(gap.from)} to ${hexId(gap.to)}` };
+  if (compared?.isAltered)
+    return { isGap: false, text: 'a record differs from the same record on the other servers' };
+  const wrongSnapshot = compared?.damage.find(({ file }) => file === snapshot);
+  if (wrongSnapshot !== undefined) return { isGap: false, text: `${snapshot}: ${wrongSnapshot.what}` };
+  const usable = Math.min(Number(start?.zxid), Number(compared?.usableZxid ?? 0));
+  if (usable < Number(compared?.lastZxid ?? 0))
+    return { isGap: true, text: `ZooKeeper stops reading after ${hex(usable)}` };
+  // Before 3.6, no digest shows that a valid snapshot was written by a server that had skipped transactions.
+  const lacking = (compared?.expectedZnodes ?? 0) - (state?.znodes ?? Number.POSITIVE_INFINITY);
+  if (lacking > 0)
+    return { isGap: false, text: `its tree lacks ${lacking} znodes that the other copies give` };
+  return start?.isConsistent ? null : { isGap: false, text: String(damage.at(-1)?.what ?? '') };
+}
+
+/** The files of this copy, or the archive that holds it, that were not read. */
+function unreadFiles({ files }: FoundCopy, { unrecognized }: Evidence): readonly string[] {
+  const folders = [...new Set([...files.values()].map(({ folder }) => folder))];
+  return unrecognized
+    .map(({ file }) => file)
+    .filter((file) =>
+      folders.some(
+        (folder) =>
+          folder.startsWith(`${file}:`) ||
+          (file.startsWith(folder) && /^[/:](?:log|snapshot)\.[\da-f]/.test(file.slice(folder.length))),
+      ),
+    );
+}
+
+function isWhole(found: FoundCopy, evidence: Evidence): boolean {
+  const { copy, server } = found;
+  if (!unreadFiles(found, evidence).every(isPatchedLog)) return false;
+  if (server === undefined || evidence.isStopped) return true;
+  if (server.manifest !== undefined) return server.manifest.values['data'] === 'complete';
+  // Someone who copies `dataDir` by hand can miss a separate `dataLogDir`, or take only some of the files.
+  const listed = documentsOf(server, 'listedFile').filter(({ name }) => name.startsWith('log.'));
+  const hasListed = listed.every(({ name }) => copy.logs.some(({ file }) => file === name));
+  const hasOneFolder = server.settings.has('dataDir') && !server.settings.has('dataLogDir');
+  const isAtEpochStart = (documentsOf(server, 'status').at(-1)?.zxid ?? 1) % epochZxids === 0;
+  const hasDataDir = copy.snapshots.length > 0 || copy.currentEpoch !== 'missing';
+  return hasListed && (hasOneFolder || (hasDataDir && (copy.logs.length > 0 || isAtEpochStart)));
+}
+
+/** ZooKeeper would read a patched log, and would not read logs that are in `dataDir` instead of `dataLogDir`. */
+function hasStrayFiles(found: FoundCopy, evidence: Evidence): boolean {
+  const { dataDir, dataLogDir } = found.server?.manifest?.values ?? {};
+  const isInDataDir = [...found.files.values()].some(
+    ({ kind, folder }) => kind === 'log' && folder.endsWith('/data/version-2'),
+  );
+  return unreadFiles(found, evidence).some(isPatchedLog) || (dataDir !== dataLogDir && isInDataDir);
+}
+
+function hasFlawedLogs(compared: Compared): boolean {
+  const starts = (compared?.ranges ?? []).map(({ from }) => Number(from));
+  const hasHole = starts.slice(1).some((from) => from % epochZxids !== 1);
+  return hasHole || (compared?.damage.some(({ file }) => file.startsWith('log.')) ?? false);
+}
+
+/** `currentEpoch` decides elections, so it is raised only as far as the server's own data. `acceptedEpoch` never falls. */
+function epochsOf(
+  { currentEpoch, acceptedEpoch }: Copy,
+  survey: ServerDirectory | null,
+): ServerData['epochs'] {
+  const stored = (value: Copy['currentEpoch']) => (typeof value === 'number' ? value : 0);
+  const current = Math.max(stored(currentEpoch), epochOf(Number(survey?.start?.zxid ?? 0)));
+  return {
+    current,
+    accepted: Math.max(stored(acceptedEpoch), current),
+    needRepair:
+      survey?.damage.some(({ file }) => file.endsWith('Epoch')) ??
+      [currentEpoch, acceptedEpoch].includes('invalid'),
+  };
+}
+
+function neededFiles({ snapshots, logs }: Copy, snapshot: number): ServerData['needed'] {
+  const log = logs.findLast(({ zxid }) => zxid <= snapshot)?.zxid ?? 0;
+  const hasOlder = snapshots.some(({ zxid }) => zxid < snapshot) || logs.some(({ zxid }) => zxid < log);
+  return hasOlder ? { snapshot, log } : null;
+}

@@ -1,0 +1,36 @@
+/** Finds out what `muster recover --from` would do with the same paths, so that the plan can print its arguments. */
+import { ok } from '../../../base/result.ts';
+import type { CollectOptions } from '../../recovery/worker/copies/collect-files.ts';
+import { compareCopies } from '../../recovery/worker/copies/compare-copies.ts';
+import { exportName, otherBranches } from '../../recovery/worker/copies/export-branch.ts';
+import { scanPaths } from '../../recovery/worker/copies/scan-copies.ts';
+import { catchFileErrors } from '../../tree-files/worker/unusable-file.ts';
+import type { PreviewRecovery, Recovery } from '../plan/actions.ts';
+
+export function recoveryPreviewer(paths: readonly string[], options: CollectOptions): PreviewRecovery {
+  return (chosen) =>
+    catchFileErrors(async () => {
+      const scan = await scanPaths(paths, options);
+      let survivor = chosen;
+      for (;;) {
+        const comparison = await compareCopies(scan, { survivor, limit: null });
+        const { plan, histories, copies } = comparison.view;
+        if (plan === null) {
+          survivor = histories.find(({ relation }) => relation === 'main')?.id ?? 'A';
+          continue;
+        }
+        const exportFile = `other-history-${plan.id}.jsonl`;
+        const branches: Recovery['branches'][number][] = [];
+        for await (const { history, znodes, conflicts, changedInBoth } of otherBranches(comparison))
+          if (znodes > 0 && histories.some(({ id, isCandidate }) => id === history && isCandidate))
+            branches.push({
+              history,
+              file: exportName(comparison, exportFile, history),
+              znodes,
+              conflicts,
+              changedInBoth,
+            });
+        return ok({ plan, survivor, histories, copies, exportFile, branches });
+      }
+    });
+}

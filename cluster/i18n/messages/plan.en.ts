@@ -1,0 +1,151 @@
+/** English messages for the repair plan of a diagnosis. */
+import { defineMessages } from '../message.ts';
+
+export const planMessages = defineMessages('plan', {
+  title: 'Plan',
+  expected: 'Expect: {text}',
+  failed: 'Otherwise: {text}',
+  theServer: 'the server',
+  eachServer: 'each server',
+  onServer: 'On {server}',
+  onServerAs: 'On {server}, as {user}',
+  onThisComputer: 'On this computer',
+  onClient: 'On the client’s host',
+  newest: 'The newest data, up to zxid {zxid}, is on {servers}.',
+  newestSoFar: 'Of the data in the evidence, the newest, up to zxid {zxid}, is on {servers}.',
+  newestSplit: 'No server has all the data, because the servers have accepted different writes.',
+  newestUnknown: 'The evidence does not show where the newest data is.',
+  isDamaged: 'The files of {server} are damaged or incomplete.',
+  isEmpty:
+    'There is no data on {server}. If its volume is only not mounted, mount it and collect again before you continue.',
+  isStale: { one: 'One write is missing on {server}.', other: '{count} writes are missing on {server}.' },
+  doNotStart: 'Until a step says so, do not start or restart {servers}.',
+  needsData:
+    'A start can overwrite the only copy of a write, and roles, epochs and log times do not show where that copy is. The repair needs the data files and the configuration of {servers}, so this plan ends by collecting them.',
+  notCollected:
+    'The plan stops here, because the data of {servers} could not be collected. Restore access to the host or volume, and collect again.',
+  giveUp:
+    'To go on without that data, diagnose with `--without {ids}`. This loses nothing if a majority of the voters have intact data that was not restored from an older copy.',
+  needsList:
+    'The evidence does not show which servers belong to the ensemble. Add the configuration of each server.',
+  needsState:
+    'The evidence does not show which servers are serving now, so their files may have changed. Collect again. If `srvr` needs TLS, diagnose with `--connection`; if every server was stopped before its files were copied, with `--stopped`.',
+  needsFiles: 'The copies must be combined, which needs them as files and not on standard input.',
+  leaderCopyOlder:
+    'The leader’s files were copied before those of a follower, so they cannot show that the quorum has that follower’s transactions.',
+  stillSynchronizing:
+    'Every server is serving, but their files do not yet show the same transactions. A server may have been synchronizing.',
+  hierarchical:
+    'The plan stops here, because it cannot predict the elections of a hierarchical quorum. Stop and collect all servers, and install the result of `muster recover --from` on each.',
+  idsUnknown:
+    'The plan stops here, because two servers have the same id and their host names do not show which is wrong. Collect each with `--name server-ID`, with the id that it should have.',
+  notInList:
+    'The leader’s server list does not include {servers}. To remove a server, stop it and diagnose with `--without ID`. To add one, give every server its line, restart the serving ones in turn with the leader last, and collect again.',
+  tooFewServers:
+    'The plan stops here, because a quorum needs {count} voters. Install ZooKeeper on replacement hosts with the same names and configuration, do not start it, and collect from them too.',
+  noTransactions:
+    'The plan stops here, because no server has a readable transaction. Look for volumes that are not mounted, or restore a backup with `muster recover --from BACKUP`. Start the servers only if this is a new installation.',
+  noLogs:
+    'The plan stops here, because no server has a transaction log. Mount the volume of `dataLogDir` and collect again. To accept the loss of all writes after the newest snapshot, diagnose with `--survivor A`.',
+  chooseHistory:
+    'The plan stops here, because both histories have changed the same znodes ({count}). Compare them with `muster diff / --dir COPY --dir COPY`, and diagnose with `--survivor {history}` or another letter to choose whose values stay. The others are exported.',
+  unsafe:
+    'The plan stops here, because the evidence does not show that this step keeps every transaction: {step} Stop all servers and collect again.',
+  twoLeaders: 'These servers each accept writes: {servers}.',
+  stopStandalone:
+    'The quorum can keep serving. Stop {servers}, which accepts writes of its own, so that the next plan can save them.',
+  tooFewIntact: 'Too few servers are serving with intact data to repair the others while they run.',
+  quorumBehind:
+    'The quorum lacks transactions that another copy has, and every further write makes them harder to combine.',
+  stopWriters:
+    'Stop the applications that write, and keep them stopped until the data is verified. This plan stops all servers and collects their final files; the next one restores the service.',
+  standaloneKeepsData: 'The server is standalone and starts on its own data.',
+  quorumHolds:
+    'The files of {source} show that the quorum has every transaction of {servers}. It keeps serving during the repair.',
+  mergeIntoQuorum:
+    'The quorum of {source} keeps serving. The znodes that it lacks are imported before the repair of {servers}.',
+  startFirst:
+    'The quorum is formed around {source}, which has every transaction. The others then join one at a time.',
+  combine:
+    'No voter can start with all the data, so `muster recover` combines the files into one directory for every server.',
+  history: 'History {history} ({copies}) has writes of its own after zxid {zxid}: {count}.',
+  lost: {
+    one: 'The result lacks one transaction ({from} to {to}).',
+    other: 'The result lacks {count} transactions ({from} to {to}).',
+  },
+  newInstallation:
+    'If this is a new installation that has never held data, there is nothing to lose: correct the cause and start the servers.',
+  omitted:
+    'Keep {servers} stopped. Before such a server returns, collect it with the others and diagnose again.',
+  listRestored:
+    'All servers get one server list. If a change of membership was in progress, repeat it afterwards, one voter at a time.',
+  keepEvidence: 'Keep the evidence until the data is verified: it is your copy of the stopped servers’ data.',
+  unknownDeployment:
+    'The evidence does not show how the servers are started. `--deployment` and `--supervisor` give the commands for a known way, including Docker and Kubernetes.',
+  saveTree:
+    'Export the tree that {server} has in memory. If the next plan lists transactions as lost, this file has their znodes for `muster import`.',
+  stop: 'Stop {server}.',
+  stopManual: 'Use whatever started it, and keep any supervisor from restarting it.',
+  stopWindows:
+    'Stop its Windows service, or press Ctrl-C in its window. `zkServer.cmd` has no command for this.',
+  stopScript: 'If a supervisor runs this script, stop it there instead.',
+  stopSystemd: 'This also ends systemd’s restarts.',
+  stopDocker: 'This also suspends its restart policy. A container that was started with `--rm` is removed.',
+  stopKubernetes:
+    'An image that cannot be pulled keeps the pod stopped, and the pod `{copy}` holds its volumes. Do not delete either.',
+  copy: 'Copy both data folders of {server} to this computer.',
+  setAside: 'Move the files that hold nothing usable out of `version-2`: {files}.',
+  purge:
+    'Delete the snapshots before `{snapshot}`, which is valid, and the logs that it does not need. Your copy has them all.',
+  checkSpace:
+    'Check the free space in `dataDir` and `dataLogDir`. After the repair, set `autopurge.purgeInterval=1`.',
+  writeEpochs:
+    'Write {current} to `currentEpoch` and {accepted} to `acceptedEpoch`. These follow from this server’s own files; a higher `currentEpoch` could make it the leader.',
+  writeMyid: 'Write the id {id} to `myid` in `dataDir`.',
+  setId: 'This image rewrites `myid` at each start. Correct {setting}, so that the id is {id}.',
+  writeServerList: 'Keep a copy of {setting}, and give it this server list: {lines}.',
+  clear: 'Rename `version-2` in `dataDir` and `dataLogDir`, so that {server} receives the leader’s data.',
+  recover: 'Combine the copies into a new data directory. No transaction is missing.',
+  recoverConfirmed:
+    'Combine the copies into a new data directory. This accepts what is listed above; if you have a backup or another copy, first diagnose again with `--verify PATH`.',
+  export: 'Export the znodes that only the other history has.',
+  transfer: 'Copy the folder `{folder}` into the `dataDir` of {server}.',
+  install:
+    'Rename `version-2` in the `dataDir` and `dataLogDir` of {server}, and put the one from `{folder}` into `dataDir`.',
+  start: 'Start {server}.',
+  startManual: 'Start {server} in the way that it is usually started.',
+  wait: 'Wait until {server} answers `srvr` with its role.',
+  previewImport:
+    'Read what history {history} adds (znodes: {count}). Its deletions and ephemeral znodes are not included.',
+  import: 'Import these znodes, unless their applications must not see them again.',
+  importNew:
+    'Import the znodes that do not exist. The other values ({count}) stay in `{file}` for their applications’ owners to decide.',
+  createFolder: 'Create a folder for new evidence.',
+  collectData: 'Collect the data, logs, configuration and status of {server}.',
+  collectByHand:
+    'Copy the configuration, the logs, `dataDir` and `dataLogDir` of {server} to `{folder}`. Last, save its response to `srvr` there.',
+  diagnose: 'Diagnose the new evidence.',
+  verify: 'Verify the data: compare the transactions and the responses of all servers.',
+  expectSuccess: 'Exit code 0.',
+  expectStopped: 'No process of this server remains.',
+  expectSpace: 'At least {mebibytes} MiB to start, and room for further logs.',
+  expectMode: 'A line with `Mode` within two minutes.',
+  expectFile: '`{path}` exists.',
+  expectPlan: 'The next plan.',
+  expectVerified: 'No active cause, and exit code 0.',
+  otherwiseSkip: 'Skip to step {step}.',
+  otherwiseRepeat: 'Correct the error and repeat this step. Do not continue without it.',
+  otherwiseStop: 'End the process and whatever restarts it, then repeat this step.',
+  otherwiseCopy:
+    'Correct what the script lists as missing, and repeat this step. Change nothing without the copy.',
+  otherwiseSpace:
+    'Enlarge the volume or remove files outside `version-2`, then repeat this step. Do not run `zkCleanup.sh`, which can keep invalid snapshots and delete the valid ones.',
+  otherwiseRecover: 'Do not continue. No server’s data has changed; the error says what to do.',
+  otherwiseImport:
+    'Repeat this step with a saved connection that reaches the server and has the rights. Keep the file, which has the only usable copy of these znodes.',
+  otherwiseSaveTree:
+    'Repeat this step with a saved connection that reaches the server and may read every znode.',
+  otherwiseFolder: 'Rename the existing folder and repeat this step.',
+  otherwiseCollect: 'Correct the name or the access if you can. Continue in any case.',
+  otherwiseNewPlan: 'Follow the plan that it prints.',
+});

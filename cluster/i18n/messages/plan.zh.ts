@@ -1,0 +1,128 @@
+/** Chinese messages for the repair plan of a diagnosis. */
+import type { Translation } from '../template.ts';
+import type { planMessages } from './plan.en.ts';
+
+export const plan: Translation<typeof planMessages> = {
+  title: '修复计划',
+  expected: '预期：{text}',
+  failed: '否则：{text}',
+  theServer: '该服务器',
+  eachServer: '每台服务器',
+  onServer: '在{server}上',
+  onServerAs: '在{server}上，以 {user} 身份',
+  onThisComputer: '在本机上',
+  onClient: '在客户端主机上',
+  newest: '最新的数据（截至 zxid {zxid}）位于{servers}。',
+  newestSoFar: '在证据包含的数据中，最新的（截至 zxid {zxid}）位于{servers}。',
+  newestSplit: '各服务器接受了不同的写入，因此没有一台拥有全部数据。',
+  newestUnknown: '证据无法表明最新的数据在哪里。',
+  isDamaged: '{server}的文件已损坏或不完整。',
+  isEmpty: '{server}上没有数据。如果只是卷未挂载，请先挂载并重新收集，然后再继续。',
+  isStale: '{server}缺少 {count} 次写入。',
+  doNotStart: '在步骤要求之前，不要启动或重启{servers}。',
+  needsData:
+    '启动可能覆盖某次写入的唯一副本，而角色、epoch 和日志时间都无法表明该副本的位置。修复需要{servers}的数据文件和配置，因此本计划以收集它们结束。',
+  notCollected: '未能收集{servers}的数据，计划到此为止。请恢复对主机或卷的访问，然后重新收集。',
+  giveUp:
+    '如要在没有这些数据的情况下继续，请使用 `--without {ids}` 诊断。只要多数投票者的数据完好且不是从旧副本恢复的，就不会丢失任何内容。',
+  needsList: '证据无法表明集群包含哪些服务器。请加入每台服务器的配置。',
+  needsState:
+    '证据无法表明哪些服务器正在提供服务，它们的文件可能已经改变。请重新收集。如果 `srvr` 需要 TLS，请使用 `--connection` 诊断；如果复制文件前已停止所有服务器，请使用 `--stopped`。',
+  needsFiles: '需要合并各副本，因此它们必须是文件，而不能来自标准输入。',
+  leaderCopyOlder: '领导者的文件比某个跟随者的文件复制得更早，因此无法证明法定人数拥有该跟随者的事务。',
+  stillSynchronizing: '所有服务器都在提供服务，但它们的文件尚未显示相同的事务。可能有服务器当时正在同步。',
+  hierarchical:
+    '计划无法预测分层法定人数的选举结果，到此为止。请停止并收集所有服务器，然后把 `muster recover --from` 的结果安装到每台服务器上。',
+  idsUnknown:
+    '两台服务器的 ID 相同，且主机名无法表明哪一台有误，计划到此为止。请使用 `--name server-ID` 收集每台服务器，ID 为它应有的值。',
+  notInList:
+    '领导者的服务器列表不包含{servers}。如要移除服务器，请将其停止并使用 `--without ID` 诊断。如要添加，请在每台服务器上加入它的配置行，依次重启正在服务的服务器（领导者最后），然后重新收集。',
+  tooFewServers:
+    '法定人数需要 {count} 个投票者，计划到此为止。请在名称和配置相同的替换主机上安装 ZooKeeper，不要启动，并同样从这些主机收集。',
+  noTransactions:
+    '没有任何服务器拥有可读的事务，计划到此为止。请查找未挂载的卷，或使用 `muster recover --from BACKUP` 恢复备份。仅当这是全新安装时才启动服务器。',
+  noLogs:
+    '没有任何服务器拥有事务日志，计划到此为止。请挂载 `dataLogDir` 所在的卷并重新收集。如果接受丢失最新快照之后的所有写入，请使用 `--survivor A` 诊断。',
+  chooseHistory:
+    '两段历史修改了相同的 znode（{count} 个），计划到此为止。请使用 `muster diff / --dir COPY --dir COPY` 比较，然后使用 `--survivor {history}` 或其他字母诊断，以选择保留哪一方的值。其余的值会被导出。',
+  unsafe: '证据无法证明以下步骤会保留每个事务，计划到此为止：{step}请停止所有服务器并重新收集。',
+  twoLeaders: '以下服务器各自都在接受写入：{servers}。',
+  stopStandalone: '法定人数可以继续提供服务。请停止自行接受写入的{servers}，以便下一个计划保存这些写入。',
+  tooFewIntact: '数据完好且正在服务的服务器太少，无法在运行期间修复其余服务器。',
+  quorumBehind: '法定人数缺少其他副本拥有的事务，而且每多一次写入，合并就更困难。',
+  stopWriters:
+    '请停止执行写入的应用，直到数据验证完成。本计划会停止所有服务器并收集其最终文件，下一个计划将恢复服务。',
+  standaloneKeepsData: '该服务器为单机模式，将使用自己的数据启动。',
+  quorumHolds: '{source}的文件表明法定人数拥有{servers}的每个事务。修复期间服务不会停止。',
+  mergeIntoQuorum: '{source}所在的法定人数继续提供服务。修复{servers}之前，会先导入它缺少的 znode。',
+  startFirst: '以拥有全部事务的{source}为核心形成法定人数，其余服务器随后逐台加入。',
+  combine:
+    '没有任何投票者能带着全部数据启动，因此由 `muster recover` 将文件合并为一个供所有服务器使用的目录。',
+  history: '历史 {history}（{copies}）在 zxid {zxid} 之后有 {count} 次自己的写入。',
+  lost: '结果缺少 {count} 个事务（{from} 至 {to}）。',
+  newInstallation: '如果这是从未保存过数据的全新安装，则不会丢失任何内容：消除原因后启动服务器即可。',
+  omitted: '请保持{servers}处于停止状态。在这样的服务器恢复之前，请将它与其他服务器一起收集并重新诊断。',
+  listRestored:
+    '所有服务器将使用同一份服务器列表。如果此前正在变更成员，请在修复后重新进行，每次只变更一个投票者。',
+  keepEvidence: '数据验证完成之前请保留证据：它就是已停止服务器的数据副本。',
+  unknownDeployment:
+    '证据无法表明服务器的启动方式。`--deployment` 和 `--supervisor` 可给出已知方式（包括 Docker 和 Kubernetes）对应的命令。',
+  saveTree:
+    '导出{server}内存中的数据树。如果下一个计划列出了丢失的事务，可用 `muster import` 从该文件恢复相应的 znode。',
+  stop: '停止{server}。',
+  stopManual: '请使用当初启动它的方式，并防止任何进程管理器将其重启。',
+  stopWindows: '请停止对应的 Windows 服务，或在其窗口中按 Ctrl-C。`zkServer.cmd` 没有停止命令。',
+  stopScript: '如果该脚本由进程管理器运行，请改在进程管理器中停止。',
+  stopSystemd: '这也会让 systemd 不再重启它。',
+  stopDocker: '这也会暂停其重启策略。使用 `--rm` 启动的容器会被删除。',
+  stopKubernetes: '无法拉取的镜像会使该 Pod 保持停止，Pod `{copy}` 则挂载它的卷。请勿删除其中任何一个。',
+  copy: '将{server}的两个数据目录复制到本机。',
+  setAside: '将不含可用内容的文件移出 `version-2`：{files}。',
+  purge: '删除有效快照 `{snapshot}` 之前的快照，以及它不需要的日志。你的副本中保留了所有这些文件。',
+  checkSpace: '检查 `dataDir` 和 `dataLogDir` 的可用空间。修复后请设置 `autopurge.purgeInterval=1`。',
+  writeEpochs:
+    '将 {current} 写入 `currentEpoch`，将 {accepted} 写入 `acceptedEpoch`。这些值由该服务器自己的文件得出；更高的 `currentEpoch` 可能使它成为领导者。',
+  writeMyid: '将 ID {id} 写入 `dataDir` 中的 `myid`。',
+  setId: '该镜像每次启动都会重写 `myid`。请更正 {setting}，使 ID 为 {id}。',
+  writeServerList: '保留 {setting} 的副本，并将其中的服务器列表设为：{lines}。',
+  clear: '重命名 `dataDir` 和 `dataLogDir` 中的 `version-2`，使{server}接收领导者的数据。',
+  recover: '将各副本合并为新的数据目录。没有事务缺失。',
+  recoverConfirmed:
+    '将各副本合并为新的数据目录。这表示接受上面列出的情况；如果你有备份或其他副本，请先使用 `--verify PATH` 重新诊断。',
+  export: '导出仅存在于另一段历史中的 znode。',
+  transfer: '将目录 `{folder}` 复制到{server}的 `dataDir` 中。',
+  install:
+    '重命名{server}的 `dataDir` 和 `dataLogDir` 中的 `version-2`，并将 `{folder}` 中的 `version-2` 放入 `dataDir`。',
+  start: '启动{server}。',
+  startManual: '以平时的方式启动{server}。',
+  wait: '等待{server}在 `srvr` 响应中给出角色。',
+  previewImport: '查看历史 {history} 会添加的内容（{count} 个 znode）。其中不包括它的删除操作和临时 znode。',
+  import: '导入这些 znode，除非相关应用不应再看到它们。',
+  importNew: '导入尚不存在的 znode。其余的值（{count} 个）保留在 `{file}` 中，由相关应用的负责人决定。',
+  createFolder: '为新证据创建一个目录。',
+  collectData: '收集{server}的数据、日志、配置和状态。',
+  collectByHand:
+    '将{server}的配置、日志、`dataDir` 和 `dataLogDir` 复制到 `{folder}`。最后，将它对 `srvr` 的响应也保存到该处。',
+  diagnose: '诊断新证据。',
+  verify: '验证数据：比较所有服务器的事务和响应。',
+  expectSuccess: '退出码为 0。',
+  expectStopped: '该服务器不再有任何进程。',
+  expectSpace: '启动至少需要 {mebibytes} MiB，还需为后续日志留出空间。',
+  expectMode: '两分钟内出现含 `Mode` 的一行。',
+  expectFile: '`{path}` 存在。',
+  expectPlan: '给出下一个计划。',
+  expectVerified: '没有活动的原因，且退出码为 0。',
+  otherwiseSkip: '跳到第 {step} 步。',
+  otherwiseRepeat: '排除错误后重复此步骤。完成之前不要继续。',
+  otherwiseStop: '结束该进程以及会重启它的程序，然后重复此步骤。',
+  otherwiseCopy: '解决脚本列出的缺失项，然后重复此步骤。没有副本就不要做任何更改。',
+  otherwiseSpace:
+    '扩大卷或删除 `version-2` 之外的文件，然后重复此步骤。不要运行 `zkCleanup.sh`，它可能保留无效快照而删除有效快照。',
+  otherwiseRecover: '不要继续。所有服务器的数据均未改变，错误信息会说明如何处理。',
+  otherwiseImport:
+    '使用能够访问该服务器且具备权限的已保存连接重复此步骤。请保留该文件，它是这些 znode 唯一可用的副本。',
+  otherwiseSaveTree: '使用能够访问该服务器且可读取所有 znode 的已保存连接重复此步骤。',
+  otherwiseFolder: '重命名已有的目录，然后重复此步骤。',
+  otherwiseCollect: '如有可能，请更正名称或访问方式。无论如何都请继续。',
+  otherwiseNewPlan: '按照它输出的计划操作。',
+};
