@@ -1,4 +1,4 @@
-/** `npm run outages`: breaks Apache ZooKeeper servers to produce evidence for `muster doctor --from`. */
+/** `npm run outages`: breaks Apache ZooKeeper servers to test `muster diagnose` and its plans. */
 import { runOutages } from '../verify/outages/run.ts';
 import { scenarios } from '../verify/outages/scenarios.ts';
 

@@ -18,7 +18,7 @@ export const classArchive = '/opt/zookeeper/cache/classes.jsa';
 export const peerLine = (host: number): string => `${hostName(host)}:2888:3888`;
 const waitMs = 150_000;
 
-async function until(what: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(what: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + waitMs;
   while (!(await isMet())) {
     if (Date.now() > deadline) throw new Error(`Timed out waiting for ${what}`);
@@ -92,10 +92,9 @@ export class Ensemble {
     return readFileSync(`${hostFolder(host)}/log`, 'utf8');
   }
 
-  #java(host: number, classPath: string, ...program: string[]): ChildProcess {
+  get jvmFlags(): string[] {
     const { property, file } = this.release.logging;
-    const child = spawnOn(host, [
-      'java',
+    return [
       '-Xmx256m',
       '-XX:TieredStopAtLevel=1',
       '-XX:+UseSerialGC',
@@ -109,6 +108,13 @@ export class Ensemble {
       '-Dos.version=6.1.0',
       `-Djdk.net.hosts.file=${conf}/hosts`,
       `-D${property}=file:${conf}/${file}`,
+    ];
+  }
+
+  #java(host: number, classPath: string, ...program: string[]): ChildProcess {
+    const child = spawnOn(host, [
+      'java',
+      ...this.jvmFlags,
       ...(this.#flags.get(host) ?? []),
       '-cp',
       classPath,
@@ -118,7 +124,7 @@ export class Ensemble {
     return child;
   }
 
-  #classPath(folder: string): string {
+  classPath(folder: string): string {
     if (this.release.jars !== null) return `/opt/zookeeper/${folder}/*`;
     const jars = ['zookeeper', 'slf4j-log4j12', 'log4j-1.2', 'servlet-api'];
     return jars.map((name) => `/usr/share/java/${name}.jar`).join(':');
@@ -126,14 +132,14 @@ export class Ensemble {
 
   start(...ids: number[]): void {
     const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-    for (const id of ids) this.#java(id, this.#classPath('lib'), main, `${conf}/zoo.cfg`);
+    for (const id of ids) this.#java(id, this.classPath('lib'), main, `${conf}/zoo.cfg`);
   }
 
   /** Starts `zkCli`, which runs `commands` and then waits for more. */
   startClient(ids: readonly number[], commands = '', port = 2181): void {
     const servers = ids.map((id) => `${hostName(id)}:${port}`).join(',');
     const main = 'org.apache.zookeeper.ZooKeeperMain';
-    this.#java(clientHost, this.#classPath('client'), main, '-server', servers).stdin?.write(commands);
+    this.#java(clientHost, this.classPath('client'), main, '-server', servers).stdin?.write(commands);
   }
 
   isRunning(host: number): boolean {

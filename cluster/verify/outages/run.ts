@@ -1,7 +1,8 @@
 /** Selects scenarios and releases, and runs each pair in a child process with its own namespaces. */
 import { spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { assert } from '../../base/assert.ts';
@@ -10,6 +11,8 @@ import { hostContext, stateFolder } from '../../control/console-server/state-fol
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { classArchive, Ensemble } from './ensemble.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
+import { fixedCases, seededCase } from './repairs/cases.ts';
+import { type RepairResult, runRepair } from './repairs/run-repair.ts';
 import { namespaces, prepareSandbox } from './sandbox.ts';
 import { appliesTo, runScenario, type Scenario } from './scenario.ts';
 
@@ -17,6 +20,9 @@ interface Arguments {
   readonly output: string;
   readonly only: string;
   readonly parallel: number;
+  readonly repair?: true;
+  readonly seeds?: number;
+  readonly from: number;
 }
 
 /** What the child process runs. Without a scenario, it creates the class archive that halves a JVM's start time. */
@@ -65,14 +71,19 @@ async function spawnJob(job: Job): Promise<boolean> {
   return code === 0;
 }
 
+const repairCase = (name: string) =>
+  name.startsWith('seed-')
+    ? seededCase(Number(name.slice('seed-'.length)))
+    : fixedCases.find((it) => it.name === name);
+
 async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   const release = releases.find(({ name }) => name === job.release);
   assert(release !== undefined, 'unknown release');
-  // The first process of a PID namespace ignores signals for which it has no handler.
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
   prepareSandbox(job.mounts);
   const scenario = scenarios.find(({ name }) => name === job.scenario);
   if (scenario !== undefined) return runScenario(scenario, release, job.output);
+  const repair = repairCase(job.scenario ?? '');
+  if (repair !== undefined) return runRepair(repair, release, job.output);
   const zk = new Ensemble(release, 3, 1);
   zk.setFlags([3], `-XX:ArchiveClassesAtExit=${classArchive}`);
   await zk.form();
@@ -83,31 +94,45 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
 export async function runOutages(scenarios: readonly Scenario[]): Promise<number> {
   const job = process.env[jobVariable];
   if (job !== undefined) return runJob(JSON.parse(job), scenarios).then(() => 0);
-  const { output, only, parallel } = new Command('outages')
+  const { output, only, parallel, repair, seeds, from } = new Command('outages')
     .description('Break Apache ZooKeeper servers and save the files that an operator would collect.')
     .requiredOption('--output <folder>', 'folder for the cases', (folder) => resolve(folder))
     .option('--only <pattern>', 'regular expression for SCENARIO-RELEASE, such as "diskFull.*3.9"', '')
     .option('--parallel <count>', 'number of parallel scenarios', integerParser({ min: 1, max: 50 }), 3)
+    .option('--repair', 'instead, follow the repair plan in each fixed case and read every write back')
+    .option('--seeds <count>', 'do that for seeded combinations of faults', integerParser({ min: 1 }))
+    .option('--from <seed>', 'the first seed', integerParser({ min: 0 }), randomInt(900_000_000))
     .parse()
     .opts<Arguments>();
+  const repairs = [
+    ...(repair ? fixedCases : []),
+    ...Array.from({ length: seeds ?? 0 }, (_, index) => seededCase(from + index)),
+  ];
   const queue: Job[] = [];
   for (const release of releases) {
-    const selected = scenarios.filter(
-      (scenario) => appliesTo(scenario, release) && new RegExp(only).test(`${scenario.name}-${release.name}`),
-    );
+    const applicable =
+      repairs.length > 0
+        ? repairs.filter((it) => (it.release ?? '3.8.0-debian') === release.name)
+        : scenarios.filter((scenario) => appliesTo(scenario, release));
+    const selected = applicable.filter(({ name }) => new RegExp(only).test(`${name}-${release.name}`));
     if (selected.length === 0) continue;
     const prepared = await prepareRelease(release, output);
     queue.push(...selected.map(({ name }) => ({ ...prepared, scenario: name })));
   }
   if (queue.length === 0) throw new Error(`No scenario matches ${only}`);
-  let exitCode = 0;
+  const counts = new Map<string, number>();
   const work = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const isDone = await spawnJob(next);
-      console.log(`${isDone ? 'saved ' : 'FAILED'} ${next.scenario}-${next.release}`);
-      if (!isDone) exitCode = 1;
+      const { outcome, detail }: { outcome: RepairResult['outcome'] | 'saved' | 'FAILED'; detail: string } =
+        isDone && repairs.length > 0
+          ? JSON.parse(readFileSync(join(output, next.scenario ?? '', 'result.json'), 'utf8'))
+          : { outcome: isDone ? 'saved' : 'FAILED', detail: '' };
+      console.log(`${outcome.padEnd(7)} ${next.scenario}-${next.release} ${detail}`.trimEnd());
+      counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
     }
   };
   await Promise.all(Array.from({ length: parallel }, work));
-  return exitCode;
+  console.log([...counts].map(([outcome, count]) => `${count} ${outcome}`).join(', '));
+  return [...counts.keys()].every((outcome) => ['saved', 'service', 'stopped'].includes(outcome)) ? 0 : 1;
 }

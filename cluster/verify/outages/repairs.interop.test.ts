@@ -1,0 +1,33 @@
+import { execFile, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import { findApache } from '../../client/testing/apache.ts';
+import { writeEvidence } from '../../features/diagnosis/testing/outages.ts';
+import { namespaces } from './sandbox.ts';
+
+const hasNamespaces = spawnSync('unshare', [...namespaces, 'ip', 'link']).status === 0;
+
+it.skipIf(!hasNamespaces || !findApache().ok)(
+  'an operator who follows the plans loses no write (needs root, iproute2 and ZooKeeper)',
+  { timeout: 600_000 },
+  async () => {
+    const folder = writeEvidence({});
+    const cases = ['--only', 'two-volumes-no-myid|stale-majority|standalone-length-small'];
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      [
+        join(repositoryRoot, 'dist/node/outages.js'),
+        '--repair',
+        '--output',
+        folder,
+        '--parallel',
+        '2',
+        ...cases,
+      ],
+      { env: { ...process.env, MUSTER_HOME: folder } },
+    );
+    expect(stdout).toMatch(/^3 service$/m);
+  },
+);
