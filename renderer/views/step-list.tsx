@@ -20,7 +20,7 @@ export function StepList({ steps }: { readonly steps: readonly Step[] }) {
       {[...steps.entries()].map(([position, { place, text, command, outcome }]) => (
         <li key={position} className="mt-1 break-words not-first:mt-3">
           {place && (
-            <span className="mr-2 font-medium">
+            <span className="block text-xs font-semibold text-ink-2">
               <ServerText text={place} />
             </span>
           )}

@@ -12,7 +12,7 @@ export function serverText(
   host?: string,
 ): DisplayText {
   const isFileName = server?.streams.some(({ file }) => file === server.name) ?? false;
-  const isOwnName = server !== undefined && !isFileName && !/^(?:server )?\d+$/.test(server.name);
+  const isOwnName = server !== undefined && !isFileName && !/^(?:server[ -])?\d+$/.test(server.name);
   const name = (isOwnName ? server.name : undefined) ?? (server ? factOf(server, 'hostName') : host);
   if (name === undefined) return member === null ? messages.unnamedServer : messages.serverWithId({ member });
   const shown = escapeControls(name);

@@ -232,7 +232,9 @@ export class Planner {
     } as const;
     if (engineFolder !== undefined) {
       const data = `--data ${quote(engineFolder)}`;
-      return [{ ...last, ...local(`${isFinal ? `muster wal verify ${data}; ` : ''}muster doctor ${data}`) }];
+      return [
+        { ...last, ...local(`muster doctor ${data}${isFinal ? ` && muster wal verify ${data}` : ''}`) },
+      ];
     }
     const rank = (member: Member) => Number(isServing(member)) + Number(member.isLeader);
     const unknown = { id: null, server: undefined, sibling: undefined, host: undefined, sharesHost: false };

@@ -298,6 +298,13 @@ function adviceSteps(
 }
 
 export function draftsOf(action: Action, context: StepContext): readonly Draft[] {
+  // The engine refuses to stop a member that has no process.
+  if (
+    action.kind === 'stop' &&
+    action.member.site.supervisor === 'engine' &&
+    action.member.state === 'stopped'
+  )
+    return [];
   switch (action.kind) {
     case 'advice':
       return adviceSteps(action.finding, action.member, context);

@@ -1,3 +1,5 @@
+/** Compares the transactions in the servers' data directories, with the code of `muster recover --from`. */
+
 import { clipRanges, countIndexes, includesIndex } from '../../../api/log-ranges.ts';
 import { ok } from '../../../base/result.ts';
 import { isRejected } from '../../../engine/store/apache-files/txn.ts';

@@ -1,7 +1,7 @@
 /** Reads logs, configuration files and data directories, and diagnoses the outage that they show. */
 
 import { randomUUID } from 'node:crypto';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
@@ -12,6 +12,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisErrors, diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
+import { tryFileOperation } from '../../tree-files/file-errors.ts';
 import { inputLimits, listFiles, readFile, type Source, TooMuchInput } from '../../tree-files/input-files.ts';
 import { Refusal } from '../../tree-files/worker/unusable-file.ts';
 import { analyze } from '../analysis/analyze.ts';
@@ -87,7 +88,7 @@ export async function diagnosePaths(
     const plan = {
       paths: isRepeatable ? named : [],
       verify,
-      folder: newFolder(named),
+      folder: await newFolder(named),
       localHost: hostname(),
       previewRecovery: isRepeatable
         ? recoveryPreviewer(inputs, { temporaryFolder: join(temporary, 'recovery') })
@@ -112,12 +113,14 @@ export async function diagnosePaths(
   }
 }
 
-/** Each round of evidence gets the next number. */
-function newFolder(paths: readonly string[]): string {
-  const used = paths.map((path) => Number(/evidence-(\d{1,6})\b/.exec(path)?.[1] ?? 0));
-  let number = Math.max(0, ...used) + 1;
-  while (existsSync(`evidence-${number}`)) number += 1;
-  return `evidence-${number}`;
+/** Each round of evidence gets the next number, so that no step overwrites an earlier copy. */
+async function newFolder(paths: readonly string[]): Promise<string> {
+  // A working directory that cannot be listed cannot take the new folder either, which its first step reports.
+  const listed = await tryFileOperation(() => readdirSync('.'));
+  const used = [...paths, ...(listed.ok ? listed.value : [])].flatMap(
+    (path) => /evidence-(\d{1,4})\b/.exec(path)?.[1] ?? [],
+  );
+  return `evidence-${Math.max(0, ...used.map(Number)) + 1}`;
 }
 
 /** Returns whether the input can be read again. */
