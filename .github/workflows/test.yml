@@ -43,6 +43,21 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm test
 
+  compatibility:
+    name: Compatibility with released versions
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - name: Install ZooKeeper
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends zookeeper
+      - run: npm test -- --slow cluster/verify/e2e/compatibility
+
   desktop:
     name: Desktop app (${{ matrix.os }})
     strategy:
