@@ -13,7 +13,7 @@ const files = readdirSync(join(repositoryRoot, 'docs'), { recursive: true, encod
   .filter((path) => stat(path)?.isFile());
 const topics = files.filter((path) => path.endsWith('.md'));
 const images = files.filter((path) => path.startsWith('docs/images/'));
-const pages = ['README.md', 'CONTRIBUTING.md', 'cluster/engine/raft/README.md', ...topics];
+const pages = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'cluster/engine/raft/README.md', ...topics];
 
 const imageBytesMax = 128 * 1024;
 
