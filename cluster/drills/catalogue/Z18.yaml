@@ -59,7 +59,10 @@ symptoms:
     The other two servers have a leader and accept new sessions, but the applications have not reconnected
     yet. A colleague suggests letting the failed server resynchronize.
   zh: 另外两台服务器已有领导者并接受新会话，但应用尚未重新连接。有同事建议让故障服务器重新同步。
-presentsAs: [serverDown]
+presentsAs: [serverDown, serverNotJoining, clientsCannotConnect]
+alertClears:
+  - { probe: healthyVoters, tolerance: $size }
+  - { probe: service, tolerance: { min: 3 } }
 
 evidence:
   - log: { member: $full, contains: EOFException }

@@ -16,6 +16,7 @@ import {
   writeServerFile,
 } from '../../control/drivers/zookeeper/server-directory.ts';
 import type { JobOutput } from '../../control/jobs/jobs.ts';
+import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';
 import { ownerCredential } from '../../engine/member/protocol/owner-key.ts';
 import { rehearsalErrors, rehearsalMessages } from '../../i18n/messages/rehearsal.en.ts';
 import { tryFileOperation } from '../tree-files/file-errors.ts';
@@ -28,7 +29,12 @@ export type RehearsalSource = JobOutput<typeof recoveryJobs.prepareRehearsal> & 
   readonly onEnd: () => void;
 };
 
-type Environment = Pick<RecoveryEnvironment, 'ensembleStore' | 'memberProcesses' | 'offline' | 'view'>;
+type Environment = Pick<
+  RecoveryEnvironment,
+  'ensembleStore' | 'memberProcesses' | 'offline' | 'view' | 'onChange'
+>;
+
+const electionTimeoutMs = 10_000;
 
 export class OutageRehearsal {
   readonly source: RehearsalSource;
@@ -69,10 +75,29 @@ export class OutageRehearsal {
     const { memberProcesses } = this.#environment;
     const installed = await memberProcesses.whileAllDown(() => tryFileOperation(() => this.#install()));
     if (!installed.ok) return installed;
-    const started = this.source.servers.filter(({ copy }) => start && copy !== null);
-    // A server that fails to start is a part of the outage. Its state shows the reason.
-    await Promise.all(started.map(({ member }) => memberProcesses.get(member)?.start()));
+    if (start) await this.#startServers();
     return ok(null);
+  }
+
+  /** Servers with different server lists start one group at a time, because a joint election would end a split brain. */
+  async #startServers(): Promise<void> {
+    const { memberProcesses, view } = this.#environment;
+    const servers = this.source.servers
+      .filter(({ copy }) => copy !== null)
+      .sort((a, b) => b.listed.length - a.listed.length);
+    const listOf = ({ listed }: RehearsedServer) =>
+      listed
+        .map(({ member }) => member)
+        .sort()
+        .join();
+    for (const [index, list] of [...new Set(servers.map(listOf))].entries()) {
+      const deadlineMs = performance.now() + (index === 0 ? 0 : electionTimeoutMs);
+      while (view().leader === null && performance.now() < deadlineMs)
+        await nextChangeOrPoll(this.#environment);
+      const group = servers.filter((server) => listOf(server) === list);
+      // A server that fails to start is a part of the outage. Its state shows the reason.
+      await Promise.all(group.map(({ member }) => memberProcesses.get(member)?.start()));
+    }
   }
 
   check(): Outcome<RehearsalCheck> {

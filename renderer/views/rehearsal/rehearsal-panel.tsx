@@ -1,10 +1,12 @@
 /** The panel beside every screen of a rehearsal: checks a repair, resets the files and lists what is not reproduced. */
 
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { KeptHistory, RehearsalCheck } from '../../../cluster/api/rehearsal.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
+import { selectMembers } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
@@ -24,6 +26,15 @@ export function RehearsalPanel() {
   const view = useQuery('rehearsal.read', {}).query.last?.value ?? null;
   const check = useCommand('rehearsal.check');
   const [start, setStart] = useState(true);
+  const processes = useSelect((state) =>
+    selectMembers(state)
+      .map(({ process }) => process.kind)
+      .join(),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a result is outdated once a server starts or stops.
+  useEffect(() => {
+    check.clear();
+  }, [processes]);
   if (view === null) return null;
   return (
     <aside
