@@ -141,7 +141,7 @@ describe('npm package', { timeout: 600_000 }, () => {
 
   it('works when installed globally from npm pack', () => expectWorkingFromPath(prefix));
 
-  it('has a terminal, and starts without its optional library', async () => {
+  it('has a terminal, and starts without its optional library', { tags: ['exhaustive'] }, async () => {
     const connect = async (script: string) => {
       const up = launcher([process.execPath, script]).start(
         'up',

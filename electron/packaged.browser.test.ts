@@ -195,7 +195,9 @@ describe('the running app', () => {
     await page.getByText('second', { exact: true }).first().waitFor();
   });
 
-  it('has a terminal in its window, but not at the address that it prints', async () => {
+  it('has a terminal in its window, but not at the address that it prints', {
+    tags: ['exhaustive'],
+  }, async () => {
     const page = await attach();
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
     await page.getByRole('textbox', { name: 'Terminal input' }).pressSequentially('muster ls /zookeeper\n');

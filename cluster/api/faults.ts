@@ -272,8 +272,14 @@ export const siteRepair = z.object({
   what: z.enum(['links', 'clientLinks', 'disk', 'clock', 'configuration', 'load', 'strays']),
   /** Null repairs all members. */
   member: member.nullable().default(null),
-  /** Restricts `load` to the application that has this session, such as `0x1a`, or that writes this znode. */
-  client: z.string().max(4_096).regex(loadClientPattern).optional(),
+  client: z
+    .string()
+    .max(4_096)
+    .regex(loadClientPattern)
+    .optional()
+    .describe(
+      'Restricts `load` to the application that has this session, such as `0x1a`, or writes this znode.',
+    ),
 });
 export type SiteRepair = z.infer<typeof siteRepair>;
 

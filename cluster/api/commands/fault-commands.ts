@@ -56,7 +56,7 @@ export const faultCommands = {
     description: 'Creates a persistent znode as a new client of one member, once that member serves.',
     access: 'write',
     timeoutMinutes: 2,
-    input: z.object({ member, path: znodePath, text: z.string().max(10_000) }),
+    input: z.object({ member, path: znodePath, text: z.string().max(10_000).describe('The data, as text.') }),
     output: z.null(),
   },
   'site.repair': {

@@ -42,6 +42,8 @@ const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]
   directoryLost: ['lost-majority', 'zookeeper-epochs'],
   inconsistentEpochs: ['zookeeper-inconsistent-epochs', 'zookeeper-epochs'],
   zxidBehindClients: ['zookeeper-zxid-behind-clients', 'zookeeper-epochs'],
+  splitBrain: ['zookeeper-split-brain'],
+  staleQuorum: ['zookeeper-quorum-lacks-transactions'],
   tooManyConnections: ['zookeeper-too-many-connections'],
   requestTooLarge: ['zookeeper-request-too-large'],
 };

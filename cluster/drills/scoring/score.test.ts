@@ -82,7 +82,14 @@ it('is an integer from 0 to 100 whose parts add up', () => {
 });
 
 it('gives a failed run at most 50, and a harmful run no more than any idle run', () => {
-  const idle = { hasPassed: false, unsafePoints: 0, hintsTaken: 0, hasUsedDoctor: false, repairPrice: 0 };
+  const idle = {
+    hasPassed: false,
+    unsafePoints: 0,
+    hintsTaken: 0,
+    hasUsedDoctor: false,
+    repairPrice: 0,
+    actionsWithoutCopy: [],
+  };
   const harm = fc.constantFrom({ unsafePoints: 1 }, { excessLoss: 1 }, { disruptedMembers: 1 });
   fc.assert(
     fc.property(anyInput, anyInput, harm, (input, other, damage) => {

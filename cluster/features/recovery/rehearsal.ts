@@ -57,14 +57,13 @@ export class OutageRehearsal {
   }
 
   view(): RehearsalView {
-    const { version, environment, configuration } = rehearsalMessages;
     return {
       servers: this.source.servers.map(({ listed: _listed, ...server }) => server),
       differences: [
         ...this.source.differences,
-        version({ version: this.#version }),
-        environment,
-        configuration,
+        rehearsalMessages.version({ version: this.#version }),
+        rehearsalMessages.environment,
+        rehearsalMessages.configuration,
       ],
     };
   }

@@ -30,7 +30,6 @@ export const en = {
   'timeline.expand': 'Expand {count} repeated events',
   'timeline.collapse': 'Collapse repeated events',
   'timeline.gap': { one: '{count} event is missing here', other: '{count} events are missing here' },
-  'common.and': ', ',
   'fact.voters': 'voters {members}',
   'fact.learners': 'learners {members}',
   'fact.removedMembers': 'removed {members}',

@@ -33,7 +33,6 @@ export const zh = {
   'timeline.expand': '{count} 次：逐条显示',
   'timeline.collapse': '重新折叠相同事件',
   'timeline.gap': '此处缺少 {count} 条事件',
-  'common.and': '、',
   'fact.voters': '投票成员 {members}',
   'fact.learners': '学习者 {members}',
   'fact.removedMembers': '已移除 {members}',

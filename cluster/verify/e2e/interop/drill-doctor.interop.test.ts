@@ -26,8 +26,8 @@ const causes: Readonly<Record<string, OutageCause | undefined>> = {
   Z14: 'requestTooLarge',
   Z15: 'outOfMemory',
   Z16: 'permissionDenied',
-  Z17: 'serverListsDiffer',
-  Z18: 'emptyTransactionLog',
+  Z17: 'splitBrain',
+  Z18: 'quorumLacksTransactions',
   Z19: 'inconsistentEpochs',
   Z20: 'damagedLog',
 };
