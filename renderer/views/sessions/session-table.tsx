@@ -50,7 +50,7 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
     {
       key: 'name',
       label: t('sessions.name'),
-      track: 'minmax(12rem,3fr)',
+      track: 'minmax(9rem,3fr)',
       order: ({ name = '' }) => String(name),
       cell: ({ name = '', isOwn }) =>
         isOwn ? (
