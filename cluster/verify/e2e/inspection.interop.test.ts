@@ -136,3 +136,17 @@ for (const engine of engineNames) {
     },
   );
 }
+
+it('names the four-letter word that a remote server does not allow', { tags: ['exhaustive'] }, async () => {
+  const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+  onTestFinished(() => home.cleanUp());
+  const { ready } = await home.up('--members', '1', '--four-letter-words', 'srvr');
+  for (const [word, ...command] of [
+    ['wchc', 'watches'],
+    ['dump', 'session', 'list'],
+  ]) {
+    const { code, stderr } = await home.run([...command, '--connection', ready.connect]);
+    expect(code).toBe(1);
+    expect(stderr.split('\n')[0]).toContain(word);
+  }
+});
