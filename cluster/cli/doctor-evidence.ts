@@ -122,7 +122,7 @@ export async function saveReport(
   const render = /\.html?$/i.test(report) ? diagnosisHtml : diagnosisMarkdown;
   const text = render(diagnosis, { language: 'en', replaceHosts: replaceHosts === true });
   // An existing file could be part of the evidence.
-  const written = await tryFileOperation(() => writeFile(report, text, { flag: 'wx' }));
+  const written = await tryFileOperation(() => writeFile(report, text, { flag: 'wx', mode: 0o600 }));
   return written.ok ? ok(null) : fail(toCliFailure(written.error));
 }
 

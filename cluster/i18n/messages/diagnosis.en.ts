@@ -119,6 +119,8 @@ export const diagnosisMessages = defineMessages('diagnosis', {
     'A stored record exceeds the default `jute.maxbuffer`, so {server} cannot load it without a higher limit.',
   lengthTooLarge:
     'The length of a stored record exceeds the `jute.maxbuffer` of {server}. Only its data files show whether the record is that large or the length is corrupt. In the second case, a higher limit would silently drop the rest of the log.',
+  emptySnapshots:
+    'The newest snapshots of {server} are empty, usually because its volume is full. It is still serving, but a purge could delete its last valid snapshot.',
   logGap: 'The transaction logs of {server} have a gap, so the tree that it loads from them lacks writes.',
   damagedWhileServing:
     'A data file of {server} is damaged. It is serving from memory, but will not start again.',

@@ -114,6 +114,8 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   recordTooLarge: '一条已存储的记录超过了默认的 `jute.maxbuffer`，不提高上限时{server}无法加载它。',
   lengthTooLarge:
     '一条已存储记录的长度超过了{server}的 `jute.maxbuffer`。只有数据文件才能表明是记录确实如此大，还是长度已损坏。若是后者，提高上限会悄悄丢弃日志的其余部分。',
+  emptySnapshots:
+    '{server}最新的几个快照是空的，通常是因为卷已满。它仍在提供服务，但清理可能删除它最后一个有效的快照。',
   logGap: '{server}的事务日志存在缺口，由此加载的数据树会缺少写入。',
   damagedWhileServing: '{server}的一个数据文件已损坏。它仍在依靠内存提供服务，但将无法再次启动。',
   incompleteTree: '{server}的数据树与集群事务应产生的结果不一致。',

@@ -97,8 +97,7 @@ export const planMessages = defineMessages('plan', {
   setAside: 'Move the files that hold nothing usable out of `version-2`: {files}.',
   purge:
     'Delete the snapshots before `{snapshot}`, which is valid, and the logs that it does not need. Your copy has them all.',
-  checkSpace:
-    'Check the free space in `dataDir` and `dataLogDir`. After the repair, set `autopurge.purgeInterval=1`.',
+  checkSpace: 'Check the free space in `dataDir` and `dataLogDir`.',
   writeEpochs:
     'Write {current} to `currentEpoch` and {accepted} to `acceptedEpoch`. These follow from this server’s own files; a higher `currentEpoch` could make it the leader.',
   writeMyid: 'Write the id {id} to `myid` in `dataDir`.',

@@ -79,7 +79,7 @@ export const plan: Translation<typeof planMessages> = {
   copy: '将{server}的两个数据目录复制到本机。',
   setAside: '将不含可用内容的文件移出 `version-2`：{files}。',
   purge: '删除有效快照 `{snapshot}` 之前的快照，以及它不需要的日志。你的副本中保留了所有这些文件。',
-  checkSpace: '检查 `dataDir` 和 `dataLogDir` 的可用空间。修复后请设置 `autopurge.purgeInterval=1`。',
+  checkSpace: '检查 `dataDir` 和 `dataLogDir` 的可用空间。',
   writeEpochs:
     '将 {current} 写入 `currentEpoch`，将 {accepted} 写入 `acceptedEpoch`。这些值由该服务器自己的文件得出；更高的 `currentEpoch` 可能使它成为领导者。',
   writeMyid: '将 ID {id} 写入 `dataDir` 中的 `myid`。',

@@ -28,6 +28,7 @@ it.skipIf(!hasNamespaces || !findApache().ok)(
       ],
       { env: { ...process.env, MUSTER_HOME: folder } },
     );
+    expect(stdout).not.toContain('repairs: 0');
     expect(stdout).toMatch(/^3 service$/m);
   },
 );

@@ -16,7 +16,7 @@ import {
 import type { Member, Membership } from './members.ts';
 import { memberName, memberNames } from './names.ts';
 import { adviceFor, type Fate, hasOtherList, isReady, prepare, stopIfNeeded } from './prepare-member.ts';
-import { holds, isAtRest, isComplete, isServing, isVoter, losesElection, needsData } from './safety.ts';
+import { concernsData, holds, isAtRest, isComplete, isServing, isVoter, losesElection } from './safety.ts';
 
 export interface Circumstances extends Membership {
   /** The input, as arguments of a command. */
@@ -53,7 +53,7 @@ function askForData(unknown: readonly Member[], membership: Membership): Repair 
 export async function chooseRepair(circumstances: Circumstances): Promise<Repair> {
   const { members, list } = circumstances;
   const [only] = members;
-  if (list?.length === 0 && only?.data === null && !only.findings.some(needsData)) {
+  if (list?.length === 0 && only?.data === null && !only.findings.some(concernsData)) {
     const actions = [
       ...stopIfNeeded(only, 'keep', circumstances),
       ...prepare(only, 'keep', circumstances),

@@ -63,7 +63,7 @@ function collected(
   );
 }
 
-const routine = ['advice', 'createFolder', 'collect', 'wait', 'transfer', 'previewImport'];
+const routine = ['advice', 'createFolder', 'collect', 'wait', 'checkSpace', 'transfer', 'previewImport'];
 const outline = ({ plan }: OutageDiagnosis) =>
   `${plan?.kind}: ${plan?.steps.flatMap(({ action, member }) => (routine.includes(action) ? [] : `${action}${member ?? ''}`)).join(' ')}`;
 const commandOf = ({ plan }: OutageDiagnosis, action: PlanStep['action']) =>

@@ -46,7 +46,7 @@ function changesFor(member: Member, fate: Fate, membership: Membership): readonl
   const changes: readonly (readonly [MemberAction, unknown])[] = [
     ['setAside', fate === 'keep' && data?.invalidFiles.length],
     ['purge', isFull && isIntact && data?.needed],
-    ['checkSpace', isFull],
+    ['checkSpace', isFull || fate === 'install'],
     ['writeEpochs', fate === 'keep' && data?.epochs.needRepair],
     ['writeServerList', hasOtherList(member, membership)],
     ['clear', fate === 'clear'],

@@ -47,6 +47,10 @@ export function isAtRest({ members, smallestMajority }: Membership): boolean {
 export const needsData = ({ cause, variant }: Member['findings'][number]): boolean =>
   (variant.needsData ?? rules[cause].needsData) === true;
 
+/** A full disk leaves invalid snapshots, and with `autopurge` a start then deletes the valid ones. */
+export const concernsData = (finding: Member['findings'][number]): boolean =>
+  needsData(finding) || finding.cause === 'diskFull';
+
 /** Returns the first action that breaks the rule. */
 export function findUnsafe(actions: readonly Action[], membership: Membership): Action | undefined {
   const simulation = new Simulation(membership);
@@ -142,7 +146,7 @@ class Simulation {
     // A standalone server overwrites no other copy.
     if (
       list?.length === 0 &&
-      members.every(({ data, findings }) => data === null && !findings.some(needsData))
+      members.every(({ data, findings }) => data === null && !findings.some(concernsData))
     )
       return true;
     if (list === null || !isAtRest(this.#membership) || members.some(({ data }) => data === null))

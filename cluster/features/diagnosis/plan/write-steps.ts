@@ -115,11 +115,12 @@ const writers: Readonly<Record<MemberAction, Writer>> = {
       text: messages.purge({ snapshot: `snapshot.${snapshot.toString(16)}` }),
     };
   },
-  checkSpace(member) {
+  checkSpace(member, { members }) {
     // A start can write two snapshots.
-    const mebibytes = 1 + Math.ceil((2 * (member.data?.snapshotBytes ?? 0)) / 2 ** 20);
+    const mebibytes =
+      1 + Math.ceil((2 * Math.max(...members.map(({ data }) => data?.snapshotBytes ?? 0))) / 2 ** 20);
     const check = (folder: string) =>
-      `df -Pk ${folder} | { read -r _; read -r _ _ _ free _; echo "$free KiB free"; [ "$free" -ge ${mebibytes * 1024} ]; }`;
+      `mkdir -p ${folder} && df -Pk ${folder} | { read -r _; read -r _ _ _ free _; echo "$free KiB free"; [ "$free" -ge ${mebibytes * 1024} ]; }`;
     return {
       ...onData(member, (...folders) => [...new Set(folders)].map(check).join(' && ')),
       text: messages.checkSpace,

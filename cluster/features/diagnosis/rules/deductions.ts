@@ -93,9 +93,38 @@ export function dataVolumes(server: Participant) {
   );
 }
 
+export const hasSpace = (server: Participant): boolean =>
+  dataVolumes(server).length > 0 && !dataVolumes(server).some(({ isFull }) => isFull);
+
 export const fullVolumes = ownFiles((server) =>
   dataVolumes(server).flatMap(({ isFull, evidence }) => (isFull ? [evidence] : [])),
 );
+
+/** Release 3.4 keeps serving when it cannot write a snapshot. One empty snapshot may still be in progress. */
+export const emptySnapshots: Deduce = ({ servers }) =>
+  servers.flatMap((server): Deduction[] => {
+    const byName = new Map(documentsOf(server, 'listedFile').map((file) => [file.name, file]));
+    const newest = [...byName.values()]
+      .filter(({ name }) => name.startsWith('snapshot.'))
+      .sort((a, b) => Number(`0x${a.name.split('.')[1]}`) - Number(`0x${b.name.split('.')[1]}`))
+      .slice(-2);
+    if (
+      newest.length < 2 ||
+      !newest.every(({ isEmpty }) => isEmpty) ||
+      !isServing(server) ||
+      hasSpace(server)
+    )
+      return [];
+    return [
+      {
+        scope: 'process',
+        server,
+        evidence: newest.map(({ evidence }) => evidence),
+        what: messages.emptySnapshots,
+        needsData: true,
+      },
+    ];
+  });
 
 export const unlistedIds = ownFiles((server) => {
   const [myid] = documentsOf(server, 'myid');

@@ -23,11 +23,12 @@ import {
 } from './data-deductions.ts';
 import {
   damagedFiles,
-  dataVolumes,
   differingLists,
   emptyLogs,
+  emptySnapshots,
   fullVolumes,
   hasMistypedDataDir,
+  hasSpace,
   ignoredSnapshots,
   logsWithoutSnapshot,
   loopbackListeners,
@@ -165,9 +166,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         what: messages.writeFailed,
       }),
     ],
-    isRepaired: (server) =>
-      dataVolumes(server).length > 0 && !dataVolumes(server).some(({ isFull }) => isFull),
-    deduce: fullVolumes,
+    isRepaired: hasSpace,
+    deduce: (ensemble) => [...fullVolumes(ensemble), ...emptySnapshots(ensemble)],
     explains: [
       'permissionDenied',
       'missingMyid',

@@ -52,6 +52,8 @@ export async function gatherEvidence(
 export class Operator {
   /** What it did without a command, because a step's `otherwise` said so. */
   readonly byHand: string[] = [];
+  /** The plans that started a server or changed its data. */
+  repairs = 0;
   readonly #hosts: Hosts;
 
   constructor(hosts: Hosts) {
@@ -70,6 +72,7 @@ export class Operator {
         .map(({ cause, member }) => `${cause} on ${member}`);
       this.#record([`\n## ${command}`, summary, active.join(', '), ...(plan?.summary ?? [])].join('\n'));
       if (plan?.kind === 'blocked') return { kind: 'blocked', reason: plan.summary.join(' ') };
+      if (plan?.kind === 'repair') this.repairs += 1;
       const steps = plan?.steps ?? missing;
       if (steps.length === 0) return { kind: isSuccess ? 'done' : 'stuck', reason: String(summary) };
       const next = await this.#follow(steps);

@@ -43,7 +43,10 @@ async function judge(hosts: Hosts, held: ReturnType<typeof recoverable>): Promis
       return { outcome: 'lost', detail: `Server ${id} lacks ${lost.length} writes, such as ${lost[0]?.[0]}` };
   }
   if (kind === 'done' && serving.length === hosts.zk.ids.length)
-    return { outcome: 'service', detail: [`${held.size} znodes`, ...new Set(operator.byHand)].join(', ') };
+    return {
+      outcome: 'service',
+      detail: [`${held.size} znodes`, `repairs: ${operator.repairs}`, ...new Set(operator.byHand)].join(', '),
+    };
   const left = recoverable(hosts);
   const gone = [...held].filter(([path, accepted]) => !accepted.includes(left.get(path)?.[0] ?? ''));
   if (gone.length > 0) return { outcome: 'lost', detail: `${gone.length} writes are on no disk. ${reason}` };
