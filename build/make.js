@@ -210,7 +210,8 @@ async function viteConfigs(target, outDir) {
           outDir,
           format: 'es',
           bundle,
-          codeSplitting: bundle !== 'cli' || chunksOf(['cluster/cli/run-cli.ts', 'cluster/cli/status.ts']),
+          codeSplitting:
+            bundle !== 'cli' || chunksOf(['cluster/cli/run-cli.ts', 'cluster/cli/ensemble/status.ts']),
         }),
       );
     }

@@ -13,7 +13,7 @@ import type { EmbeddedEngineName } from '../api/engines.ts';
 import { embeddedEngineNames } from '../api/engines.ts';
 import { clientProfile, type WorkloadProfile } from '../api/workload.ts';
 import type { Supervisor } from '../app/supervisor.ts';
-import { stopSignals } from '../cli/stop-signals.ts';
+import { stopSignals } from '../cli/shared/stop-signals.ts';
 import { type FaultKind, faultKinds } from '../verify/chaos/faults.ts';
 import { type ChaosReport, runChaos } from '../verify/chaos/run.ts';
 import { reportTable } from '../verify/chaos/table.ts';

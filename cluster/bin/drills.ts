@@ -4,10 +4,10 @@
  * Drills mostly wait, so several run in parallel. Exits with 1 on any unexpected result.
  */
 import { Command, InvalidArgumentError } from 'commander';
-import { type EngineOptions, withEngineOptions } from '../cli/engine-options.ts';
-import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
-import { integerParser } from '../cli/option-values.ts';
-import { stopSignals } from '../cli/stop-signals.ts';
+import { type EngineOptions, withEngineOptions } from '../cli/ensemble/engine-options.ts';
+import { drillCatalogue, instanceContext, sweepDrills } from '../cli/shared/instance-context.ts';
+import { integerParser } from '../cli/shared/option-values.ts';
+import { stopSignals } from '../cli/shared/stop-signals.ts';
 import { hostContext } from '../control/console-server/state-folder.ts';
 import { runnableDrill } from '../drills/service/briefing.ts';
 import { DrillService } from '../drills/service/drill-service.ts';

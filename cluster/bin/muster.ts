@@ -1,6 +1,6 @@
 /** The `muster` command line: starts an ensemble, or acts on the one that is running. */
 
-import { printDefect } from '../cli/contain-failures.ts';
+import { printDefect } from '../cli/ensemble/contain-failures.ts';
 import { ignoreClosedOutput, runCli } from '../cli/run-cli.ts';
 
 ignoreClosedOutput();

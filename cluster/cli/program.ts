@@ -3,8 +3,8 @@
 import { Command } from 'commander';
 import { musterVersion } from '../base/version.ts';
 import type { RunLine } from './drills/run-line.ts';
-import { withInstalledCommand } from './outcome.ts';
 import { checkRepeatedOptions } from './repeated-options.ts';
+import { withInstalledCommand } from './shared/outcome.ts';
 
 interface CommandModule {
   /** The commands that the module adds, with their aliases. */
@@ -15,67 +15,88 @@ interface CommandModule {
 /** By heading, in the order of `muster --help`. */
 const groups: Readonly<Record<string, readonly CommandModule[]>> = {
   'Ensemble:': [
-    { names: ['up'], load: async () => (await import('./up.ts')).addUpCommand },
-    { names: ['status'], load: async () => (await import('./status.ts')).addStatusCommand },
+    { names: ['up'], load: async () => (await import('./ensemble/up.ts')).addUpCommand },
+    { names: ['status'], load: async () => (await import('./ensemble/status.ts')).addStatusCommand },
     {
       names: ['doctor', 'diagnose', 'runbook'],
-      load: async () => (await import('./doctor.ts')).addDoctorCommands,
+      load: async () => (await import('./ensemble/doctor.ts')).addDoctorCommands,
     },
-    { names: ['collect'], load: async () => (await import('./collect.ts')).addCollectCommand },
-    { names: ['autopilot'], load: async () => (await import('./autopilot.ts')).addAutopilotCommand },
-    { names: ['settings'], load: async () => (await import('./change-settings.ts')).addSettingsCommand },
-    { names: ['certificates'], load: async () => (await import('./certificates.ts')).addCertificatesCommand },
-    { names: ['connect'], load: async () => (await import('./connect.ts')).addConnectCommand },
+    { names: ['collect'], load: async () => (await import('./ensemble/collect.ts')).addCollectCommand },
+    { names: ['autopilot'], load: async () => (await import('./ensemble/autopilot.ts')).addAutopilotCommand },
+    {
+      names: ['settings'],
+      load: async () => (await import('./ensemble/change-settings.ts')).addSettingsCommand,
+    },
+    {
+      names: ['certificates'],
+      load: async () => (await import('./ensemble/certificates.ts')).addCertificatesCommand,
+    },
+    { names: ['connect'], load: async () => (await import('./ensemble/connect.ts')).addConnectCommand },
   ],
   'Members:': [
     {
       names: ['start', 'stop', 'kill', 'restart', 'pause', 'resume'],
-      load: async () => (await import('./members.ts')).addMemberCommands,
+      load: async () => (await import('./members/members.ts')).addMemberCommands,
     },
-    { names: ['member'], load: async () => (await import('./membership.ts')).addChangeCommands },
+    { names: ['member'], load: async () => (await import('./members/membership.ts')).addChangeCommands },
     {
       names: ['transfer', 'campaign', 'snapshot'],
-      load: async () => (await import('./actions.ts')).addActionCommands,
+      load: async () => (await import('./members/actions.ts')).addActionCommands,
     },
-    { names: ['server'], load: async () => (await import('./server-files.ts')).addServerFileCommands },
+    {
+      names: ['server'],
+      load: async () => (await import('./members/server-files.ts')).addServerFileCommands,
+    },
   ],
   'Znodes and sessions:': [
     {
       names: ['ls', 'get', 'stat', 'getacl'],
-      load: async () => (await import('./read-znodes.ts')).addReadCommands,
+      load: async () => (await import('./znodes/read-znodes.ts')).addReadCommands,
     },
-    { names: ['find'], load: async () => (await import('./find-znodes.ts')).addFindCommand },
+    { names: ['find'], load: async () => (await import('./znodes/find-znodes.ts')).addFindCommand },
     {
       names: ['create', 'set', 'rm'],
-      load: async () => (await import('./write-znodes.ts')).addWriteCommands,
+      load: async () => (await import('./znodes/write-znodes.ts')).addWriteCommands,
     },
-    { names: ['setacl'], load: async () => (await import('./set-acl.ts')).addSetAclCommand },
-    { names: ['cp', 'mv', 'diff'], load: async () => (await import('./copy-znodes.ts')).addCopyCommands },
-    { names: ['du'], load: async () => (await import('./usage.ts')).addUsageCommand },
-    { names: ['session', 'watches'], load: async () => (await import('./sessions.ts')).addSessionCommands },
+    { names: ['setacl'], load: async () => (await import('./znodes/set-acl.ts')).addSetAclCommand },
+    {
+      names: ['cp', 'mv', 'diff'],
+      load: async () => (await import('./znodes/copy-znodes.ts')).addCopyCommands,
+    },
+    { names: ['du'], load: async () => (await import('./znodes/usage.ts')).addUsageCommand },
+    {
+      names: ['session', 'watches'],
+      load: async () => (await import('./znodes/sessions.ts')).addSessionCommands,
+    },
   ],
   'Drills and faults:': [
     { names: ['drill'], load: async () => (await import('./drills/commands.ts')).addDrillCommands },
-    { names: ['rehearse'], load: async () => (await import('./rehearse.ts')).addRehearseCommand },
-    { names: ['fault', 'heal', 'repair'], load: async () => (await import('./faults.ts')).addFaultCommands },
-    { names: ['partition'], load: async () => (await import('./members.ts')).addPartitionCommand },
-    { names: ['directory'], load: async () => (await import('./directory.ts')).addDirectoryCommand },
-    { names: ['workload'], load: async () => (await import('./workload.ts')).addWorkloadCommands },
+    { names: ['rehearse'], load: async () => (await import('./drills/rehearse.ts')).addRehearseCommand },
+    {
+      names: ['fault', 'heal', 'repair'],
+      load: async () => (await import('./faults/faults.ts')).addFaultCommands,
+    },
+    { names: ['partition'], load: async () => (await import('./members/members.ts')).addPartitionCommand },
+    { names: ['directory'], load: async () => (await import('./faults/directory.ts')).addDirectoryCommand },
+    { names: ['workload'], load: async () => (await import('./faults/workload.ts')).addWorkloadCommands },
   ],
   'Backup and recovery:': [
     {
       names: ['backup', 'export', 'import'],
-      load: async () => (await import('./restore.ts')).addRestoreCommands,
+      load: async () => (await import('./recovery/restore.ts')).addRestoreCommands,
     },
-    { names: ['recover'], load: async () => (await import('./recover.ts')).addRecoverCommand },
-    { names: ['rebuild', 'refound'], load: async () => (await import('./rebuild.ts')).addRebuildCommand },
-    { names: ['archive'], load: async () => (await import('./archive.ts')).addArchiveCommands },
+    { names: ['recover'], load: async () => (await import('./recovery/recover.ts')).addRecoverCommand },
+    {
+      names: ['rebuild', 'refound'],
+      load: async () => (await import('./recovery/rebuild.ts')).addRebuildCommand,
+    },
+    { names: ['archive'], load: async () => (await import('./recovery/archive.ts')).addArchiveCommands },
   ],
   'Logs and histories:': [
-    { names: ['logs'], load: async () => (await import('./process-logs.ts')).addProcessLogsCommand },
-    { names: ['log'], load: async () => (await import('./log.ts')).addLogCommand },
-    { names: ['wal'], load: async () => (await import('./wal.ts')).addWalCommands },
-    { names: ['check'], load: async () => (await import('./check.ts')).addCheckCommand },
+    { names: ['logs'], load: async () => (await import('./logs/process-logs.ts')).addProcessLogsCommand },
+    { names: ['log'], load: async () => (await import('./logs/log.ts')).addLogCommand },
+    { names: ['wal'], load: async () => (await import('./logs/wal.ts')).addWalCommands },
+    { names: ['check'], load: async () => (await import('./logs/check.ts')).addCheckCommand },
   ],
 };
 

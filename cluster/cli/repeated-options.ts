@@ -1,7 +1,7 @@
 /** Commander keeps only the last value of a repeated option, which would silently ignore the others. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from 'commander';
-import { printError } from './outcome.ts';
+import { printError } from './shared/outcome.ts';
 
 export function checkRepeatedOptions(command: Command): void {
   command.commands.forEach(checkRepeatedOptions);

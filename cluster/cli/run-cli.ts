@@ -2,6 +2,7 @@
 
 import { CommanderError } from 'commander';
 import { capitalize } from '../i18n/template.ts';
+import { createProgram } from './program.ts';
 import {
   type CliFailure,
   checkExitCodes,
@@ -10,8 +11,7 @@ import {
   formatOf,
   reportFailure,
   usageFailure,
-} from './outcome.ts';
-import { createProgram } from './program.ts';
+} from './shared/outcome.ts';
 
 /** A closed pipe (`muster … | head`) or terminal is not an error. */
 export function ignoreClosedOutput(): void {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { engineName } from '../../cluster/api/engine-schemas.ts';
 import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
-import type { UpOptions } from '../../cluster/cli/up.ts';
+import type { UpOptions } from '../../cluster/cli/ensemble/up.ts';
 import { JsonFile } from '../../cluster/control/console-server/preferences/json-file.ts';
 import {
   defaultDataFolder,

@@ -2,8 +2,8 @@
 import { dialog } from 'electron';
 import { byImplementation, type EngineName, engineTitles } from '../../cluster/api/engines.ts';
 import type { Result } from '../../cluster/base/result.ts';
-import type { CliFailure } from '../../cluster/cli/outcome.ts';
-import { dataFolderOf, type UpOptions } from '../../cluster/cli/up.ts';
+import { dataFolderOf, type UpOptions } from '../../cluster/cli/ensemble/up.ts';
+import type { CliFailure } from '../../cluster/cli/shared/outcome.ts';
 import type { EngineChoice } from './engine-choice.ts';
 import { createHost, type Host } from './host.ts';
 import { describeFailure, messagesFor } from './locale.ts';

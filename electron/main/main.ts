@@ -4,12 +4,18 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { app, dialog, powerSaveBlocker, utilityProcess } from 'electron';
 import { defaultEngine } from '../../cluster/api/engines.ts';
-import { areFailuresContained } from '../../cluster/cli/contain-failures.ts';
-import { type CliFailure, exitCodes, formatOf, printLine, reportFailure } from '../../cluster/cli/outcome.ts';
+import { areFailuresContained } from '../../cluster/cli/ensemble/contain-failures.ts';
+import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/ensemble/up.ts';
 import { ignoreClosedOutput, runCli } from '../../cluster/cli/run-cli.ts';
-import { runtime } from '../../cluster/cli/runtime.ts';
-import { stopSignals } from '../../cluster/cli/stop-signals.ts';
-import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/up.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  printLine,
+  reportFailure,
+} from '../../cluster/cli/shared/outcome.ts';
+import { runtime } from '../../cluster/cli/shared/runtime.ts';
+import { stopSignals } from '../../cluster/cli/shared/stop-signals.ts';
 import { hostContext, stateFolder } from '../../cluster/control/console-server/state-folder.ts';
 import { makeFolder } from '../../cluster/control/supervisor/make-folder.ts';
 import { bundledLauncher, installedCommand } from './command-line.ts';

@@ -13,8 +13,8 @@ import { readDrillFile } from '../../drills/service/catalogue.ts';
 import { missingSoftwareError } from '../../drills/service/drill-instance.ts';
 import { formatDrillProblem } from '../../drills/validation/problem.ts';
 import { causesMessages } from '../../i18n/messages/causes.en.ts';
-import { type EngineOptions, withEngineOptions, zookeeperSource } from '../engine-options.ts';
-import { drillCatalogue, drillHistory, instanceContext } from '../instance-context.ts';
+import { type EngineOptions, withEngineOptions, zookeeperSource } from '../ensemble/engine-options.ts';
+import { drillCatalogue, drillHistory, instanceContext } from '../shared/instance-context.ts';
 import {
   type FormatOptions,
   formatOf,
@@ -23,9 +23,9 @@ import {
   printResult,
   reportFailure,
   toCliFailure,
-} from '../outcome.ts';
-import { fitTable } from '../table.ts';
-import { textWidth, wrap } from '../wrap.ts';
+} from '../shared/outcome.ts';
+import { fitTable } from '../shared/table.ts';
+import { textWidth, wrap } from '../shared/wrap.ts';
 import { findDrill, invalidDrillFailure } from './find.ts';
 import { ageText, earlierFormulaNote, recoveryLabels } from './format.ts';
 

@@ -1,6 +1,6 @@
 /** Registers the `drill` command and its subcommands. */
 import type { Command } from 'commander';
-import { sweepDrills } from '../instance-context.ts';
+import { sweepDrills } from '../shared/instance-context.ts';
 import { addCatalogueCommands } from './catalogue.ts';
 import { addHistoryCommands } from './history.ts';
 import { addOperatorCommands } from './operator.ts';

@@ -10,8 +10,8 @@ import { runbookPagesFor } from '../../drills/report/runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from '../../drills/report/score-rows.ts';
 import { takeawaysOf } from '../../drills/report/takeaways.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
-import { table } from '../table.ts';
-import { displayWidth, textWidth, wrap } from '../wrap.ts';
+import { table } from '../shared/table.ts';
+import { displayWidth, textWidth, wrap } from '../shared/wrap.ts';
 
 type Language = RenderContext['language'];
 

@@ -7,8 +7,8 @@ import type { ListedDrill } from '../../drills/service/catalogue.ts';
 import { selectSurprise } from '../../drills/service/select-surprise.ts';
 import type { DrillProblem } from '../../drills/validation/problem.ts';
 import { formatDrillProblem } from '../../drills/validation/problem.ts';
-import { drillCatalogue, drillHistory } from '../instance-context.ts';
-import { type CliFailure, exitCodes, printError, toCliFailure, usageFailure } from '../outcome.ts';
+import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
+import { type CliFailure, exitCodes, printError, toCliFailure, usageFailure } from '../shared/outcome.ts';
 
 /** A name that contains a dot or a slash is a file. */
 export function findDrill(name: string): Result<ListedDrill, CliFailure> {

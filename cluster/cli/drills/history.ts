@@ -11,8 +11,8 @@ import { renderHtmlReport } from '../../drills/report/html-report.ts';
 import { renderMarkdownReport } from '../../drills/report/markdown-report.ts';
 import { summarizeDrills } from '../../drills/service/briefing.ts';
 import { formatUtcDate } from '../../drills/time-format.ts';
-import { openInBrowser } from '../browser.ts';
-import { drillCatalogue, drillHistory } from '../instance-context.ts';
+import { openInBrowser } from '../ensemble/browser.ts';
+import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
 import {
   exitCodes,
   type FormatOptions,
@@ -21,8 +21,8 @@ import {
   printLine,
   printResult,
   reportFailure,
-} from '../outcome.ts';
-import { fitTable } from '../table.ts';
+} from '../shared/outcome.ts';
+import { fitTable } from '../shared/table.ts';
 import { fullDebrief } from './debrief-text.ts';
 import { durationOrDash, earlierFormulaNote, modeLabel } from './format.ts';
 import { skillsText } from './skills-text.ts';

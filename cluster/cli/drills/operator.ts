@@ -6,16 +6,16 @@ import { causeLabels } from '../../api/cause-labels.ts';
 import { textIn } from '../../api/drills.ts';
 import { type IncidentCause, incidentCause } from '../../api/incident-causes.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { doctorText } from '../doctor.ts';
+import { doctorText } from '../ensemble/doctor.ts';
+import { parseMember } from '../members/members.ts';
 import {
   type InstanceClient,
   type InstanceOptions,
   withInstance,
   withInstanceOptions,
-} from '../instance-client.ts';
-import { parseMember } from '../members.ts';
-import { type CliFailure, exitCodes, formatOf, printResult } from '../outcome.ts';
-import { table } from '../table.ts';
+} from '../shared/instance-client.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { table } from '../shared/table.ts';
 import { conditionLines } from './format.ts';
 import { settingReminder, statusText, verdictText } from './status-text.ts';
 

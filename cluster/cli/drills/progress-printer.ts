@@ -4,7 +4,7 @@ import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills.ts
 import { Scope } from '../../base/scope.ts';
 import { actionLine } from '../../drills/report/events.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
-import { textWidth, wrap } from '../wrap.ts';
+import { textWidth, wrap } from '../shared/wrap.ts';
 import { timelineLine } from './event-line.ts';
 import { clockText } from './format.ts';
 import { diagnosisReminder, failureText } from './status-text.ts';

@@ -16,10 +16,11 @@ import { repeatCommand } from '../../drills/run/repeat.ts';
 import type { ListedDrill } from '../../drills/service/catalogue.ts';
 import { missingSoftwareError } from '../../drills/service/drill-instance.ts';
 import type { DrillService, StartedDrillRun } from '../../drills/service/drill-service.ts';
-import { containFailures } from '../contain-failures.ts';
-import { type EngineOptions, withEngineOptions } from '../engine-options.ts';
-import { drillHistory, drillService, instanceContext } from '../instance-context.ts';
-import { integerParser, parseDuration } from '../option-values.ts';
+import { containFailures } from '../ensemble/contain-failures.ts';
+import { type EngineOptions, withEngineOptions } from '../ensemble/engine-options.ts';
+import { type TerminalOption, withTerminalKey, withTerminalOption } from '../ensemble/terminal-option.ts';
+import { drillHistory, drillService, instanceContext } from '../shared/instance-context.ts';
+import { integerParser, parseDuration } from '../shared/option-values.ts';
 import {
   type CliFailure,
   exitCodes,
@@ -29,11 +30,10 @@ import {
   reportFailure,
   toCliFailure,
   usageFailure,
-} from '../outcome.ts';
-import { runtime } from '../runtime.ts';
-import { type StopSignals, stopSignals } from '../stop-signals.ts';
-import { type TerminalOption, withTerminalKey, withTerminalOption } from '../terminal-option.ts';
-import { textWidth, wrap } from '../wrap.ts';
+} from '../shared/outcome.ts';
+import { runtime } from '../shared/runtime.ts';
+import { type StopSignals, stopSignals } from '../shared/stop-signals.ts';
+import { textWidth, wrap } from '../shared/wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
 import { modeLabel, recoveryLabels } from './format.ts';

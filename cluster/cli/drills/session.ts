@@ -7,7 +7,7 @@ import { createCommandInvoker } from '../../app/execute.ts';
 import type { RunningInstance } from '../../app/instance.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
-import { textWidth, wrap } from '../wrap.ts';
+import { textWidth, wrap } from '../shared/wrap.ts';
 import { promptDiagnosis } from './diagnosis-prompt.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';

@@ -1,7 +1,7 @@
 /** Formats the progress by kind of failure. */
 import type { Skill } from '../../api/skill-names.ts';
 import { nextDrill, type Recommendation, type SkillProgress } from '../../api/skills.ts';
-import { table } from '../table.ts';
+import { table } from '../shared/table.ts';
 import { durationOrDash } from './format.ts';
 
 const skillNames: Readonly<Record<Skill, string>> = {

@@ -2,7 +2,7 @@
 import type { DrillPhase, SubmittedDiagnosis } from '../../api/drills.ts';
 import { type DrillProgress, textIn } from '../../api/drills.ts';
 import { actionLine, describeDiagnosis } from '../../drills/report/events.ts';
-import { textWidth, wrap } from '../wrap.ts';
+import { textWidth, wrap } from '../shared/wrap.ts';
 import { clockText, conditionLines } from './format.ts';
 
 const phaseNames: Readonly<Record<DrillPhase, string>> = {

@@ -5,7 +5,7 @@ import { partialRunRecord } from '../../drills/run/record.ts';
 import { DrillRun } from '../../drills/run/run.ts';
 import { runView } from '../../drills/run/view.ts';
 import { sampleDrill, unsafeRestart } from '../../drills/testing/sample.ts';
-import { wrap } from '../wrap.ts';
+import { wrap } from '../shared/wrap.ts';
 import { timelineLine } from './event-line.ts';
 import { ageText, clockText } from './format.ts';
 import { parsePromptInput } from './prompt-input.ts';

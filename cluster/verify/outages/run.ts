@@ -6,7 +6,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { assert } from '../../base/assert.ts';
-import { integerParser } from '../../cli/option-values.ts';
+import { integerParser } from '../../cli/shared/option-values.ts';
 import { hostContext, stateFolder } from '../../control/console-server/state-folder.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { classArchive, Ensemble } from './ensemble.ts';

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { conditionOf } from '../../../cli/server-files-text.ts';
+import { conditionOf } from '../../../cli/shared/server-files-text.ts';
 import { freePorts, quickStartFlags } from '../../../client/testing/apache.ts';
 import { hostContext, stateFolder } from '../../../control/console-server/state-folder.ts';
 import { findInstallation } from '../../../control/drivers/zookeeper/installation.ts';

@@ -1,0 +1,180 @@
+/** `connect`: serves a local console for a remote ZooKeeper cluster. */
+import { resolve as resolvePath } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { type Command, Option } from 'commander';
+import {
+  type ConnectionSettings,
+  type ConnectionView,
+  connectionSettings,
+  type Environment,
+  environment,
+} from '../../api/connections.ts';
+import { describeProblem } from '../../api/validation.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { type ConnectionSecrets, connectionTarget } from '../../features/remote/connection-target.ts';
+import { readSecrets } from '../shared/connection-secrets.ts';
+import { connectionStore, instanceContext } from '../shared/instance-context.ts';
+import {
+  type CliFailure,
+  type FormatOptions,
+  formatOf,
+  printLine,
+  printResult,
+  reportFailure,
+  toCliFailure,
+  usageFailure,
+} from '../shared/outcome.ts';
+import { defaultSettings } from '../shared/remote-connection.ts';
+import { stopSignals } from '../shared/stop-signals.ts';
+import { table } from '../shared/table.ts';
+import { openInBrowser } from './browser.ts';
+import { containFailures } from './contain-failures.ts';
+
+interface ConnectOptions extends FormatOptions {
+  readonly name?: string;
+  readonly environment?: Environment;
+  readonly digest?: string;
+  readonly sasl?: string;
+  readonly tls?: boolean;
+  readonly ca?: string;
+  readonly certificate?: string;
+  readonly key?: string;
+  readonly ssh?: string;
+  readonly adminPort?: string;
+  readonly saveOnly?: true;
+  readonly open: boolean;
+}
+
+const defaultProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
+
+export function addConnectCommand(program: Command): void {
+  program
+    .command('connect')
+    .argument('[servers]', 'connection string or saved connection name; omit to list saved connections')
+    .description('open the console for a remote ZooKeeper cluster; Ctrl-C disconnects')
+    .option('--name <name>', 'name of the saved connection (default: its first server)')
+    .addOption(
+      new Option('--environment <class>', 'environment; production for a new connection if omitted').choices(
+        environment.options,
+      ),
+    )
+    .option('--digest <user>', 'authenticate with the digest scheme')
+    .addOption(new Option('--sasl <user>', 'authenticate with SASL DIGEST-MD5').conflicts('digest'))
+    .option('--tls', 'connect with TLS')
+    .option('--ca <file>', 'CA certificates or trust store for verifying the servers (PEM, PKCS12 or JKS)')
+    .option('--certificate <file>', 'client certificate or key store (PEM, PKCS12 or JKS)')
+    .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
+    .option('--ssh <destination>', 'reach the servers through an SSH tunnel to [user@]host; "" for none')
+    .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
+    .option('--save-only', 'save the connection for --connection without opening a console')
+    .option('--no-open', 'print the address of the console instead of opening the browser')
+    .option('--json', 'print one JSON object on one line when ready')
+    .addHelpText(
+      'after',
+      [
+        '',
+        'Production connections are read-only until you change their protection in the console. Options update',
+        'a saved connection. Passwords and passphrases are never saved. They are prompted for, or read from',
+        'MUSTER_PASSWORD, MUSTER_KEY_PASSPHRASE and MUSTER_TRUSTSTORE_PASSPHRASE.',
+        '',
+        'Example:',
+        '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
+      ].join('\n'),
+    )
+    .action(connect);
+}
+
+async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
+  const stored = connectionStore().all();
+  if (!stored.ok) return reportFailure(toCliFailure(stored.error), formatOf(options));
+  if (servers === undefined) return list(stored.value, options);
+  const saved = await saveConnection(servers, stored.value, options);
+  if (!saved.ok) return reportFailure(saved.error, formatOf(options));
+  const { connection, secrets, isChanged } = saved.value;
+  if (options.saveOnly)
+    return printResult(formatOf(options), { human: `Saved ${connection.name}.`, json: { connection } });
+  const { connections } = instanceContext();
+  // A console that is already open would keep the old settings, so a change reopens it.
+  const opened = await connections.open({ id: connection.id, ...secrets, anew: isChanged });
+  if (!opened.ok) return reportFailure(toCliFailure(opened.error), formatOf(options));
+  const signals = stopSignals();
+  containFailures();
+  await announce(connection, opened.value.address, options);
+  // If another Muster process has this connection open, it keeps serving the console.
+  await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
+  await connections.close();
+  signals.release();
+}
+
+/** A saved name updates that connection. A connection string adds one, or replaces the one with the same name. */
+async function saveConnection(
+  target: string,
+  stored: readonly ConnectionView[],
+  options: ConnectOptions,
+): Promise<
+  Result<{ connection: ConnectionView; secrets: ConnectionSecrets; isChanged: boolean }, CliFailure>
+> {
+  const findByName = (name: string) => stored.find((connection) => connection.name === name);
+  const existing = findByName(target);
+  const parsed = connectionSettings.safeParse(applyOptions(existing ?? defaultSettings(target), options));
+  if (!parsed.success)
+    return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
+  const settings = parsed.data;
+  if (options.key !== undefined && !settings.tls?.certificateFile)
+    return fail(usageFailure('--key requires a client certificate.', 'Add --certificate FILE.'));
+  const secrets = await readSecrets(options.saveOnly ? { ...settings, login: null } : settings);
+  if (!secrets.ok) return secrets;
+  const previous = existing ?? findByName(settings.name);
+  if (previous !== undefined && isDeepStrictEqual(previous, { ...settings, id: previous.id }))
+    return ok({ connection: previous, secrets: secrets.value, isChanged: false });
+  // Validate the servers and TLS files first, so that a typo cannot overwrite working settings.
+  const validated = connectionTarget({ ...settings, login: null }, null, secrets.value.passphrases);
+  const saved = validated.ok ? connectionStore().save(previous?.id ?? null, settings) : validated;
+  return saved.ok
+    ? ok({ connection: saved.value, secrets: secrets.value, isChanged: true })
+    : fail(toCliFailure(saved.error));
+}
+
+function applyOptions(base: ConnectionSettings, options: ConnectOptions): ConnectionSettings {
+  const { name = base.name, environment = base.environment, ca, certificate, key, digest, sasl } = options;
+  const settings = { ...base, name, environment };
+  if (environment !== base.environment) settings.protection = defaultProtection[environment];
+  if (options.adminPort !== undefined) settings.adminPorts = options.adminPort;
+  if (options.ssh !== undefined) settings.ssh = options.ssh;
+  if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };
+  if (sasl !== undefined) settings.login = { scheme: 'sasl', user: sasl };
+  if ((options.tls ?? ca ?? certificate ?? key) !== undefined) {
+    settings.tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true, ...base.tls };
+    // Absolute paths keep the saved connection usable from any working directory.
+    if (ca !== undefined) settings.tls.caFile = resolvePath(ca);
+    if (certificate !== undefined)
+      settings.tls = { ...settings.tls, certificateFile: resolvePath(certificate), keyFile: null };
+    if (key !== undefined) settings.tls.keyFile = resolvePath(key);
+  }
+  return settings;
+}
+
+function list(saved: readonly ConnectionView[], options: ConnectOptions): void {
+  const rows = saved.map(({ name, environment, servers }) => [name, environment, servers]);
+  printResult(formatOf(options), {
+    human:
+      rows.length === 0
+        ? 'No saved connections. Add one with `muster connect HOST:PORT,HOST:PORT --name NAME`.'
+        : table([['name', 'environment', 'servers'], ...rows]),
+    json: { connections: saved },
+  });
+}
+
+async function announce(
+  { name, servers }: ConnectionView,
+  address: string,
+  options: ConnectOptions,
+): Promise<void> {
+  if (options.json === true) {
+    printLine(JSON.stringify({ ready: true, name, servers, console: address }));
+    return;
+  }
+  printLine(`Console for ${name}: ${address}`);
+  if (options.open && !(await openInBrowser(address)))
+    printLine('Cannot launch a browser. Open the address manually.');
+}

@@ -1,0 +1,389 @@
+/** `doctor`, `diagnose` and `runbook`: the findings of a running ensemble, the cause in its logs, and the pages. */
+
+import { join } from 'node:path';
+import { type Command, Option } from 'commander';
+import { helpPrices } from '../../api/drills.ts';
+import { engineTerms } from '../../api/engine-terms.ts';
+import type { EngineName } from '../../api/engines.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
+import { adviceWithCommands } from '../../api/findings/actions.ts';
+import {
+  findingImpact,
+  findingText,
+  membersOf,
+  remedyFor,
+  runbookPageOf,
+} from '../../api/findings/findings.ts';
+import type { Finding } from '../../api/health.ts';
+import type { RemoteStatus } from '../../api/remote-status.ts';
+import { deploymentNames, supervisorNames } from '../../api/repair-plan.ts';
+import { unreportedFields } from '../../api/unreported-fields.ts';
+import { durationText } from '../../base/duration-text.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { asTitle } from '../../i18n/message.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
+import { integerParser } from '../shared/option-values.ts';
+import type { CliFailure } from '../shared/outcome.ts';
+import {
+  exitCodes,
+  formatOf,
+  printLine,
+  printResult,
+  reportFailure,
+  usageFailure,
+} from '../shared/outcome.ts';
+import { fitTable } from '../shared/table.ts';
+import type { PlanChoices, ReportOptions } from './doctor-evidence.ts';
+import { printRunbook } from './runbook-pages.ts';
+import { healthSentence } from './status.ts';
+import { remoteHealthSentence, serverTable } from './status-remote.ts';
+
+const help = `
+Without a page, lists findings by severity; the exit code is 1 if there is a problem.
+With --from, it is the same as "muster diagnose". With a page, it is the same as "muster runbook".
+
+Examples:
+  $ muster doctor
+  $ muster doctor --connection kafka`;
+
+const diagnoseHelp = `
+Reads the logs of servers and clients, the output of start scripts and four-letter words, configuration files,
+listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active or
+--verify fails. "muster collect" gathers the evidence.
+
+Examples:
+  $ muster diagnose zk-1/ zk-2/ support-bundle.tar.gz
+  $ muster diagnose kafka/server.log --report outage.html
+  $ kubectl logs zk-0 | muster diagnose -`;
+
+const runbookHelp = `
+A page gives the symptoms, causes, checks and recovery steps of one problem.
+
+Examples:
+  $ muster runbook
+  $ muster runbook zookeeper-disk-full
+  $ muster runbook pages older than the last zxid`;
+
+interface DoctorOptions extends TargetOptions, ReportOptions, PlanChoices {
+  readonly from?: readonly string[];
+}
+
+const planOptions = () => [
+  new Option('--deployment <name>', 'the distribution or image, instead of the recognized one').choices(
+    deploymentNames,
+  ),
+  new Option('--supervisor <name>', 'what starts the servers, instead of the recognized one').choices(
+    supervisorNames,
+  ),
+  new Option('--without <ids>', 'plan without these servers and their data, such as 2,3').argParser((text) =>
+    text.split(',').map(integerParser({ min: 0 })),
+  ),
+  new Option('--survivor <history>', 'whose values to keep if the histories have diverged'),
+  new Option('--stopped', 'all servers are stopped, and the paths have all their data files'),
+  new Option('--verify <paths...>', 'earlier copies of the data, whose transactions every server must have'),
+];
+
+export function addDoctorCommands(program: Command): void {
+  const doctor = withTargetOptions(program.command('doctor'))
+    .description('list the problems of a running ensemble')
+    .argument('[page]', 'runbook page name, or "pages" to list them')
+    .argument('[words...]', 'after "pages": words or a log line to search for')
+    .addOption(
+      new Option(
+        '--from <paths...>',
+        'files, folders or archives to diagnose; - for standard input',
+      ).conflicts('data'),
+    )
+    .option('--report <file>', 'with --from: also write a new .html or Markdown file, without secrets')
+    .option('--replace-hosts', 'with --report: replace host names and addresses')
+    .addHelpText('after', help)
+    .action(runDoctor);
+  const diagnose = program
+    .command('diagnose')
+    .description('name the cause of a ZooKeeper outage, and plan its repair')
+    .argument('<paths...>', 'files, folders or archives; - for standard input')
+    .option('--connection <name>', 'also ask the servers of a saved connection or a connection string')
+    .option('--report <file>', 'also write a new .html or Markdown file, without secrets')
+    .option('--replace-hosts', 'with --report: replace host names and addresses')
+    .option('--json', 'print one JSON object instead of text')
+    .addHelpText('after', diagnoseHelp)
+    .action((from: readonly string[], options: DoctorOptions) =>
+      runDoctor(undefined, [], { ...options, from }),
+    );
+  for (const option of planOptions()) diagnose.addOption(option);
+  for (const option of planOptions()) doctor.addOption(option.hideHelp());
+  program
+    .command('runbook')
+    .description('list, search or show the runbook pages')
+    .argument('[page]', 'page name, or "pages" to list them', 'pages')
+    .argument('[words...]', 'after "pages": words or a log line to search for')
+    .option('--json', 'print one JSON object instead of text')
+    .addHelpText('after', runbookHelp)
+    .action((page: string, words: readonly string[], options: TargetOptions) =>
+      printRunbook(page, words, formatOf(options)),
+    );
+}
+
+async function runDoctor(
+  page: string | undefined,
+  words: readonly string[],
+  options: DoctorOptions,
+): Promise<void> {
+  const { from, connection, report, replaceHosts } = options;
+  if ((report !== undefined && from === undefined) || (replaceHosts && report === undefined))
+    return reportFailure(
+      usageFailure(
+        report === undefined ? '--replace-hosts needs --report.' : '--report needs --from.',
+        'Add the missing option.',
+      ),
+      formatOf(options),
+    );
+  const planOption = planOptions().find((option) => option.attributeName() in options);
+  if (from === undefined && planOption !== undefined)
+    return reportFailure(
+      usageFailure(`${planOption.long} needs --from.`, 'Add the missing option.'),
+      formatOf(options),
+    );
+  if (from === undefined)
+    return page === undefined ? printFindings(options) : printRunbook(page, words, formatOf(options));
+  if (page !== undefined)
+    return reportFailure(
+      usageFailure('A page cannot be combined with --from.', 'Put all paths after --from.'),
+      formatOf(options),
+    );
+  if (connection !== undefined)
+    return withTarget(options, async ({ send }) => {
+      const status = await send('remote.read', {});
+      return status.ok ? printDiagnosis(from, status.value, options) : status;
+    });
+  const printed = await printDiagnosis(from, null, options);
+  if (!printed.ok) reportFailure(printed.error, formatOf(options));
+}
+
+async function printDiagnosis(
+  paths: readonly string[],
+  remote: RemoteStatus | null,
+  options: DoctorOptions,
+): Promise<Result<null, CliFailure>> {
+  const { diagnoseFiles, diagnosisText, saveReport } = await import('./doctor-evidence.ts');
+  const diagnosis = await diagnoseFiles(paths, remote, options);
+  if (!diagnosis.ok) return diagnosis;
+  const saved = await saveReport(diagnosis.value, options);
+  if (!saved.ok) return saved;
+  const { log: _log, hosts: _hosts, ...fields } = diagnosis.value;
+  const live = remote === null ? null : remoteFindings(remote);
+  if (formatOf(options) === 'human')
+    printLine(`${diagnosisText(diagnosis.value)}${live === null ? '' : '\n'}`);
+  // `servers` keeps its meaning in `doctor --connection`.
+  const json = live === null ? fields : { ...fields, loggedServers: fields.servers, ...live.json };
+  printResult(formatOf(options), { human: live?.human ?? '', json });
+  if (fields.verdict === 'active' || fields.isVerified === false || live?.hasProblems)
+    process.exitCode = exitCodes.refused;
+  return ok(null);
+}
+
+const withheld: CliFailure = {
+  exit: exitCodes.refused,
+  code: 'unassisted',
+  what: 'Findings are withheld in an unassisted drill.',
+  meaning: 'The runbook is still available: `muster runbook`.',
+  todo: `Run \`muster drill doctor\` to see them for ${helpPrices(true).doctor} points.`,
+  facts: {},
+};
+
+function printFindings(options: TargetOptions): Promise<void> {
+  return withTarget(options, async ({ send, connection }) => {
+    if (connection !== null) {
+      const status = await send('remote.read', {});
+      if (!status.ok) return status;
+      const result = remoteFindings(status.value);
+      printResult(formatOf(options), result);
+      if (result.hasProblems) process.exitCode = exitCodes.refused;
+      return ok(null);
+    }
+    const response = await send('ensemble.read', {});
+    if (!response.ok) return response;
+    const ensemble = response.value;
+    if (ensemble.unassisted) return fail(withheld);
+    const { level, reasons } = ensemble.health;
+    const { needsPerson } = ensemble.autopilot;
+    const hasProblems =
+      level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
+    const findings = reasons.map((finding) => findingJson(finding, ensemble));
+    const evidence = ensemble.engine === 'zookeeper' ? await import('./doctor-evidence.ts') : null;
+    const diagnosis = await evidence?.diagnoseServers(ensemble);
+    if (diagnosis?.ok === false) return diagnosis;
+    const causes = diagnosis?.value.causes;
+    printResult(formatOf(options), {
+      human: doctorText(ensemble, Date.now()),
+      json: {
+        healthy: !hasProblems,
+        level,
+        findings,
+        needsPerson,
+        causes,
+        plan: diagnosis?.value.plan,
+        measured: ensemble.members.map((member) => memberMetrics(member, ensemble.engine)),
+      },
+    });
+    // A healthy ensemble may have refused a request a moment ago, which is worth showing but is no problem of its own.
+    if (formatOf(options) === 'human' && diagnosis !== undefined)
+      for (const text of evidence?.causesText(diagnosis.value) ?? []) printLine(`\n${text}`);
+    if (hasProblems) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
+}
+
+/** A single poll does not show when a problem began, so the text omits that. */
+function remoteFindings(status: RemoteStatus) {
+  const { health, findings, servers } = status;
+  // A connection that names only some of the servers is unconfirmed, but that alone is no problem.
+  const hasProblems =
+    !['healthy', 'unverified'].includes(health.level) || findings.some(({ impact }) => impact !== 'nothing');
+  const lines = findings.flatMap(({ what, todo, page }) => [String(what), ...adviceLines(todo, page), '']);
+  return {
+    hasProblems,
+    human: [remoteHealthSentence(health), '', ...lines, serverTable(status)].join('\n'),
+    json: {
+      healthy: !hasProblems && health.level === 'healthy',
+      level: health.level,
+      voters: { working: health.working, total: health.total, tolerance: health.tolerance },
+      findings: findings.map(({ member, impact, ...finding }) => ({
+        ...finding,
+        members: member === null ? [] : [member],
+        suffers: impact,
+      })),
+      servers,
+    },
+  };
+}
+
+function adviceLines(todo: DisplayText, page: string | null): readonly string[] {
+  return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster runbook ${page}`])];
+}
+
+function findingJson(finding: Finding, ensemble: EnsembleView) {
+  const { kind, sinceMs, ...evidence } = finding;
+  return {
+    kind,
+    what: findingText(finding, ensemble.engine),
+    members: membersOf(finding),
+    suffers: findingImpact(finding),
+    sinceMs,
+    evidence: { ...evidence, details: details(finding, ensemble) },
+    todo: adviceWithCommands(remedyFor(finding, ensemble)),
+    page: runbookPageOf(finding, ensemble.engine),
+  };
+}
+
+export function doctorText(ensemble: EnsembleView, nowMs: number): string {
+  const { health, autopilot } = ensemble;
+  const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
+  const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
+    `Autopilot needs an operator: ${what}`,
+    ...adviceLines(todo, page),
+    '',
+  ]);
+  const heading = [
+    'member',
+    'role',
+    engineTerms[ensemble.engine].position,
+    'lag',
+    'fsync p99',
+    'clock',
+    'pending',
+    'latency p99',
+    'peers',
+  ];
+  return [
+    healthSentence(health),
+    '',
+    ...findings,
+    ...escalations,
+    fitTable(
+      [heading, ...ensemble.members.map((member) => metricsRow(member, ensemble.engine))],
+      ['pending', 'clock'],
+    ),
+  ].join('\n');
+}
+
+function findingLines(
+  finding: Finding,
+  { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
+): readonly string[] {
+  const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${durationText(nowMs - finding.sinceMs)}`;
+  return [
+    String(asTitle(findingText(finding, ensemble.engine))),
+    `  since    ${since}`,
+    ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
+    ...adviceLines(adviceWithCommands(remedyFor(finding, ensemble)), runbookPageOf(finding, ensemble.engine)),
+  ];
+}
+
+function details(finding: Finding, { members }: EnsembleView): readonly string[] {
+  const [id] = membersOf(finding);
+  const member = members.find((candidate) => candidate.id === id);
+  if ('words' in finding) {
+    const lastOutput = finding.words === null ? [] : [`last output: ${finding.words}`];
+    return member === undefined ? lastOutput : [...lastOutput, `log file: ${member.logFile}`];
+  }
+  switch (finding.kind) {
+    case 'memberStandalone':
+    case 'serverListDiffers':
+    case 'clientsRefused':
+      return member === undefined ? [] : [`configuration: ${join(member.dataFolder, '../conf/zoo.cfg')}`];
+    case 'overload':
+      return finding.clients.map(
+        ({ client, session, perSecond }) =>
+          `${client} (session ${session}) sends ${perSecond} of ${finding.perSecond} requests per second`,
+      );
+    case 'diskTrouble':
+    case 'slowDisk':
+      return member === undefined ? [] : [`data directory: ${member.dataFolder}`];
+    default:
+      return [];
+  }
+}
+
+/** `report` is null if the member is not up or has not reported. `hears` lists peers seen in the last 2 s. */
+function memberMetrics({ id, process, report: latest, reportedAtMs }: MemberView, engine: EngineName) {
+  if (process.kind !== 'up' || latest === null || reportedAtMs === null) return { member: id, report: null };
+  const { role, applied, commit, fsyncP99Ms, unanswered, latencyP99Ms, links, wallMs } = latest;
+  const hears = links
+    .filter(({ heardMsAgo }) => heardMsAgo !== null && heardMsAgo < 2_000)
+    .map((link) => link.id);
+  const clockOffsetMs = unreportedFields(engine).has('wallMs') ? null : wallMs - reportedAtMs;
+  return {
+    member: id,
+    report: {
+      role,
+      applied,
+      behind: engineTerms[engine].hasCommitIndex ? commit - applied : null,
+      fsyncP99Ms,
+      clockOffsetMs,
+      waiting: unanswered,
+      latencyP99Ms,
+      hears,
+    },
+  };
+}
+
+function metricsRow(member: MemberView, engine: EngineName): readonly string[] {
+  const { report: latest } = memberMetrics(member, engine);
+  const terms = engineTerms[engine];
+  if (latest === null) return [String(member.id), member.process.kind];
+  const duration = (ms: number | null): string =>
+    ms === null ? '-' : `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`;
+  return [
+    String(member.id),
+    terms.roleOf(member) ?? latest.role,
+    terms.formatPosition(latest.applied),
+    String(latest.behind ?? '-'),
+    duration(latest.fsyncP99Ms),
+    duration(latest.clockOffsetMs),
+    String(latest.waiting),
+    duration(latest.latencyP99Ms),
+    latest.hears.join(',') || '-',
+  ];
+}

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { WorkloadVerdict } from '../../api/workload.ts';
+import { verdictText } from './workload-text.ts';
+
+const verdict: WorkloadVerdict = {
+  acknowledged: 900,
+  unknown: 0,
+  refused: 0,
+  resurrected: 0,
+  phantom: 0,
+  duplicate: 0,
+  lost: [],
+  lostCount: 0,
+  lostByCut: 0,
+  lostSpanMs: 0,
+  unjudged: 0,
+  broken: [],
+  read: 3,
+  unread: [],
+  linearizability: { verdict: 'ok', summary: '', counterExample: null },
+};
+
+it('does not report unverified writes as durable', () => {
+  const first = (change: Partial<WorkloadVerdict>) => verdictText({ ...verdict, ...change }).split('\n')[0];
+  expect(first({})).toBe('900 writes were acknowledged; none were lost.');
+  expect(first({ unjudged: 900 })).toBe('900 writes were acknowledged; 900 could NOT BE VERIFIED.');
+  expect(first({ unjudged: 100, lostCount: 2 })).toBe(
+    '900 writes were acknowledged; 100 could NOT BE VERIFIED. Of the rest, 2 were LOST.',
+  );
+});

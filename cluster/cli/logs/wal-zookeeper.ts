@@ -1,0 +1,84 @@
+/** `wal inspect|verify|export` for the data directories of Apache ZooKeeper. */
+
+import { recordView } from '../../control/drivers/zookeeper-files/record-view.ts';
+import { ServerLogReader } from '../../control/drivers/zookeeper-files/server-log.ts';
+import { surveyServer } from '../../features/recovery/worker/server-survey.ts';
+import { isSystemError } from '../../features/tree-files/file-errors.ts';
+import { errorText } from '../../i18n/error.ts';
+import { exitCodes, formatOf, printLine, printResult, reportFailure } from '../shared/outcome.ts';
+import { conditionOf, fileTable, problemLines, startLines } from '../shared/server-files-text.ts';
+import { type Target, title, type WalCommands, type WalOptions } from './wal-targets.ts';
+
+export const zooKeeperWal: WalCommands = {
+  inspect: (targets, options) => survey(targets, options, 'inspect'),
+  verify: (targets, options) => survey(targets, options, 'verify'),
+
+  async export({ server: _, ...target }, { from, count = Number.POSITIVE_INFINITY, ...options }) {
+    const entries: unknown[] = [];
+    let written = 0;
+    try {
+      const log = await new ServerLogReader().read(target.logs ?? target.folder);
+      for await (const record of log.records(from, 'newer')) {
+        const entry = { ...recordView(record, Number.POSITIVE_INFINITY), change: record.txn?.change ?? null };
+        const line = JSON.stringify(entry, encodeField);
+        if (options.json === true) entries.push(JSON.parse(line));
+        else printLine(line);
+        written += 1;
+        if (written === count) break;
+      }
+    } catch (failure) {
+      if (!isSystemError(failure)) throw failure;
+      const error = {
+        code: 'unreadable',
+        what: errorText(failure),
+        meaning: '',
+        todo: 'Check the permissions.',
+      };
+      reportFailure({ ...error, exit: exitCodes.refused, facts: {} }, formatOf(options));
+      return;
+    }
+    if (options.json === true) printResult('json', { human: '', json: { ...target, entries } });
+  },
+};
+
+/** Reads the field from its object, because `JSON.stringify` converts a Buffer before it calls a replacer. */
+function encodeField(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  const field = this[name];
+  if (field instanceof Uint8Array) return Buffer.from(field).toString('base64');
+  return name === 'problem' ? String(field) : value;
+}
+
+async function survey(
+  targets: readonly Target[],
+  options: WalOptions,
+  command: 'inspect' | 'verify',
+): Promise<void> {
+  const results = [];
+  for (const { server, ...target } of targets) {
+    const holds = await surveyServer(
+      { data: target.folder, logs: target.logs ?? target.folder },
+      server ?? { id: target.member },
+    );
+    results.push({ ...target, isWhole: conditionOf(holds) === 'intact', holds });
+  }
+  const sections = results.map(({ holds, ...target }) => [
+    `${title(target)}: ${conditionOf(holds)}`,
+    ...(target.pendingSettings === undefined
+      ? []
+      : [
+          `  Checked with the changes to zoo.cfg that take effect at the next start: ${target.pendingSettings.join(', ')}`,
+        ]),
+    ...(command === 'inspect' && holds.kind === 'server' ? [fileTable(holds)] : []),
+    ...[...problemLines(holds), ...startLines(holds)].map((line) => `  ${line}`),
+  ]);
+  if ((options.dir?.length ?? 0) > 1)
+    sections.push([
+      'Each directory was checked by itself. `muster recover --from` compares their transactions.',
+    ]);
+  printResult(formatOf(options), {
+    human: sections.map((lines) => lines.join('\n')).join('\n\n'),
+    json: { directories: results },
+  });
+  if (results.some(({ isWhole, holds }) => (command === 'verify' ? !isWhole : holds.kind !== 'server')))
+    process.exitCode = exitCodes.refused;
+}

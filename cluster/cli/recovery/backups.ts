@@ -1,0 +1,239 @@
+/** `backup take|list|verify|compare|delete|schedule|import`. For `backup restore`, see restore.ts. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import type { ServerImport, TreeSource } from '../../api/backups.ts';
+import { parseId } from '../../base/ids.ts';
+import { fail, ok } from '../../base/result.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import { integerParser, parseDuration, parseZxid } from '../shared/option-values.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { failIfIncomplete } from '../shared/tree-text.ts';
+import { backupTable, backupText, differenceText, scheduleText } from './backup-text.ts';
+
+interface CompareOptions extends InstanceOptions {
+  readonly path: string;
+}
+
+interface ScheduleOptions extends InstanceOptions {
+  /** Milliseconds; 0 disables the schedule. */
+  readonly every?: number;
+  readonly keep?: number;
+}
+
+interface ImportOptions extends InstanceOptions {
+  readonly logs?: string;
+  readonly upTo?: string;
+}
+
+/** Returns the `backup` command so that more subcommands can be added. */
+export function addBackupCommands(program: Command): Command {
+  const backup = program.command('backup').description('take, verify and restore backups');
+  withInstanceOptions(backup.command('take'))
+    .description('take and verify a backup that includes all acknowledged writes')
+    .option('--to <file>', 'also write a copy to this file', (file) => resolve(file))
+    .addHelpText('after', takeHelp)
+    .action(take);
+  withInstanceOptions(backup.command('list'))
+    .description('list backups and their point-in-time restore ranges')
+    .addHelpText('after', '\nExample:\n  $ muster backup list')
+    .action(list);
+  withInstanceOptions(backup.command('verify'))
+    .description('verify a backup by restoring it into a temporary store')
+    .argument('[backup]', 'backup name or file (default: all backups)')
+    .addHelpText(
+      'after',
+      '\nExit code 1 if a backup fails verification.\n\nExample:\n  $ muster backup verify',
+    )
+    .action(verify);
+  withInstanceOptions(backup.command('compare'))
+    .description('show the differences between two trees')
+    .argument('<from>', 'backup name, file, zxid (0x…) or "now"')
+    .argument('[to]', 'tree to compare with, in the same format', 'now')
+    .option('--path <path>', 'compare only this subtree', '/')
+    .addHelpText('after', '\nExample:\n  $ muster backup compare 0x1000002a --path /config')
+    .action(compare);
+  withInstanceOptions(backup.command('delete'))
+    .description('delete a backup')
+    .argument('<backup>', 'backup name')
+    .addHelpText(
+      'after',
+      '\nThis also removes the point-in-time restore range between this backup and the next.\n\nExample:\n  $ muster backup delete NAME',
+    )
+    .action(remove);
+  withInstanceOptions(backup.command('schedule'))
+    .description('set the backup schedule; without options, show it')
+    .option('--every <time>', 'interval such as 90s, 10m or 6h, or "off"', parseInterval)
+    .option('--keep <count>', 'number of scheduled backups to keep', integerParser({ min: 1, max: 10_000 }))
+    .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
+    .action(schedule);
+  withInstanceOptions(backup.command('import'))
+    .description('create a backup from an Apache ZooKeeper data directory')
+    .argument('<source>', 'dataDir, its version-2 folder or a snapshot file', (location) => resolve(location))
+    .option('--logs <folder>', 'dataLogDir, if it differs from dataDir', (folder) => resolve(folder))
+    .option('--up-to <zxid>', 'last transaction to include', parseZxid)
+    .addHelpText('after', importHelp)
+    .action(importServer);
+  return backup;
+}
+
+const takeHelp = `
+Backups are stored in backups/ in the data folder. A backup is a gzipped ZooKeeper snapshot:
+an Apache ZooKeeper server can start from it if it is renamed to snapshot.ZXID.gz.
+Exit code 1 if the servers' files lack writes. The backup is then kept and marked as incomplete.
+
+Example:
+  $ muster backup take --to /mnt/usb/today.gz`;
+
+const importHelp = `
+Reads the newest intact snapshot and the transaction logs after it. The server may be running.
+A snapshot without logs is accepted only if no writes occurred while it was taken.
+To load the result, run \`muster backup restore NAME\`.
+
+Example:
+  $ muster backup import /var/lib/zookeeper`;
+
+async function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const backup = await send('backup.take', { to: options.to ?? null });
+    if (!backup.ok) return backup;
+    printResult(formatOf(options), { human: backupText(backup.value), json: { backup: backup.value } });
+    if (backup.value.incomplete !== undefined) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
+}
+
+async function list(options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const listing = await send('backup.list', {});
+    if (!listing.ok) return listing;
+    printResult(formatOf(options), { human: backupTable(listing.value), json: listing.value });
+    return ok(null);
+  });
+}
+
+const subtreesOnlyText = 'verified, but too large for a full restore; restore subtrees with --path';
+
+async function verify(location: string | undefined, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const listing = location === undefined ? await send('backup.list', {}) : null;
+    if (listing?.ok === false) return listing;
+    const locations = listing?.value.backups.map(({ name }) => name) ?? [resolveBackup(location ?? '')];
+    const unreadable =
+      listing?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
+    const checked: {
+      readonly backup: string;
+      readonly problem: DisplayText | null;
+      readonly partsOnly?: boolean;
+    }[] = [...unreadable];
+    for (const backup of locations) {
+      const response = await send('backup.verify', { backup });
+      if (!response.ok) return response;
+      const { problem, partsOnly } = response.value;
+      checked.push({ backup, problem, partsOnly });
+    }
+    const lines = checked.map(({ backup, problem, partsOnly }) => {
+      const successText = partsOnly === true ? subtreesOnlyText : 'verified';
+      return `${backup}: ${problem ?? successText}`;
+    });
+    printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
+    if (checked.some(({ problem }) => problem !== null)) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
+}
+
+async function compare(from: string, to: string, options: CompareOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const response = await send('backup.compare', {
+      from: parseTreeSource(from),
+      to: parseTreeSource(to),
+      path: options.path,
+    });
+    if (!response.ok) return response;
+    printResult(formatOf(options), { human: differenceText(response.value), json: response.value });
+    failIfIncomplete(response.value);
+    return ok(null);
+  });
+}
+
+async function remove(backup: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const removed = await send('backup.delete', { backup });
+    if (!removed.ok) return removed;
+    printResult(formatOf(options), { human: `Deleted ${backup}.`, json: { backup } });
+    return ok(null);
+  });
+}
+
+async function schedule(options: ScheduleOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const current = await send('backup.schedule', { schedule: null });
+    if (!current.ok) return current;
+    const { everyMs, kept } = current.value;
+    const update = {
+      everyMs: options.every === 0 ? null : (options.every ?? everyMs),
+      kept: options.keep ?? kept,
+    };
+    const hasUpdate = options.every !== undefined || options.keep !== undefined;
+    const response = hasUpdate ? await send('backup.schedule', { schedule: update }) : current;
+    if (!response.ok) return response;
+    printResult(formatOf(options), {
+      human: scheduleText(response.value),
+      json: { schedule: response.value },
+    });
+    return ok(null);
+  });
+}
+
+async function importServer(location: string, options: ImportOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const imported = await send('backup.import', {
+      place: location,
+      logs: options.logs ?? null,
+      upTo: options.upTo ?? null,
+    });
+    if (!imported.ok) return imported;
+    printResult(formatOf(options), { human: importText(imported.value), json: imported.value });
+    if (imported.value.backup.incomplete !== undefined) process.exitCode = exitCodes.refused;
+    return imported.value.digest === 'differs' ? fail(digestMismatch(imported.value)) : ok(null);
+  });
+}
+
+function importText({ backup, snapshot, transactions, digest, passedOver }: ServerImport): string {
+  return [
+    backupText(backup),
+    `  from ${snapshot} and ${transactions} later transactions`,
+    ...passedOver.map((line) => `  skipped ${line}`),
+    ...(digest === 'matches' ? ['  the digest matches the one recorded by the server'] : []),
+    '',
+    `Preview a restore: muster backup restore ${backup.name} --dry-run`,
+  ].join('\n');
+}
+
+function digestMismatch({ backup }: ServerImport): CliFailure {
+  return {
+    exit: exitCodes.refused,
+    code: 'digestDiffers',
+    what: "The digest of the imported tree differs from the one in the server's last transaction.",
+    meaning: 'The snapshot or the transaction logs are incomplete or corrupt.',
+    todo: 'Compare with an import from another server of that ensemble before using this backup.',
+    facts: { backup: backup.name },
+  };
+}
+
+/** An existing file takes precedence over a backup with the same name. */
+export function resolveBackup(text: string): string {
+  return existsSync(text) || /[\\/]/.test(text) ? resolve(text) : text;
+}
+
+function parseTreeSource(text: string): TreeSource {
+  if (text === 'now') return { backup: null, upTo: null };
+  return /^0x/i.test(text) || (parseId(text) !== null && !existsSync(text))
+    ? { backup: null, upTo: parseZxid(text) }
+    : { backup: resolveBackup(text), upTo: null };
+}
+
+function parseInterval(text: string): number {
+  return text === 'off' ? 0 : parseDuration(text);
+}

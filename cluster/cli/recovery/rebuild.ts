@@ -1,0 +1,94 @@
+/** `rebuild`: bootstraps the ensemble from a backup after all data directories are lost. */
+import type { Command } from 'commander';
+import type { RebuildSource, RebuildSummary } from '../../api/recovery.ts';
+import { hex } from '../../base/ids.ts';
+import { ok } from '../../base/result.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { resolveBackup } from './backups.ts';
+
+interface RebuildOptions extends InstanceOptions {
+  readonly confirm?: string;
+  readonly dryRun?: true;
+  readonly keepEpoch?: true;
+}
+
+const help = `
+Without --confirm, only shows the plan. The plan id becomes invalid if the state changes.
+
+Rejected while any data directory is readable, because it has newer data than a backup. Members start
+from the backup in new data directories, and the old ones are archived. Zxids continue above any
+that clients have seen, so clients can reconnect without a restart. The exit code is 1 if a member
+does not join the rebuilt ensemble.
+
+Example:
+  $ muster backup list
+  $ muster rebuild NAME
+  $ muster rebuild NAME --confirm 3f9c0a12b7de`;
+
+export function addRebuildCommand(program: Command): void {
+  withInstanceOptions(program.command('rebuild').alias('refound'))
+    .description('rebuild the ensemble from a backup when all data directories are lost')
+    .argument('<backup>', 'backup name or file')
+    .option('--confirm <plan>', 'apply the plan with this id')
+    .option('--dry-run', 'only preview, even with --confirm')
+    .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
+    .addHelpText('after', help)
+    .action((backup: string, options: RebuildOptions) => {
+      const source: RebuildSource = {
+        backup: resolveBackup(backup),
+        epoch: options.keepEpoch ? 'kept' : 'new',
+      };
+      const plan = options.dryRun === true ? undefined : options.confirm;
+      return withInstance(options, async ({ send }) => {
+        if (plan === undefined) {
+          const planned = await send('recovery.planRefounding', source);
+          if (!planned.ok) return planned;
+          const human = planLines(planned.value).join('\n');
+          printResult(formatOf(options), { human, json: { dryRun: true, plan: planned.value } });
+          return ok(null);
+        }
+        const rebuilt = await send('recovery.refound', { ...source, plan });
+        if (!rebuilt.ok) return rebuilt;
+        const human = doneLines(rebuilt.value).join('\n');
+        printResult(formatOf(options), { human, json: { refounded: rebuilt.value } });
+        if ((rebuilt.value.unavailable ?? []).length > 0) process.exitCode = exitCodes.refused;
+        return ok(null);
+      });
+    });
+}
+
+function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonly string[] {
+  return [
+    `Rebuilding would restore ${treeText(outcome)}`,
+    `  members    ${outcome.members.join(', ')}, each with a new data directory`,
+    `  epoch      zxids continue above ${epochText(outcome)}; all sessions expire`,
+    ...(preconditions.length === 0 ? [] : ['Preconditions:']),
+    ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
+    '',
+    `Nothing was changed. To apply the plan, repeat with --confirm ${plan}`,
+  ];
+}
+
+function doneLines(outcome: RebuildSummary): readonly string[] {
+  const { archived, unavailable = [] } = outcome;
+  return [
+    `Rebuilt the ensemble with ${treeText(outcome)}`,
+    ...(archived.length === 0
+      ? []
+      : [`Archived the old data directories of members ${archived.join(', ')}.`]),
+    'Clients reconnect with new sessions and must recreate their ephemeral znodes.',
+    ...unavailable.map(
+      (id) =>
+        `Warning: member ${id} did not join the ensemble. Find the cause with \`muster logs ${id}\`, repair it, and start the member if it is down. Do not repeat the rebuild.`,
+    ),
+  ];
+}
+
+function treeText({ znodes, zxid }: Pick<RebuildSummary, 'znodes' | 'zxid'>): string {
+  return `${znodes} znodes as of zxid ${hex(Number(zxid))}; later writes are lost.`;
+}
+
+function epochText({ term }: Pick<RebuildSummary, 'term'>): string {
+  return hex(term * 2 ** 32);
+}

@@ -1,0 +1,84 @@
+/** `recover --from`: compares copies of ZooKeeper's data directories, and writes a recovered one. */
+import { resolve } from 'node:path';
+import type { CopiesComparison } from '../../api/data-copies.ts';
+import { hexId } from '../../base/ids.ts';
+import { ok } from '../../base/result.ts';
+import { quoteArgument } from '../../control/console-server/invocation.ts';
+import { compareCopies } from '../../features/recovery/worker/copies/compare-copies.ts';
+import { exportBranches } from '../../features/recovery/worker/copies/export-branch.ts';
+import {
+  checkOutput,
+  checkOutside,
+  confirmedPlan,
+  incompleteFolder,
+  writeRecovered,
+} from '../../features/recovery/worker/copies/write-recovered.ts';
+import { type FileOptions, selectionOf } from '../shared/file-options.ts';
+import { withScanner } from '../shared/open-files.ts';
+import { exitCodes, formatOf, printLine, printResult, withInstalledCommand } from '../shared/outcome.ts';
+import { withRemoval } from '../shared/temporary-folder.ts';
+import { comparisonText, exportedText, stepsText } from './copies-text.ts';
+
+export interface CopiesOptions extends Omit<FileOptions, 'dir'> {
+  readonly from?: readonly string[];
+  readonly out?: string;
+  readonly export?: string;
+  readonly confirm?: string;
+  readonly dryRun?: boolean;
+}
+
+export function recoverCopies(options: CopiesOptions): Promise<void> {
+  const { from = [], logs = [], confirm = null, dryRun = false } = options;
+  const paths = [...from, ...logs].map((path) => resolve(path));
+  const [out, file] = [options.out, options.export].map((path) =>
+    path === undefined || dryRun ? undefined : resolve(path),
+  );
+  return withScanner(options, async (scan) => {
+    if (out !== undefined) checkOutput(out, paths);
+    if (file !== undefined) checkOutside(file, paths);
+    const comparison = await compareCopies(await scan(paths), selectionOf(options));
+    const { view } = comparison;
+    const plan =
+      out !== undefined && (confirm !== null || view.plan?.isComplete)
+        ? confirmedPlan(comparison, confirm)
+        : null;
+    const exported = file === undefined ? [] : await exportBranches(comparison, file);
+    const written =
+      out === undefined || plan === null
+        ? null
+        : await withRemoval(incompleteFolder(out), () => writeRecovered(comparison, plan, out));
+    const human = [comparisonText(view), ...exported.map(exportedText)].join('\n\n');
+    printResult(formatOf(options), { human, isUserData: true, json: { ...view, exported, written } });
+    // Commands are not wrapped, so that they can be copied.
+    if (!options.json)
+      printLine(`\n${written === null ? withInstalledCommand(nextStep(view, options)) : stepsText(written)}`);
+    if (!view.plan?.isComplete) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
+}
+
+function nextStep({ plan, histories }: CopiesComparison, options: CopiesOptions): string {
+  const { from = [], logs = [], out = 'recovered' } = options;
+  const main = histories.find(({ relation }) => relation === 'main')?.id ?? '';
+  const { limit, survivor } = selectionOf(options);
+  const point =
+    limit?.at.kind === 'zxid' ? hexId(limit.at.zxid) : new Date(limit?.at.timeMs ?? 0).toISOString();
+  const command = (...last: string[]) =>
+    [
+      '--from',
+      ...from,
+      ...logs,
+      ...(limit === null ? [] : [limit.isInclusive ? '--up-to' : '--before', point]),
+      ...last,
+    ]
+      .map((word) => quoteArgument(word))
+      .join(' ');
+  if (plan === null)
+    return `Nothing was written. Choose the history to keep. This keeps ${main}, which loses the fewest writes, and exports the rest:
+  muster recover ${command('--survivor', main, '--export', 'other-history.jsonl')}`;
+  const rest = [...(survivor === null ? [] : ['--survivor', survivor]), '--out', out];
+  return plan.isComplete
+    ? `To write the data directory:\n  muster recover ${command(...rest)}`
+    : `No data directory was written. Add any other copy or backup that you have. To accept this result:
+  muster recover ${command(...rest, '--confirm', plan.id)}`;
+}

@@ -1,0 +1,249 @@
+/** `recover`: recovers a local ensemble after a majority is permanently lost, or any ZooKeeper from its files. */
+
+import { type Command, Option } from 'commander';
+import { type EngineTerms, engineTerms } from '../../api/engine-terms.ts';
+import { defaultEngine, type EngineName } from '../../api/engines.ts';
+import type {
+  RecoveryOutcome,
+  RecoveryPreview,
+  RecoveryRefusal,
+  RecoverySurvey,
+} from '../../api/recovery.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { quoteArgument } from '../../control/console-server/invocation.ts';
+import { killOrphanJobs } from '../../control/jobs/job-runner.ts';
+import { deleteBootRecord } from '../../control/supervisor/boot-record.ts';
+import { memberFolders, saveRecord } from '../../control/supervisor/data-folder.ts';
+import { afterForcedRecovery } from '../../features/recovery/after-recovery.ts';
+import { recoverFolder } from '../../features/recovery/worker/force.ts';
+import { previewRecovery } from '../../features/recovery/worker/preview.ts';
+import { surveyServers } from '../../features/recovery/worker/server-survey.ts';
+import { surveyFolder } from '../../features/recovery/worker/survey.ts';
+import { recoveryErrors } from '../../i18n/messages/recovery.en.ts';
+import { parseMember } from '../members/members.ts';
+import { requireOption, withPointInTimeOptions } from '../shared/file-options.ts';
+import { type InstanceClient, withInstance } from '../shared/instance-client.ts';
+import {
+  type FolderOptions,
+  lockOffline,
+  type OfflineFolder,
+  unavailableFailure,
+  withFolderOptions,
+} from '../shared/offline-folder.ts';
+import { collect } from '../shared/option-values.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  printResult,
+  reportFailure,
+  usageFailure,
+} from '../shared/outcome.ts';
+import { serverSurveyText } from '../shared/server-files-text.ts';
+import { type CopiesOptions, recoverCopies } from './recover-copies.ts';
+import { printServerRecovery, recoverStoppedServers, type ServerOutcome } from './recover-servers.ts';
+import { nextCommands, planText, recoveredText, surveyText } from './recover-text.ts';
+
+interface RecoverOptions extends FolderOptions {
+  readonly survivor?: number;
+  readonly dryRun?: boolean;
+  readonly confirm?: string;
+}
+
+export function addRecoverCommand(program: Command): void {
+  const fromHelp = "copies of ZooKeeper's data directories: folders, archives or backups";
+  const command = withFolderOptions(program.command('recover'))
+    .description("recover after permanent quorum loss, from a survivor or from copies of ZooKeeper's files")
+    .addOption(new Option('--from <paths...>', fromHelp).conflicts('data'))
+    .option('--logs <path>', 'with --from: a dataLogDir outside those paths; can be repeated', collect)
+    .option('--out <folder>', 'with --from: write the recovered version-2 into this new folder')
+    .option('--export <file>', 'with --from: export the znodes that only a discarded history has');
+  withPointInTimeOptions(command)
+    .option('--survivor <member>', 'member to recover from; with --from, the copy or history to keep')
+    .option('--confirm <plan>', 'apply the plan with this id')
+    .option('--dry-run', 'only preview, even with --confirm')
+    .addHelpText('after', help)
+    .action((options: CopiesOptions & FolderOptions) => {
+      requireOption(command, 'from', ['logs', 'out', 'export', 'upTo', 'before']);
+      const { survivor, ...rest } = options;
+      if (options.from === undefined)
+        return recover(survivor === undefined ? rest : { ...rest, survivor: parseMember(survivor) });
+      requireOption(command, 'out', ['confirm']);
+      return recoverCopies(options);
+    });
+}
+
+const help = `
+With --from, compares the copies and combines them. It needs no instance or Java and does not change
+them. The exit code is 0 only if no transaction known from the input is missing; otherwise --out
+writes only with --confirm.
+
+Without --from, uses the running instance, or the data folder if none is running. It inspects the data
+directories, and with --survivor shows what would be kept and lost. The plan id becomes invalid if
+the state changes. A data directory is archived before it is modified.
+
+Examples:
+  $ muster recover --from zk1.tar.gz zk2.tar.gz zk3.tar.gz --out recovered
+  $ muster recover
+  $ muster recover --survivor 1
+  $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
+
+/** Recovery runs through the instance if there is one, otherwise directly on the data folder. */
+interface RecoveryBackend {
+  readonly isUp: boolean;
+  engine(): Promise<Result<EngineName, CliFailure>>;
+  /** These two are for the ZooKeeper engine. A null `plan` only previews. */
+  recoverServers(survivor: number, plan: string | null): Promise<Result<ServerOutcome, CliFailure>>;
+  survey(): Promise<Result<RecoverySurvey, CliFailure>>;
+  preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
+  run(plan: string): Promise<Result<RecoveryOutcome, CliFailure>>;
+  elections(): Promise<'automatic' | 'manual'>;
+}
+
+async function recover(options: RecoverOptions): Promise<void> {
+  if (options.confirm !== undefined && options.survivor === undefined) {
+    reportFailure(noSurvivor, formatOf(options));
+    return;
+  }
+  await withInstance(options, (client) => recoverWith(onlineBackend(client), options), {
+    fallback: async () => {
+      const folder = lockOffline(options);
+      if (!folder.ok) return folder;
+      try {
+        const stopped = await killOrphanJobs(folder.value.path);
+        if (!stopped.ok) return fail({ exit: exitCodes.refused, ...stopped.error });
+        // Without --data, the suggested `muster up` would start the default engine.
+        const { path, record } = folder.value;
+        const isDefault = (record.engine ?? defaultEngine) === defaultEngine;
+        return await recoverWith(
+          offlineBackend(folder.value),
+          isDefault ? options : { ...options, data: path },
+        );
+      } finally {
+        folder.value.release();
+      }
+    },
+  });
+}
+
+function onlineBackend({ send }: InstanceClient): RecoveryBackend {
+  return {
+    isUp: true,
+    engine: async () => {
+      const view = await send('ensemble.read', {});
+      return view.ok ? ok(view.value.engine) : view;
+    },
+    recoverServers: (survivor, plan) =>
+      plan === null
+        ? send('recovery.planServers', { survivor })
+        : send('recovery.runServers', { survivor, plan }),
+    survey: () => send('recovery.survey', {}),
+    preview: (survivor) => send('recovery.plan', { survivor }),
+    run: (plan) => send('recovery.run', { plan }),
+    elections: async () => {
+      const view = await send('ensemble.read', {});
+      return view.ok ? view.value.settings.elections : 'automatic';
+    },
+  };
+}
+
+function offlineBackend(folder: OfflineFolder): RecoveryBackend {
+  const { path, record } = folder;
+  return {
+    isUp: false,
+    engine: async () => ok(record.engine ?? defaultEngine),
+    recoverServers: (survivor, plan) => recoverStoppedServers(folder, { survivor, plan }),
+    survey: async () => ok(await surveyServers(path, record)),
+    preview: async (survivor) =>
+      ok(previewRecovery(survivor, surveyFolder(path, { record, isSupervised: false }))),
+    run: async (plan) => {
+      const nowMs = Date.now();
+      const outcome = await recoverFolder(path, { plan, record, nowMs });
+      if (!outcome.ok) return fail(failureOf(outcome.error));
+      // The plan accepted this directory even if it is an older copy, so reset the recorded boot count.
+      deleteBootRecord(memberFolders(path, outcome.value.survivor).bootFile);
+      const saved = saveRecord(path, afterForcedRecovery(record, { outcome: outcome.value, nowMs }));
+      return saved.ok ? outcome : fail({ exit: exitCodes.refused, ...saved.error });
+    },
+    elections: async () => record.settings.elections,
+  };
+}
+
+async function recoverWith(
+  backend: RecoveryBackend,
+  options: RecoverOptions,
+): Promise<Result<null, CliFailure>> {
+  const engine = await backend.engine();
+  if (!engine.ok) return engine;
+  const unavailable = unavailableFailure(engine.value, 'forcedRecovery');
+  const { survivor } = options;
+  const { isUp } = backend;
+  if (unavailable !== null && survivor !== undefined) {
+    const confirmed = options.dryRun ? null : (options.confirm ?? null);
+    const done = await backend.recoverServers(survivor, confirmed);
+    if (!done.ok) return done;
+    printServerRecovery(done.value, {
+      ...options,
+      survivor,
+      isUp,
+      dryRun: confirmed === null,
+      dataOption: dataOption(options),
+    });
+    return ok(null);
+  }
+  if (unavailable !== null) {
+    const survey = await backend.survey();
+    if (!survey.ok) return survey;
+    const human = serverSurveyText(
+      survey.value,
+      survey.value.majority === null ? String(unavailable.todo) : null,
+    );
+    printResult(formatOf(options), {
+      human,
+      json: { dryRun: true, ...survey.value, plan: null, refusals: [] },
+    });
+    return ok(null);
+  }
+  const previewed = await backend.preview(options.survivor ?? null);
+  if (!previewed.ok) return previewed;
+  if (options.confirm === undefined || options.dryRun === true) {
+    printPreview(previewed.value, options, engineTerms[engine.value]);
+    return ok(null);
+  }
+  const { plan, refusals } = previewed.value;
+  if (plan === null)
+    return fail(failureOf(refusals[0] ?? recoveryErrors.planOutdated({ id: options.confirm })));
+  if (plan.id !== options.confirm)
+    return fail(failureOf(recoveryErrors.planOutdated({ id: options.confirm })));
+  const outcome = await backend.run(plan.id);
+  if (!outcome.ok) return outcome;
+  const elections = await backend.elections();
+  const next = nextCommands(outcome.value, { dataOption: dataOption(options), elections, isUp });
+  const human = recoveredText(outcome.value, { next, isUp });
+  printResult(formatOf(options), { human, json: { recovered: outcome.value, next } });
+  return ok(null);
+}
+
+function printPreview(preview: RecoveryPreview, options: RecoverOptions, terms: EngineTerms): void {
+  const { survey, plan, refusals } = preview;
+  const textOptions = { survivor: options.survivor ?? null, dataOption: dataOption(options), terms };
+  printResult(formatOf(options), {
+    human: [...surveyText(survey, terms), ...planText(preview, textOptions)].join('\n'),
+    json: { dryRun: true, ...survey, plan, refusals },
+  });
+  if (refusals.length > 0) process.exitCode = exitCodes.refused;
+}
+
+/** Repeats --data in the suggested commands. */
+function dataOption({ data }: RecoverOptions): string {
+  return data === undefined ? '' : ` --data ${quoteArgument(data)}`;
+}
+
+const noSurvivor = usageFailure(
+  '--confirm requires --survivor.',
+  'Run `muster recover --survivor N --confirm PLAN`.',
+);
+
+function failureOf({ code, what, meaning, todo }: RecoveryRefusal): CliFailure {
+  return { exit: exitCodes.refused, code, what, meaning, todo, facts: {} };
+}

@@ -1,0 +1,72 @@
+/** Reads a connection's password and passphrases. There are no options for them: arguments are visible in `ps`. */
+import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
+import type { ConnectionSettings } from '../../api/connections.ts';
+import { escapeControls } from '../../base/command-text.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { requiredPassphrases } from '../../features/remote/access/tls-files.ts';
+import type { ConnectionSecrets } from '../../features/remote/connection-target.ts';
+import { type CliFailure, usageFailure } from './outcome.ts';
+import { runtime } from './runtime.ts';
+
+const variables = {
+  password: 'PASSWORD',
+  key: 'KEY_PASSPHRASE',
+  trustStore: 'TRUSTSTORE_PASSPHRASE',
+} as const;
+type SecretKind = keyof typeof variables;
+
+/** Takes each secret from its environment variable if that is set, and otherwise prompts without echo. */
+export async function readSecrets(
+  { login, tls }: ConnectionSettings,
+  prefix = 'MUSTER_',
+): Promise<Result<ConnectionSecrets, CliFailure>> {
+  const kinds: SecretKind[] = tls === null ? [] : requiredPassphrases(tls);
+  if (login !== null) kinds.unshift('password');
+  const owners = {
+    password: login?.user,
+    key: tls?.keyFile ?? tls?.certificateFile,
+    trustStore: tls?.caFile,
+  };
+  const secrets: Partial<Record<SecretKind, string>> = {};
+  let prompt: ReturnType<typeof openPrompt> | null = null;
+  try {
+    for (const kind of kinds) {
+      const noun = kind === 'password' ? 'Password' : 'Passphrase';
+      let secret = process.env[prefix + variables[kind]];
+      if (secret === undefined) {
+        prompt ??= openPrompt();
+        secret = await prompt.ask(`${noun} for ${owners[kind]}: `);
+      }
+      if (secret === undefined) {
+        const todo = `Enter it at the prompt, or set ${prefix}${variables[kind]}.`;
+        return fail(usageFailure(`No ${noun.toLowerCase()} was entered for ${owners[kind]}.`, todo));
+      }
+      secrets[kind] = secret;
+    }
+  } finally {
+    prompt?.close();
+  }
+  const { password = null, ...passphrases } = secrets;
+  return ok({ password, passphrases });
+}
+
+/** One reader serves all questions, so that piped lines are not lost between them. */
+function openPrompt() {
+  const terminal = createInterface({
+    input: runtime.stdin(),
+    output: new Writable({ write: (_text, _encoding, done) => done() }),
+    terminal: runtime.stdin().isTTY,
+  });
+  const lines = terminal[Symbol.asyncIterator]();
+  return {
+    /** Resolves to undefined at the end of the input. */
+    async ask(question: string): Promise<string | undefined> {
+      process.stderr.write(escapeControls(question));
+      const line = await lines.next();
+      process.stderr.write('\n');
+      return line.done === true ? undefined : line.value;
+    },
+    close: () => terminal.close(),
+  };
+}

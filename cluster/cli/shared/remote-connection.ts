@@ -1,0 +1,112 @@
+/** Runs a command on a remote cluster, through a console server in the CLI's own process. */
+import type { ConnectionSettings, ConnectionView } from '../../api/connections.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { openTarget } from '../../features/remote/connection-target.ts';
+import { openRemote } from '../../features/remote/remote-instance.ts';
+import { readSecrets } from './connection-secrets.ts';
+import { type InstanceClient, runOnInstance } from './instance-client.ts';
+import { connectionStore, instanceContext } from './instance-context.ts';
+import { type CliFailure, exitCodes, markStale, printError, toCliFailure, usageFailure } from './outcome.ts';
+
+export interface ConnectionOptions {
+  readonly connection?: string;
+  readonly allowWrites?: string;
+}
+
+export interface ConnectionUse {
+  /** The action modifies the cluster, so a read-only connection requires `--allow-writes`. */
+  readonly writes?: boolean;
+  /** The second connection of a command, which has its own environment variables for secrets. */
+  readonly isSource?: boolean;
+}
+
+type Action = (
+  client: InstanceClient & { readonly connection: ConnectionView },
+) => Promise<Result<null, CliFailure>>;
+
+export async function runOnRemote(
+  options: ConnectionOptions,
+  action: Action,
+  use: ConnectionUse,
+): Promise<Result<null, CliFailure>> {
+  const connection = selectConnection(options, use.writes === true);
+  return connection.ok ? runOnConnection(connection.value, action, use) : connection;
+}
+
+/** The settings of a connection string. It is treated as production until the user says otherwise. */
+export function defaultSettings(servers: string): ConnectionSettings {
+  const [name = ''] = servers.replace(/^\w+:\/\//, '').split(/[,/]/);
+  return { name, servers, environment: 'production', protection: 'readOnly', tls: null, login: null };
+}
+
+/** Returns the connection with the protection that applies to this command. */
+function selectConnection(
+  { connection: name, allowWrites }: ConnectionOptions,
+  writes: boolean,
+): Result<ConnectionView, CliFailure> {
+  if (name === undefined)
+    return fail(usageFailure('--allow-writes requires --connection.', 'Add --connection NAME.'));
+  const found = connectionStore().find((connection) => connection.name === name);
+  // A mistyped name must not be contacted as a host.
+  const isConnectString = name.includes(':');
+  if (!found.ok && !isConnectString) return fail(toCliFailure(found.error));
+  if (!found.ok) printError(`${found.error.what} Connecting without saved settings.`);
+  const saved = found.ok ? found.value : undefined;
+  if (saved === undefined && !isConnectString)
+    return fail(
+      usageFailure(
+        `There is no saved connection named "${name}".`,
+        'List the saved connections with `muster connect`, or specify HOST:PORT.',
+      ),
+    );
+  if (allowWrites !== undefined && allowWrites !== name)
+    return fail(
+      usageFailure(`--allow-writes names "${allowWrites}", not "${name}".`, 'Repeat the name exactly.'),
+    );
+  const connection = saved ?? { ...defaultSettings(name), name, id: '' };
+  const isProtected = connection.environment === 'production' || connection.protection === 'readOnly';
+  if (writes && isProtected && allowWrites === undefined) return fail(readOnlyFailure(connection));
+  return ok({ ...connection, protection: writes ? 'off' : 'readOnly' });
+}
+
+async function runOnConnection(
+  connection: ConnectionView,
+  action: Action,
+  { isSource = false }: ConnectionUse,
+): Promise<Result<null, CliFailure>> {
+  const secrets = await readSecrets(connection, isSource ? 'MUSTER_SOURCE_' : 'MUSTER_');
+  if (!secrets.ok) return secrets;
+  const target = await openTarget(connection, secrets.value);
+  if (!target.ok) return fail(toCliFailure(target.error));
+  const context = instanceContext();
+  const connections = context.connections.forConsole(connection.id);
+  const remote = await openRemote(context, {
+    connection,
+    target: target.value,
+    connections,
+    isPrivate: true,
+    onReadOnly: (server) => markStale({ connection: connection.name, server, reason: 'readOnly' }),
+  });
+  try {
+    return await runOnInstance(remote.instance, async (client) => {
+      // A production connection always opens read-only.
+      const { protection, name } = connection;
+      const applied = await client.send('connection.protect', { protection, name });
+      return applied.ok ? action({ ...client, connection }) : applied;
+    });
+  } finally {
+    await remote.close();
+  }
+}
+
+function readOnlyFailure({ id, name, environment }: ConnectionView): CliFailure {
+  const kind = id === '' ? 'an unsaved' : `a ${environment}`;
+  return {
+    exit: exitCodes.refused,
+    code: 'readOnly',
+    what: `"${name}" is ${kind} connection and is read-only.`,
+    meaning: 'Nothing was changed.',
+    todo: 'To write to it, add --allow-writes followed by the same name.',
+    facts: { connection: name },
+  };
+}
