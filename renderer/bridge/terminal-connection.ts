@@ -39,16 +39,18 @@ export async function connectTerminal(
     state.isSending = false;
   }
 
+  async function sendSize(): Promise<void> {
+    const resized = await sendCommand('terminal.resize', size());
+    if (!resized.ok) state.failure = resized.error;
+  }
+
   display.onData((text) => {
     // The terminal answers the queries in old output again, and nothing waits for those answers.
     if (state.isReplaying && text.startsWith('\x1b')) return;
     state.unsent += text;
     if (!state.isSending) void sendInput();
   });
-  display.onResize(async () => {
-    const resized = await sendCommand('terminal.resize', size());
-    if (!resized.ok) state.failure = resized.error;
-  });
+  display.onResize(() => void sendSize());
   const opened = await opening;
   if (!opened.ok) return opened.error;
   state.isReplaying = !opened.value.isNew;
