@@ -27,7 +27,7 @@ const causes: Readonly<Record<string, OutageCause | undefined>> = {
   Z15: 'outOfMemory',
   Z16: 'permissionDenied',
   Z17: 'splitBrain',
-  Z18: 'quorumLacksTransactions',
+  Z18: 'emptyTransactionLog',
   Z19: 'inconsistentEpochs',
   Z20: 'damagedLog',
 };
