@@ -36,16 +36,16 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
   'Members:': [
     {
       names: ['start', 'stop', 'kill', 'restart', 'pause', 'resume'],
-      load: async () => (await import('./members/members.ts')).addMemberCommands,
+      load: async () => (await import('./member/members.ts')).addMemberCommands,
     },
-    { names: ['member'], load: async () => (await import('./members/membership.ts')).addChangeCommands },
+    { names: ['member'], load: async () => (await import('./member/membership.ts')).addChangeCommands },
     {
       names: ['transfer', 'campaign', 'snapshot'],
-      load: async () => (await import('./members/actions.ts')).addActionCommands,
+      load: async () => (await import('./member/actions.ts')).addActionCommands,
     },
     {
       names: ['server'],
-      load: async () => (await import('./members/server-files.ts')).addServerFileCommands,
+      load: async () => (await import('./member/server-files.ts')).addServerFileCommands,
     },
   ],
   'Znodes and sessions:': [
@@ -76,7 +76,7 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
       names: ['fault', 'heal', 'repair'],
       load: async () => (await import('./faults/faults.ts')).addFaultCommands,
     },
-    { names: ['partition'], load: async () => (await import('./members/members.ts')).addPartitionCommand },
+    { names: ['partition'], load: async () => (await import('./member/members.ts')).addPartitionCommand },
     { names: ['directory'], load: async () => (await import('./faults/directory.ts')).addDirectoryCommand },
     { names: ['workload'], load: async () => (await import('./faults/workload.ts')).addWorkloadCommands },
   ],
@@ -93,10 +93,10 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
     { names: ['archive'], load: async () => (await import('./recovery/archive.ts')).addArchiveCommands },
   ],
   'Logs and histories:': [
-    { names: ['logs'], load: async () => (await import('./logs/process-logs.ts')).addProcessLogsCommand },
-    { names: ['log'], load: async () => (await import('./logs/log.ts')).addLogCommand },
-    { names: ['wal'], load: async () => (await import('./logs/wal.ts')).addWalCommands },
-    { names: ['check'], load: async () => (await import('./logs/check.ts')).addCheckCommand },
+    { names: ['logs'], load: async () => (await import('./log/process-logs.ts')).addProcessLogsCommand },
+    { names: ['log'], load: async () => (await import('./log/log.ts')).addLogCommand },
+    { names: ['wal'], load: async () => (await import('./log/wal.ts')).addWalCommands },
+    { names: ['check'], load: async () => (await import('./log/check.ts')).addCheckCommand },
   ],
 };
 

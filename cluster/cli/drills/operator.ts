@@ -7,7 +7,7 @@ import { textIn } from '../../api/drills.ts';
 import { type IncidentCause, incidentCause } from '../../api/incident-causes.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { doctorText } from '../ensemble/doctor.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import {
   type InstanceClient,
   type InstanceOptions,

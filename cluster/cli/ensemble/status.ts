@@ -11,7 +11,7 @@ import { hasSilentLeader } from '../../api/tolerance.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { Instance } from '../../control/console-server/instance-file.ts';
-import { changeTitle, progressText, stepText, unfinishedText } from '../members/membership-text.ts';
+import { changeTitle, progressText, stepText, unfinishedText } from '../member/membership-text.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';

@@ -2,7 +2,7 @@
 import { Argument, type Command } from 'commander';
 import { type DirectoryAction, directoryAction } from '../../api/faults.ts';
 import { ok } from '../../base/result.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 

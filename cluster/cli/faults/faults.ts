@@ -12,7 +12,7 @@ import {
   siteRepair,
 } from '../../api/faults.ts';
 import { ok } from '../../base/result.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { parseDuration } from '../shared/option-values.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';

@@ -10,7 +10,7 @@ import type {
 } from '../../api/recovery.ts';
 import { unreachable } from '../../base/assert.ts';
 import { hex, term, zxidOf } from '../../base/ids.ts';
-import { entryLines } from '../logs/entry-lines.ts';
+import { entryLines } from '../log/entry-lines.ts';
 import { countText } from '../shared/count-text.ts';
 import { failureLines } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';

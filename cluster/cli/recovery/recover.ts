@@ -20,7 +20,7 @@ import { previewRecovery } from '../../features/recovery/worker/preview.ts';
 import { surveyServers } from '../../features/recovery/worker/server-survey.ts';
 import { surveyFolder } from '../../features/recovery/worker/survey.ts';
 import { recoveryErrors } from '../../i18n/messages/recovery.en.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import { requireOption, withPointInTimeOptions } from '../shared/file-options.ts';
 import { type InstanceClient, withInstance } from '../shared/instance-client.ts';
 import {

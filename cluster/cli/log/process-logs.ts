@@ -10,7 +10,7 @@ import {
   processLogPageEntriesMax,
 } from '../../api/process-logs.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import {
   type InstanceClient,
   type InstanceOptions,

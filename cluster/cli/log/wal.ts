@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { type EngineTerms, engineTerms } from '../../api/engine-terms.ts';
 import { byImplementation } from '../../api/engines.ts';
 import type { Moment } from '../../control/drivers/zookeeper-files/configured-directories.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import { parseLogIndex } from '../shared/ids.ts';
 import { withFolderOptions } from '../shared/offline-folder.ts';
 import { collect, parsePositiveInteger } from '../shared/option-values.ts';

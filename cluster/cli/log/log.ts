@@ -16,7 +16,7 @@ import { hex, hexId } from '../../base/ids.ts';
 import { logPageEntriesMax } from '../../base/limits.ts';
 import { isValidPath } from '../../base/path.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { parseMember } from '../members/members.ts';
+import { parseMember } from '../member/members.ts';
 import { type FileOptions, parseTime, requireOption, withFileOptions } from '../shared/file-options.ts';
 import { parseLogIndex, parseSession } from '../shared/ids.ts';
 import {
