@@ -20,7 +20,8 @@ jobs:
     # The tests use Debian's packages. The init process removes the orphans of killed processes.
     container:
       image: node:24-bookworm
-      options: --init --shm-size=2g
+      # The repair plans run on hosts in private namespaces.
+      options: --privileged --init --shm-size=2g
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5

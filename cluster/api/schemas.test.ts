@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { base64ByteLength, decimalId, encodedBytes } from './bytes.ts';
 import { type CommandName, commands, isCommandName, parseInput, parseOutput } from './commands.ts';
+import { copiesMax } from './data-copies.ts';
 import { parseClientMessage, parseServerMessage } from './messages.ts';
 import { view } from './views.ts';
 import { type ZnodeStat, znodeKindOf } from './znode.ts';
@@ -102,9 +103,13 @@ describe('messages', () => {
     expect(parseClientMessage(text).ok).toBe(false);
   });
 
-  it('a log view requires one to seven members', () => {
+  it('a log view requires at least one member, and at most one for each copy', () => {
     const accepts = (members: readonly number[]): boolean => view.safeParse({ kind: 'log', members }).success;
-    expect([accepts([]), accepts([1]), accepts([1, 2, 3, 4, 5, 6, 7, 8])]).toEqual([false, true, false]);
+    expect([
+      accepts([]),
+      accepts([1]),
+      accepts(Array.from({ length: copiesMax + 1 }, (_, index) => index + 1)),
+    ]).toEqual([false, true, false]);
   });
 });
 

@@ -17,7 +17,10 @@ const program = await createProgram(async () => undefined);
 /** Returns null for a valid command line. */
 function validateCommand(line: string): string | null {
   let command: Command = program;
-  const words = line.split(/\s+/).slice(1);
+  const words = line
+    .replace(/ \| .*/s, '')
+    .split(/\s+/)
+    .slice(1);
   while (command.commands.length > 0 && words.length > 0 && !words[0]?.startsWith('-')) {
     const name = words.shift() ?? '';
     const next = command.commands.find(

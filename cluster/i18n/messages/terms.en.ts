@@ -68,6 +68,7 @@ export const englishTerms: Readonly<Record<string, string>> = {
   actOnDirectory: 'modifying a data directory',
   prepareRefounding: 'preparing new data directories',
   recover: 'applying the recovery plan',
+  prepareRehearsal: 'preparing the rehearsal',
   browseCopies: 'reading data directories',
   recoverServers: 'recovering the servers',
   installTree: 'replacing the tree',
