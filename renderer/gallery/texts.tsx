@@ -9,6 +9,7 @@ import type { HexLabels } from '../ui/hex-status.tsx';
 import { Message } from '../ui/message.tsx';
 import { Panel } from '../ui/panel.tsx';
 import { ResizeHandle } from '../ui/resize-handle.tsx';
+import { type ConnectTerminal, TerminalView } from '../ui/terminal-view.tsx';
 import { TextDiff } from '../ui/text-diff.tsx';
 import { TreeView } from '../ui/tree-view.tsx';
 
@@ -23,6 +24,8 @@ const hexLabels: HexLabels = {
   notFound: 'Not found',
 };
 const names = ['app', 'config', 'locks', 'services'] as const;
+
+const showPrompt: ConnectTerminal = (terminal) => terminal.write('$ zkServer.sh status');
 
 export function Texts() {
   const [height, setHeight] = useState(120);
@@ -46,6 +49,9 @@ export function Texts() {
               language="text"
               layout="beside"
             />
+          </div>
+          <div className="h-24">
+            <TerminalView connect={showPrompt} />
           </div>
           <CodeBlock
             label="Sample command"
