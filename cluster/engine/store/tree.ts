@@ -113,6 +113,12 @@ export class Tree {
     for (let row = 1; row < rows.end; row += 1) if (rows.isInUse(row)) visit(new ZnodeRow(this.#heap, row));
   }
 
+  /** Like `visitAll`, for a caller that pauses in between. */
+  *all(): Generator<Znode & Pick<ZnodeRow, 'name' | 'peekData'>, void> {
+    const { rows } = this.#heap;
+    for (let row = 1; row < rows.end; row += 1) if (rows.isInUse(row)) yield new ZnodeRow(this.#heap, row);
+  }
+
   /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
   expiredPaths(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
     const { rows } = this.#heap;

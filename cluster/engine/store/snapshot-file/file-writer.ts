@@ -49,6 +49,11 @@ export class FileOutline {
   }
 }
 
+/** `znodeBytes` is needed only for `sizeBytes`. */
+interface Outline extends Pick<FileOutline, 'acls' | 'znodeBytes'> {
+  readonly sessions: readonly Pick<SessionRecord, 'id' | 'timeoutMs'>[];
+}
+
 const unchangedId: SessionIdMapper = (session) => session;
 
 export class FileWriter {
@@ -61,11 +66,11 @@ export class FileWriter {
   readonly #image = walkImage({
     acl: () => undefined,
     session: () => undefined,
-    znode: (znode) => writeZnode(this.#znodes, znode, this.#toOriginalId),
+    znode: (znode) => this.add(znode),
   });
 
   constructor(
-    outline: FileOutline,
+    outline: Outline,
     {
       zxid,
       toOriginalId = unchangedId,
@@ -86,6 +91,21 @@ export class FileWriter {
     this.#znodes = new ByteWriter(image.length + image.length / 4 + 1_024);
     this.#image.push(image);
     return this.#addToChecksum(this.#znodes.finish());
+  }
+
+  /** Instead of an image, the caller can add the znodes itself, and take their bytes from time to time. */
+  add(znode: ZnodeRecord<number>): void {
+    writeZnode(this.#znodes, znode, this.#toOriginalId);
+  }
+
+  get pendingBytes(): number {
+    return this.#znodes.length;
+  }
+
+  take(): Uint8Array {
+    const bytes = this.#znodes.finish();
+    this.#znodes = new ByteWriter(bytes.length + 4_096);
+    return this.#addToChecksum(bytes);
   }
 
   end(): Uint8Array {
@@ -114,7 +134,7 @@ export class FileWriter {
   }
 }
 
-function encodeHead({ acls, sessions }: FileOutline, toOriginalId: SessionIdMapper): Uint8Array {
+function encodeHead({ acls, sessions }: Outline, toOriginalId: SessionIdMapper): Uint8Array {
   const writer = new ByteWriter(4_096);
   writer.writeInt32(magic);
   writer.writeInt32(formatVersion);

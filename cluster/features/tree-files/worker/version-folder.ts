@@ -12,6 +12,8 @@ import { termSafetyMargin } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { epochFiles } from '../../../control/drivers/zookeeper-files/data-files.ts';
 import { syncFolder } from '../../../engine/runtime/durable-file.ts';
+import { exportTree } from '../../../engine/store/apache-files/export-tree.ts';
+import { ImportedTree } from '../../../engine/store/apache-files/imported-tree.ts';
 import { exportSnapshot } from '../../../engine/store/snapshot-file/export-snapshot.ts';
 import { zookeeperDataErrors } from '../../../i18n/messages/zookeeper-data.en.ts';
 import type { LoadedTree } from './open-source.ts';
@@ -33,12 +35,18 @@ export function snapshotName(epoch: number): string {
 /** `folder` must exist. Throws system errors. */
 export async function writeVersionFolder(
   folder: string,
-  { beginImage, toOriginalId }: Pick<LoadedTree, 'beginImage' | 'toOriginalId'>,
+  tree: Pick<LoadedTree, 'beginImage' | 'toOriginalId'>,
   epoch: number,
 ): Promise<void> {
   const file = await open(join(folder, snapshotName(epoch)), 'wx');
   try {
-    await writeFile(file, exportSnapshot(beginImage, { zxid: zxid(epoch * epochZxids), toOriginalId }));
+    const start = zxid(epoch * epochZxids);
+    await writeFile(
+      file,
+      tree instanceof ImportedTree
+        ? exportTree(tree, start)
+        : exportSnapshot(tree.beginImage, { zxid: start, toOriginalId: tree.toOriginalId }),
+    );
     await file.sync();
   } finally {
     await file.close();

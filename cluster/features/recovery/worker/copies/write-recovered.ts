@@ -7,12 +7,13 @@ import { hex, zxid } from '../../../../base/ids.ts';
 import { versionFolder } from '../../../../control/drivers/zookeeper-files/data-files.ts';
 import { makeFolder } from '../../../../control/supervisor/make-folder.ts';
 import { renameDurably } from '../../../../engine/runtime/durable-file.ts';
+import { TreeMatcher } from '../../../../engine/store/apache-files/export-tree.ts';
 import type { ImportedTree } from '../../../../engine/store/apache-files/imported-tree.ts';
 import { finishReplay } from '../../../../engine/store/apache-files/txn-replay.ts';
-import { DigestSum } from '../../../../engine/store/digest.ts';
+import { SnapshotFileReader } from '../../../../engine/store/snapshot-file/file-reader.ts';
 import { copiesErrors, copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
 import { isInFolder } from '../../../tree-files/in-folder.ts';
-import { readBase } from '../../../tree-files/worker/server-tree.ts';
+import { readSnapshotFile } from '../../../tree-files/worker/server-tree.ts';
 import { Refusal, withFileContext } from '../../../tree-files/worker/unusable-file.ts';
 import { snapshotName, writeVersionFolder } from '../../../tree-files/worker/version-folder.ts';
 import { inheritOwnerCommand, moveAsideCommand } from '../../install-commands.ts';
@@ -68,20 +69,14 @@ export async function writeRecovered(
     await writeVersionFolder(draft, imported, plan.epoch);
     comparison.scan.onProgress({ step: 'verifying', fraction: null });
     const path = join(draft, snapshotName(plan.epoch));
-    const written = await withFileContext(path, () => readBase(path));
-    if (fingerprintOf(written.imported) !== fingerprintOf(imported))
-      throw new Refusal(copiesErrors.readBack({ path }));
+    const written = new TreeMatcher(imported);
+    await withFileContext(path, () => readSnapshotFile(path, new SnapshotFileReader(written, new Set())));
+    if (!written.matches) throw new Refusal(copiesErrors.readBack({ path }));
     renameDurably(draft, folder);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
   return { folder, steps: installSteps(plan, folder) };
-}
-
-/** Covers every field of every znode, and the sessions. */
-function fingerprintOf(imported: ImportedTree): string {
-  imported.renumberSessions();
-  return `${DigestSum.hex([imported.tree.digest])} ${[...imported.sessions].sort().join()}`;
 }
 
 function installSteps({ epoch }: CopiesPlan, folder: string): RecoveredDirectory['steps'] {
