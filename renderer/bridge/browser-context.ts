@@ -35,7 +35,13 @@ export function browserContext(url: string): BrowserContext {
       socket.addEventListener('open', () => listener.opened());
       socket.addEventListener('message', ({ data }) => listener.received(String(data)));
       socket.addEventListener('close', ({ code }) => listener.closed(code));
-      return socket;
+      return {
+        // The `close` event follows, and fails the pending commands. Sending now would only log a browser error.
+        send(text) {
+          if (socket.readyState < WebSocket.CLOSING) socket.send(text);
+        },
+        close: (...args) => socket.close(...args),
+      };
     },
   };
 }
