@@ -65,9 +65,10 @@ describe.skipIf(!hasChromium)('the Diagnose screen', () => {
   });
 
   it('copies a command and shows an evidence line in the log', async () => {
-    await cause().getByRole('button', { name: 'Copy' }).first().click();
-    await cause().getByRole('button', { name: 'Copied' }).waitFor();
-    const command = await cause().locator('pre').first().innerText();
+    const plan = page.locator('main ol').first();
+    await plan.getByRole('button', { name: 'Copy' }).first().click();
+    await plan.getByRole('button', { name: 'Copied' }).waitFor();
+    const command = await plan.locator('pre').first().innerText();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(command);
     await cause().getByTitle('Show in the merged log').first().click();
     await expect.poll(() => log().evaluate((region) => region === document.activeElement)).toBe(true);
@@ -104,7 +105,7 @@ describe.skipIf(!hasChromium)('the Diagnose screen', () => {
     await page.getByRole('switch', { name: 'Read-only' }).click();
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /Connect to a remote ensemble/ }).click();
-    await page.getByLabel('Name').fill('remote');
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill('remote');
     await page.getByLabel('Connection string').fill(connect);
     await button('Save and open').click();
     await page.getByRole('button', { name: /^remote/ }).waitFor();

@@ -49,12 +49,10 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
 const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('faults', () => {
-  it('gives the reason for a fault that the engine lacks, and omits the settings that it lacks', async () => {
+  it('omits the faults and the settings that the engine lacks', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
     await open('#/faults');
-    await click(/^Slow disk ?Unavailable on this engine/, 'radio');
-    screen.getByText(/requires root or a native library/);
-    expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Inject' }).disabled).toBe(true);
+    expect(screen.queryByRole('radio', { name: /^Slow disk/ })).toBeNull();
     await click(/^Lossy links/, 'radio');
     expect(screen.queryByRole('textbox', { name: /Reorder/i })).toBeNull();
     screen.getByRole('textbox', { name: /Loss/i });

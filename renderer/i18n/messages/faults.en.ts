@@ -213,7 +213,6 @@ export const en = {
     one: '{count} check of servers and links',
     other: '{count} checks of servers and links',
   },
-  'faults.unavailable': 'Unavailable on this engine',
   'faults.cannotInject': 'This fault cannot be injected now.',
   'faults.noneAffected': 'No member is affected with this seed.',
   'faults.affectedLinks': 'Links: {links}',

@@ -207,7 +207,6 @@ export const zh = {
   'faults.invalidInput': '有数值超出范围。',
   'faults.resolvingTargets': '正在确定目标…',
   'activeFaults.checks@zookeeper': '共检查服务器和链路 {count} 项',
-  'faults.unavailable': '此引擎不支持',
   'faults.cannotInject': '现在无法注入。',
   'faults.noneAffected': '使用此种子时没有成员受影响。',
   'faults.affectedLinks': '链路：{links}',

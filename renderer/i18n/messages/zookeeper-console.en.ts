@@ -5,7 +5,6 @@ export const en = {
     'The rest of this page describes the Raft engine. Some of its commands do not apply to ZooKeeper.',
   'settingsScreen.unavailable': 'These settings do not apply to this engine',
   'serverFiles.open': 'View server directory',
-  'serverFiles.title': 'Server directories',
   'serverFiles.files': 'Files',
   'serverFiles.pending': 'These changes to zoo.cfg take effect at the next start: {names}',
   'serverFiles.choose': 'Choose a file to view it',

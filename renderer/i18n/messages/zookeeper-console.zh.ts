@@ -7,7 +7,6 @@ export const zh = {
   'runbook.otherSections': '本页其余部分介绍 Raft 引擎，其中部分命令不适用于 ZooKeeper。',
   'settingsScreen.unavailable': '这些设置不适用于此引擎',
   'serverFiles.open': '查看服务器目录',
-  'serverFiles.title': '服务器目录',
   'serverFiles.files': '文件',
   'serverFiles.pending': 'zoo.cfg 的以下更改将在下次启动时生效：{names}',
   'serverFiles.choose': '选择要查看的文件',

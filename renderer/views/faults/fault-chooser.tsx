@@ -20,12 +20,17 @@ export function FaultChooser(props: {
   const { platform } = useHost();
   const engine = useSelect(selectEngine);
   const list = useRef<HTMLDivElement>(null);
+  // A link can still select a fault that the engine lacks. Its form then gives the reason.
+  const isListed = (kind: FaultKind) => kind === props.value || kindUnavailableReason(engine, kind) === null;
+  const groups = faultGroups
+    .map((group) => ({ ...group, kinds: group.kinds.filter(isListed) }))
+    .filter(({ kinds }) => kinds.length > 0);
 
   function handleKeyDown(event: KeyboardEvent): void {
     const step = steps[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    const all = faultGroups.flatMap(({ kinds }) => kinds);
+    const all = groups.flatMap(({ kinds }) => kinds);
     const next = all[(all.indexOf(props.value) + step + all.length) % all.length];
     if (next === undefined) return;
     props.onChoose(next);
@@ -40,7 +45,7 @@ export function FaultChooser(props: {
       onKeyDown={handleKeyDown}
       className="flex min-h-0 w-50 shrink-0 flex-col overflow-y-auto border-r border-line px-1.5 py-2 2xl:w-56"
     >
-      {faultGroups.map(({ layer, label, kinds }) => (
+      {groups.map(({ layer, label, kinds }) => (
         <div key={layer} className="mb-2">
           <p className="px-2 pb-0.5 text-2xs font-medium text-ink-3">{t(label)}</p>
           {kinds.map((kind) => (
@@ -60,9 +65,6 @@ export function FaultChooser(props: {
             >
               <span>
                 {t(faultNames[kind])}
-                {kindUnavailableReason(engine, kind) !== null && (
-                  <span className="block text-2xs text-ink-3">{t('faults.unavailable')}</span>
-                )}
                 {!isFaultSupported(kind, platform) && (
                   <span className="block text-2xs text-warn">{t('common.unsupported')}</span>
                 )}

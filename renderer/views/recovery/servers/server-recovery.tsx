@@ -37,12 +37,12 @@ export function ServerRecovery({ ensemble }: { readonly ensemble: EnsembleView }
       >
         {ensemble.unassisted ? <RepairsPanel ensemble={ensemble} /> : <ProblemsPanel ensemble={ensemble} />}
         <Panel
-          title={t('serverFiles.title')}
+          title={t('recovery.directories')}
           aside={<CompareButton />}
           className="@container @5xl:row-span-2"
         >
           <Tabs
-            label={t('serverFiles.title')}
+            label={t('recovery.directories')}
             value={String(selected?.id)}
             tabs={members.map((member) => ({
               value: String(member.id),
