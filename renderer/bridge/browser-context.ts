@@ -40,7 +40,7 @@ export function browserContext(url: string): BrowserContext {
         send(text) {
           if (socket.readyState < WebSocket.CLOSING) socket.send(text);
         },
-        close: (...args) => socket.close(...args),
+        close: () => socket.close(),
       };
     },
   };
