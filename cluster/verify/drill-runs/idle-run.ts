@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { textIn } from '../../api/drills.ts';
 import { findingImpact, findingText, remedyFor } from '../../api/findings/findings.ts';
+import { offeredCauses } from '../../api/incident-causes.ts';
 import { processLogPageEntriesMax } from '../../api/process-logs.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import type { Drill } from '../../drills/drill-file.ts';
@@ -83,9 +84,15 @@ async function findLeaks(drill: Drill, { instance }: StartedDrillRun): Promise<r
       String(remedyFor(finding, ensemble).advice),
     ]),
   ];
+  // The causes to choose from reveal nothing if they would be the same for another answer.
+  const choices = [true, false].map((hasHdfs) =>
+    JSON.stringify(offeredCauses(ensemble.engine, { hasHdfs, answer: 'damagedLog' })),
+  );
   return Object.entries(responses).flatMap(([name, response]) => {
     if (!response.ok) return [`Could not read the ${name}: ${response.error.what}`];
-    const text = JSON.stringify(response.value).toLowerCase();
+    const text = choices
+      .reduce((rest, list) => rest.replace(list, ''), JSON.stringify(response.value))
+      .toLowerCase();
     return answers
       .filter((answer) => text.includes(answer.toLowerCase()))
       .map((answer) => `Revealed in the ${name}: ${answer}`);
