@@ -186,8 +186,8 @@ export const scenes = {
     async prepare(page) {
       await page.locator('main form button[type=submit]').click();
       await page.locator('aside').waitFor({ timeout: 120_000 });
-      // D01 injects its fault after 5 s plus up to 20 s of jitter.
-      await page.waitForTimeout(25_000);
+      // D01 injects its fault after 3 s plus up to 5 s of jitter.
+      await page.waitForTimeout(15_000);
     },
   },
 };
