@@ -69,7 +69,7 @@ export const englishTerms: Readonly<Record<string, string>> = {
   prepareRefounding: 'preparing new data directories',
   recover: 'applying the recovery plan',
   prepareRehearsal: 'preparing the rehearsal',
-  checkRehearsal: "checking the rehearsal",
+  checkRehearsal: 'checking the rehearsal',
   browseCopies: 'reading data directories',
   recoverServers: 'recovering the servers',
   installTree: 'replacing the tree',

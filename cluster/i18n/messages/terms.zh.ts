@@ -122,7 +122,7 @@ export const terms = {
   prepareRefounding: '正在准备新目录',
   recover: '正在执行恢复计划',
   prepareRehearsal: '正在准备演练',
-  checkRehearsal: "正在检查演练",
+  checkRehearsal: '正在检查演练',
   browseCopies: '正在读取数据目录',
   recoverServers: '正在恢复服务器',
   installTree: '正在替换整棵树',
