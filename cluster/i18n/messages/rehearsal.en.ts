@@ -38,6 +38,6 @@ export const rehearsalErrors = defineErrors('rehearsal', {
   unsafeRelease: {
     code: 'refused',
     what: 'The logs contain a `reconfig` transaction, whose addresses this installation could contact.',
-    todo: 'Use ZooKeeper 3.7 or newer, for example with --fetch, and Java 9 or newer.',
+    todo: 'Use ZooKeeper 3.8 or newer, for example with --fetch, and Java 9 or newer.',
   },
 });

@@ -31,6 +31,6 @@ export const rehearsal: Translation<typeof rehearsalMessages> & ErrorTranslation
   },
   unsafeRelease: {
     what: '日志中含有 `reconfig` 事务，当前安装的版本可能会访问其中的地址。',
-    todo: '请使用 ZooKeeper 3.7 或更新版本（例如通过 --fetch）以及 Java 9 或更新版本。',
+    todo: '请使用 ZooKeeper 3.8 或更新版本（例如通过 --fetch）以及 Java 9 或更新版本。',
   },
 };
