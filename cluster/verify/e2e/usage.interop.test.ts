@@ -40,7 +40,9 @@ describe.skipIf(!findJava().ok)('muster du on Apache ZooKeeper', () => {
 
   async function du(...args: readonly string[]): Promise<TreeUsage & { readonly exit: number | null }> {
     const { code, stdout } = await home.run(['du', ...args, '--json']);
-    return { exit: code, ...treeUsage.parse(JSON.parse(String(stdout))) };
+    const result = JSON.parse(String(stdout));
+    expect(result.error).toBeUndefined();
+    return { exit: code, ...treeUsage.parse(result) };
   }
 
   /** The names with their length fields have `bytes` in all. */
