@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { countIndexes, epochOf, mergeRanges } from '../../../api/log-ranges.ts';
+import { countIndexes, mergeRanges } from '../../../api/log-ranges.ts';
 import {
   directoryState,
   type RecoverySurvey,
@@ -41,6 +41,7 @@ import {
 import { summarizeSnapshot } from '../../tree-files/worker/snapshot-summary.ts';
 import { UnusableFile, withFileContext } from '../../tree-files/worker/unusable-file.ts';
 import { type KnownServer, knownServer } from '../known-server.ts';
+import { epochDamage } from './copies/epoch-damage.ts';
 import { type LogSummary, summarizeLog } from './log-summary.ts';
 import { checkLayout, type Layout } from './server-layout.ts';
 import { type CheckedSnapshot, predictStart } from './server-start.ts';
@@ -122,7 +123,10 @@ async function describeFiles(
   if (damage.length === 0 && start.zxid < last)
     inFolder(messages.startsElsewhere({ start: hex(start.zxid), last: hex(last) }));
   const myid = readNumberFile(join(data, 'myid'));
-  const refusals = [...epochDamage(data, start.zxid), ...myidDamage(myid, server.id)];
+  const refusals = [
+    ...epochDamage((file) => readNumberFile(join(innerFolder(data), file)), start.zxid),
+    ...myidDamage(myid, server.id),
+  ];
   const seenZxid = Math.max(server.seenZxid ?? 0, tree?.seenZxid ?? 0);
   const isOutdated = last >= 0 && last < seenZxid;
   const lacksLogs = server.settings === undefined && found.logs.length === 0 && last > 0;
@@ -215,30 +219,6 @@ function describeLog(log: LogSummary): ServerDirectory['logs'][number] {
     lastZxid: log.ranges.length === 0 ? null : String(lastReadableZxid(log)),
     torn: log.damage.find(({ problem }) => problem === null)?.offset ?? null,
   };
-}
-
-/** The conditions under which `QuorumPeer.loadDataBase` fails. It recreates a missing file from the last zxid. */
-function epochDamage(data: string, lastZxid: number): ServerDamage[] {
-  const folder = innerFolder(data);
-  const read = (file: string) => {
-    const value = readNumberFile(join(folder, file));
-    return value === 'missing' ? epochOf(lastZxid) : value;
-  };
-  const stored = read('currentEpoch');
-  // A crash can leave the new epoch in the temporary file, which ZooKeeper then uses.
-  const isBehind = stored !== 'invalid' && stored < epochOf(lastZxid);
-  const pending = isBehind ? readNumberFile(join(folder, 'currentEpoch.tmp')) : 'missing';
-  const current = pending === 'missing' ? stored : pending;
-  const accepted = read('acceptedEpoch');
-  const inCurrent = { file: 'currentEpoch', offset: null };
-  const inAccepted = { file: 'acceptedEpoch', offset: null };
-  if (current === 'invalid') return [{ ...inCurrent, what: messages.notANumber }];
-  if (accepted === 'invalid') return [{ ...inAccepted, what: messages.notANumber }];
-  if (isBehind && pending === 'missing')
-    return [{ ...inCurrent, what: messages.epochBehindZxid({ epoch: current, zxid: hex(lastZxid) }) }];
-  return accepted < current
-    ? [{ ...inAccepted, what: messages.acceptedBehindCurrent({ accepted, current }) }]
-    : [];
 }
 
 function myidDamage(myid: ReturnType<typeof readNumberFile>, id: number | null): ServerDamage[] {

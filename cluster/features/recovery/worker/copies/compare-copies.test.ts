@@ -91,6 +91,14 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
     });
   });
 
+  it.each(['currentEpoch', 'acceptedEpoch'])('are damaged if a low %s prevents the start', async (file) => {
+    const [one, ...others] = stages.final;
+    expect(await compare([{ ...one, [file]: Buffer.from('0') }, ...others])).toMatchObject({
+      copies: [{ state: 'damaged', damage: [{ file }] }, { state: 'intact' }, { state: 'intact' }],
+      plan: { isComplete: true },
+    });
+  });
+
   it('drop a tail only if a majority shows that it was never committed', async () => {
     const [one, two] = stages.final;
     expect(await compare([one, two, stages.crashed[2]])).toMatchObject({

@@ -2,10 +2,9 @@
 import type { ComparedCopy, ComparedHistory, ZxidRange } from '../../../../api/data-copies.ts';
 import type { IndexRange } from '../../../../api/log.ts';
 import { clipRanges, countIndexes, subtractRanges } from '../../../../api/log-ranges.ts';
-import { epochFiles } from '../../../../control/drivers/zookeeper-files/data-files.ts';
 import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
-import { zookeeperDataMessages } from '../../../../i18n/messages/zookeeper-data.en.ts';
-import type { Copy } from './group-copies.ts';
+import { epochDamage } from './epoch-damage.ts';
+import { type Copy, readNumberIn } from './group-copies.ts';
 import { allZxids, listTransactions } from './read-runs.ts';
 import { branchOf, type RelatedHistory } from './relate-histories.ts';
 import { type Base, coveredBy } from './replay-history.ts';
@@ -61,7 +60,7 @@ export function describeCopy(
   const own = lastPartOf(copy, ordered);
   const history = own?.history ?? main;
   const { gaps, usable } = findUsable(copy, scan, history, { last: own?.part.last ?? 0, wrong });
-  const damage = damageOf(copy, scan, wrong);
+  const damage = damageOf(copy, scan, wrong, own?.part.last ?? 0);
   const runs = scan.runs.filter(({ copies }) => copies.includes(copy));
   const letterOf = (of: RelatedHistory) => historyLetter(histories.indexOf(of));
   const after = (zxid: number) => countIndexes(clipRanges(history.known, { ...allZxids, from: zxid + 1 }));
@@ -124,15 +123,16 @@ function findUsable(
   return { gaps, usable: clipRanges(history.known, { from: 0, to }).at(-1)?.to ?? 0 };
 }
 
-function damageOf(copy: Copy, scan: Scan, wrong: readonly Base[]): ComparedCopy['damage'] {
+function damageOf(copy: Copy, scan: Scan, wrong: readonly Base[], lastZxid: number): ComparedCopy['damage'] {
   const snapshots = [
     ...scan.invalidSnapshots,
     ...wrong.flatMap((base) => (base === null ? [] : { ...base, problem: messages.wrongSnapshot })),
   ];
   return [
-    ...epochFiles
-      .filter((file) => copy[file] === 'invalid')
-      .map((file) => ({ file, offset: null, zxid: null, what: zookeeperDataMessages.notANumber })),
+    ...epochDamage((file) => readNumberIn(copy.files, file), lastZxid).map((found) => ({
+      ...found,
+      zxid: null,
+    })),
     ...snapshots
       .filter((snapshot) => snapshot.copy === copy)
       .map(({ file, zxid, problem }) => ({ file, offset: null, zxid: String(zxid), what: problem })),

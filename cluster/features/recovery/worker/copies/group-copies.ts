@@ -151,11 +151,7 @@ function toCopy(folder: Folder, name: string): Copy {
         zxid: Number.parseInt(/^(?:snapshot|log)\.([\da-f]+)(\.|$)/.exec(file)?.[1] ?? '-1', 16),
       }))
       .sort((a, b) => a.zxid - b.zxid);
-  const readNumber = (wanted: string) => {
-    const found = files.find(({ file }) => file === wanted);
-    return found === undefined ? 'missing' : readNumberFile(found.path);
-  };
-  const myid = readNumber('myid');
+  const myid = readNumberIn(files, 'myid');
   const logFolders = files
     .filter(({ kind }) => kind === 'log')
     .map((file) => withoutVersionFolder(file.folder));
@@ -168,10 +164,15 @@ function toCopy(folder: Folder, name: string): Copy {
         ? 'snapshot'
         : 'directory',
     myid: typeof myid === 'number' ? myid : null,
-    currentEpoch: readNumber('currentEpoch'),
-    acceptedEpoch: readNumber('acceptedEpoch'),
+    currentEpoch: readNumberIn(files, 'currentEpoch'),
+    acceptedEpoch: readNumberIn(files, 'acceptedEpoch'),
     snapshots: list('snapshot', 'backup'),
     logs: list('log'),
     files,
   };
+}
+
+export function readNumberIn(files: readonly FoundFile[], name: string): ReturnType<typeof readNumberFile> {
+  const found = files.find(({ file }) => file === name);
+  return found === undefined ? 'missing' : readNumberFile(found.path);
 }

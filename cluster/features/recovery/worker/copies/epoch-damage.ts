@@ -1,0 +1,32 @@
+/** Checks a server's epoch files against each other and against its last zxid. */
+import { epochOf } from '../../../../api/log-ranges.ts';
+import type { ServerDamage } from '../../../../api/recovery.ts';
+import { hex } from '../../../../base/ids.ts';
+import type { readNumberFile } from '../../../../control/drivers/zookeeper-files/data-files.ts';
+import { zookeeperDataMessages as messages } from '../../../../i18n/messages/zookeeper-data.en.ts';
+
+/** The conditions under which `QuorumPeer.loadDataBase` fails. It recreates a missing file from the last zxid. */
+export function epochDamage(
+  readFile: (file: string) => ReturnType<typeof readNumberFile>,
+  lastZxid: number,
+): ServerDamage[] {
+  const read = (file: string) => {
+    const value = readFile(file);
+    return value === 'missing' ? epochOf(lastZxid) : value;
+  };
+  const stored = read('currentEpoch');
+  // A crash can leave the new epoch in the temporary file, which ZooKeeper then uses.
+  const isBehind = stored !== 'invalid' && stored < epochOf(lastZxid);
+  const pending = isBehind ? readFile('currentEpoch.tmp') : 'missing';
+  const current = pending === 'missing' ? stored : pending;
+  const accepted = read('acceptedEpoch');
+  const inCurrent = { file: 'currentEpoch', offset: null };
+  const inAccepted = { file: 'acceptedEpoch', offset: null };
+  if (current === 'invalid') return [{ ...inCurrent, what: messages.notANumber }];
+  if (accepted === 'invalid') return [{ ...inAccepted, what: messages.notANumber }];
+  if (isBehind && pending === 'missing')
+    return [{ ...inCurrent, what: messages.epochBehindZxid({ epoch: current, zxid: hex(lastZxid) }) }];
+  return accepted < current
+    ? [{ ...inAccepted, what: messages.acceptedBehindCurrent({ accepted, current }) }]
+    : [];
+}
