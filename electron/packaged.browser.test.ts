@@ -229,7 +229,7 @@ describe('the running app', () => {
     await page.getByText('original', { exact: true }).first().waitFor();
   });
 
-  it('runs a drill', { timeout: 300_000 }, async () => {
+  it('runs a drill', { tags: ['exhaustive'], timeout: 300_000 }, async () => {
     const page = await attach();
     await startDrill(page);
     await runMemberAction(page, 'Crashed', /^Start Uses the existing data/);

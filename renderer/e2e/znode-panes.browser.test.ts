@@ -58,7 +58,9 @@ describe.skipIf(!hasChromium)('znode panes', () => {
     await green.waitFor();
   });
 
-  it('opens panes by keyboard and shows one at a time in a narrow window', async () => {
+  it('opens panes by keyboard and shows one at a time in a narrow window', {
+    tags: ['exhaustive'],
+  }, async () => {
     const page = await live.page('#/znodes/app/blue', { viewport: { width: 1024, height: 700 } });
     await page.getByRole('treeitem', { name: 'green' }).waitFor();
     await page.keyboard.press('Control+k');

@@ -28,7 +28,9 @@ it('prunes exactly the previewed archive entries', async () => {
   expect(readdirSync(archive).sort()).toEqual([expect.stringMatching(/member-3$/), 'notes.txt']);
 });
 
-it('takes a backup after each snapshot, without evicting the regular one', async () => {
+it('takes a backup after each snapshot, without evicting the regular one', {
+  tags: ['exhaustive'],
+}, async () => {
   const up = await home.up('--members', '1');
   await home.json('backup', 'schedule', '--every', '1h', '--keep', '2');
   const list = async () => (await sendCommand(up, 'backup.list', {})).backups;

@@ -23,7 +23,9 @@ function createHome({ onTestFinished }: TestContext): MusterHome {
 
 // The tests run concurrently because drills mostly wait.
 describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () => {
-  it('does not count time in which all processes were suspended', async (context) => {
+  it('does not count time in which all processes were suspended', {
+    tags: ['exhaustive'],
+  }, async (context) => {
     const { expect } = context;
     const home = createHome(context);
     const file = writeMinimalDrill(home.folder);
@@ -57,7 +59,9 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
     expect(report.seconds.at(-1)?.atMs).toBeLessThan(report.startedAtMs + awakeMs);
   });
 
-  it('withholds the cause of D13 from the CLI until the operator pays for the doctor', async (context) => {
+  it('withholds the cause of D13 from the CLI until the operator pays for the doctor', {
+    tags: ['exhaustive'],
+  }, async (context) => {
     const { expect } = context;
     const home = createHome(context);
     const running = home.run(['drill', 'run', 'D13', '--unassisted', '--hold', '1s'], Buffer.from('\n'));

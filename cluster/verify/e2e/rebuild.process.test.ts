@@ -65,7 +65,7 @@ describe('rebuild from a backup', () => {
     expect(repeated).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
   });
 
-  it('reports a member that exits after the rebuild', async () => {
+  it('reports a member that exits after the rebuild', { tags: ['exhaustive'] }, async () => {
     const { supervisor, backup } = await prepareTotalLoss();
     const fullDisk = faultRequest.parse({ fault: { kind: 'writeErrors', how: 'full' }, target: '1' });
     expect(await supervisor.faults.inject(fullDisk)).toMatchObject({ ok: true });
