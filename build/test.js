@@ -9,7 +9,7 @@ import { repositoryRoot } from './make.js';
 import { formatSummary, summarizeReport } from './test-report.js';
 
 const stepTimeoutMs = 10 * 60_000;
-const testsTimeoutMs = 75 * 60_000;
+const testsTimeoutMs = 180 * 60_000;
 /** Why a run leaves out the tests with a tag. @type {Readonly<Record<string, string>>} */
 const omissions = {
   posix: 'tests that need a POSIX system.',

@@ -10,7 +10,7 @@ import { profileEdits, profiles } from './profiles.js';
 
 const scratchRoot = join(repositoryRoot, '.cache/seeded-bugs');
 /** A mutated program may loop forever. */
-const huntTimeoutMs = 300_000;
+const seedTimeoutMs = 300_000;
 
 /** @typedef {{ readonly seed: number, readonly checker: string, readonly message: string }} Catch */
 /** @typedef {{ readonly caught: Catch | null, readonly seconds: number, readonly failure: string | null }} Hunt */
@@ -64,14 +64,14 @@ function runSimulator(program, args) {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [program, ...args], {
       stdio: ['ignore', 'pipe', 'pipe'],
-      timeout: huntTimeoutMs,
-      killSignal: 'SIGKILL',
     });
+    const timer = setTimeout(() => child.kill('SIGKILL'), seedTimeoutMs).unref();
     /** @type {Catch | null} */
     let caught = null;
     let passed = 0;
     createInterface({ input: child.stdout }).on('line', (line) => {
       const { ok, seed, checker, message } = JSON.parse(line);
+      timer.refresh();
       if (ok) passed += 1;
       else if (caught === null) {
         caught = { seed: Number(seed), checker, message };
@@ -84,6 +84,7 @@ function runSimulator(program, args) {
     });
     child.once('error', reject);
     child.once('close', (code, signal) => {
+      clearTimeout(timer);
       if (caught !== null || code === 0) resolve({ caught, passed, failure: null });
       else {
         const message = /^\w*Error.*/m.exec(err)?.[0] ?? err;
