@@ -40,8 +40,10 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
 }
 
 function withDelayedReference(drill: Drill): Drill {
+  // Without a required diagnosis, late detection costs nothing, so the recovery must be later.
+  const share = drill.diagnosis.required ? 1 / 8 : 2 / 3;
   const delay = {
-    sleep: `${Math.round(durationMs(drill.par.recover) / 8) + durationMs(drill.par.detect) + 10_000}ms`,
+    sleep: `${Math.round(durationMs(drill.par.recover) * share) + durationMs(drill.par.detect) + 10_000}ms`,
   };
   return { ...drill, operators: { ...drill.operators, reference: [delay, ...drill.operators.reference] } };
 }
