@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { ComparedCopy } from '../../../api/data-copies.ts';
-import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids, lastTransaction } from '../../../api/log-ranges.ts';
 import type { ServerDirectory } from '../../../api/recovery.ts';
 import { hex, hexId } from '../../../base/ids.ts';
 import { fileHeaderBytes } from '../../../engine/store/apache-files/txn-log.ts';
@@ -124,7 +124,9 @@ function findWrongTree(
     return { isGap: true, text: `ZooKeeper stops reading after ${hex(usable)}` };
   // Before 3.6, no digest shows that a valid snapshot was written by a server that had skipped transactions.
   const lacking = (compared?.expectedZnodes ?? 0) - (state?.znodes ?? Number.POSITIVE_INFINITY);
-  if (lacking > 0)
+  // A running server may have deleted znodes since the copies were compared.
+  const hasGrown = lastTransaction([Number(state?.zxid ?? 0)]) > Number(compared?.lastZxid ?? 0);
+  if (lacking > 0 && !hasGrown)
     return { isGap: false, text: `its tree lacks ${lacking} znodes that the other copies give` };
   return start?.isConsistent ? null : { isGap: false, text: String(damage.at(-1)?.what ?? '') };
 }

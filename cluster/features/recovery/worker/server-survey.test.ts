@@ -42,6 +42,15 @@ it('describes an intact directory', async () => {
   });
 });
 
+it('accepts a log that grows while the snapshot is read', async () => {
+  const surveyed = survey();
+  const records = ['/a', '/b'].map((path, index) =>
+    txn(lastZxid + index, opcodes.create, created(path, { childrenCreated: index + 1 })),
+  );
+  write('version-2/log.200000001', txnLog(...records));
+  expect(await surveyed).toMatchObject({ damage: [], state: { znodes: 6 }, start: { isConsistent: true } });
+});
+
 it.each([
   ['myid', '2', 'myid', 'the id is 2, but this is server 1'],
   ['myid', null, 'myid', 'the file is missing'],

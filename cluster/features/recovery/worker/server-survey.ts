@@ -83,9 +83,9 @@ export async function surveyServer(
     if (!existsSync(directories.data)) return { kind: 'absent' };
     const layout = checkLayout(directories, server);
     const snapshots = listDataFiles(layout.directories.data, 'snapshot');
-    const logs = listDataFiles(layout.directories.logs, 'log').map(summarizeLog);
+    const logs = listDataFiles(layout.directories.logs, 'log');
     if (snapshots.length + logs.length + layout.damage.length === 0) return { kind: 'empty' };
-    return await describeFiles(directories, { server, layout, snapshots, logs });
+    return await describeFiles(directories, { server, layout, snapshots });
   } catch (failure) {
     if (!isSystemError(failure)) throw failure;
     const location = { code: failure.code ?? '', file: failure.path ?? directories.data, offset: null };
@@ -100,17 +100,18 @@ async function describeFiles(
     readonly server: KnownServer;
     readonly layout: Layout;
     readonly snapshots: readonly DataFile[];
-    readonly logs: readonly LogSummary[];
   },
 ): Promise<ServerDirectory> {
   const { server, layout } = found;
   const loaded = await damageOr(() => readServerDirectory({ place: data, logs: logFolder, upTo: null }));
   const tree = 'what' in loaded ? null : loaded;
+  // The logs of a running server grow. Read before the tree, they would seem to lack its last transactions.
+  const logs = listDataFiles(layout.directories.logs, 'log').map(summarizeLog);
   const snapshots = await checkSnapshots(found.snapshots, tree);
-  const start = predictStart({ snapshots, logs: found.logs }, server);
+  const start = predictStart({ snapshots, logs }, server);
   const damage = [
     ...layout.damage,
-    ...found.logs.flatMap(logDamage),
+    ...logs.flatMap(logDamage),
     ...snapshots.flatMap((snapshot) => snapshot.damage ?? []),
     ...start.damage,
   ];
@@ -119,7 +120,7 @@ async function describeFiles(
   if (damage.length === 0 && 'what' in loaded) damage.push(loaded);
   if (tree?.digest === 'differs') inFolder(messages.digestDiffers);
   const readable = snapshots.filter((snapshot) => snapshot.damage === null).map(({ zxid }) => zxid);
-  const last = Math.max(tree?.zxid ?? -1, ...readable, ...found.logs.map(lastReadableZxid));
+  const last = Math.max(tree?.zxid ?? -1, ...readable, ...logs.map(lastReadableZxid));
   if (damage.length === 0 && start.zxid < last)
     inFolder(messages.startsElsewhere({ start: hex(start.zxid), last: hex(last) }));
   const myid = readNumberFile(join(data, 'myid'));
@@ -129,7 +130,7 @@ async function describeFiles(
   ];
   const seenZxid = Math.max(server.seenZxid ?? 0, tree?.seenZxid ?? 0);
   const isOutdated = last >= 0 && last < seenZxid;
-  const lacksLogs = server.settings === undefined && found.logs.length === 0 && last > 0;
+  const lacksLogs = server.settings === undefined && logs.length === 0 && last > 0;
   return {
     kind: 'server',
     myid: typeof myid === 'number' ? myid : null,
@@ -141,7 +142,7 @@ async function describeFiles(
       zxid: String(zxid),
       sizeBytes: statSync(path).size,
     })),
-    logs: found.logs.filter(({ isFile }) => isFile).map(describeLog),
+    logs: logs.filter(({ isFile }) => isFile).map(describeLog),
     state: tree && {
       zxid: String(tree.zxid),
       // ZooKeeper's digest omits `/zookeeper/config`, which differs between the servers.
