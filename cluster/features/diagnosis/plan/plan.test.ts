@@ -282,3 +282,17 @@ describe('deployments', () => {
     );
   });
 });
+
+it('raises a lowered jute.maxbuffer before the start if all records are valid', async () => {
+  const log = `2026-03-01 14:00:00,000 [myid:3] - ERROR [main:QuorumPeerMain@114] - Unexpected exception, exiting abnormally
+java.lang.RuntimeException: Unable to run quorum server
+Caused by: java.io.IOException: Unreasonable length = 200091
+\tat org.apache.zookeeper.server.persistence.Util.readTxnBytes(Util.java:159)
+`;
+  const files = collected([...serving(complete), { files: complete }]);
+  const diagnosis = await diagnoseFiles({ ...files, 'zk-3/logs/zookeeper.log': log });
+  expect(activeCauses(diagnosis)).toEqual(['requestTooLarge on 3']);
+  expect(diagnosis.plan?.steps.map(({ command }) => command).join('\n')).toMatch(
+    /jute\.maxbuffer=2097152.*zkServer\.sh start/s,
+  );
+});

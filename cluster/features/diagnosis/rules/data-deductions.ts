@@ -40,6 +40,13 @@ export const oversizedRecords: Deduce = ({ servers }) =>
     return [{ scope: 'startup', server, evidence }];
   });
 
+/** For a server that has rejected the length of a record, in the cases that the default limit does not explain. */
+export function hasValidRecordAboveOwnLimit(server: Participant): boolean {
+  const data = dataOf(server);
+  if (data === null || !data.hasLogs || !data.isLoadable || data.hasFlawedLogs) return false;
+  return data.oversized === null || server.manifest?.values['maxBuffer'] !== undefined;
+}
+
 /** The mismatch lasts until the server loads another tree. Its files decide if they are in the evidence. */
 function digestMismatch(server: Participant): Deduction['evidence'] {
   const last = server.observations.findLast(

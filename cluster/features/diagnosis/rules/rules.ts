@@ -14,6 +14,7 @@ import { address, electionPeer } from '../servers/signs.ts';
 import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
 import {
   contradictions,
+  hasValidRecordAboveOwnLimit,
   incompleteTrees,
   logGaps,
   oversizedRecords,
@@ -579,6 +580,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         needsData: true,
         // With the files, `oversizedRecords` or `damagedLog` says which it is.
         holds: (server) => dataOf(server) === null,
+        pattern: allOf(unreasonableLength, /FileTxnLog|readTxnBytes/),
+        accepts: isPlausibleRecord,
+      }),
+      ...atStartup('Unreasonable length', {
+        ...oversizedRecord,
+        holds: hasValidRecordAboveOwnLimit,
         pattern: allOf(unreasonableLength, /FileTxnLog|readTxnBytes/),
         accepts: isPlausibleRecord,
       }),
