@@ -26,6 +26,8 @@ describe.skipIf(!findJava().ok)('muster du on Apache ZooKeeper', () => {
       members: 1,
       tickMs: 2_000,
       heapMegabytes: 1_536,
+      // Without its optimizing compiler, a busy JVM does not encode 70 MB within the client's read timeout.
+      isBenchmark: true,
       ...selectedRelease,
     });
     server = apache.servers[0] as ApacheServer;
