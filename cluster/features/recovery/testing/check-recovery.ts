@@ -107,7 +107,12 @@ async function checkRecovery(
   // If no copy shows where the first epoch ended, its last proposals are kept, with a warning.
   const keepsProposals =
     plan.warnings.length > 0 && Object.keys(actual).some((path) => path.startsWith('/uncommitted'));
-  if (plan.isComplete || (absent.length === 0 && !keepsProposals))
+  // A log that was cut between two records shows too early an end. The rest of the epoch is then another history.
+  const omitsEpochEnd =
+    plan.warnings.length > 0 &&
+    view.histories.some(({ relation }) => relation === 'unknown') &&
+    history.some((txn) => epochOf(txn.zxid) < epochOf(last) && isListed(txn));
+  if (plan.isComplete || (absent.length === 0 && !keepsProposals && !omitsEpochEnd))
     expect(isExact, 'the tree is the committed one').toBe(true);
   else if (!isExact && plan.warnings.length === 0)
     expect(absent.some(isListed), 'the loss is listed').toBe(true);
