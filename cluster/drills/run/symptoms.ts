@@ -42,7 +42,7 @@ export const symptoms: Readonly<Record<Symptom, SymptomDescription>> = {
       holds({ probe: 'slowdown', with: { over: '5s' }, tolerance: { max: 5 } }, observation) &&
       // The ratio alone would resolve the alert if the seconds before the fault were slow too.
       holds({ probe: 'latency', with: { over: '5s' }, tolerance: { max: 350 } }, observation) &&
-      holds({ probe: 'findings', with: {}, tolerance: { excludes: 'overload' } }, observation) &&
+      holds({ probe: 'reasons', with: {}, tolerance: { excludes: 'overload' } }, observation) &&
       holds({ probe: 'errors', with: { over: '5s' }, tolerance: { max: 1 } }, observation),
   },
   clientsCannotConnect: {
