@@ -40,7 +40,7 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
 }
 
 function withDelayedReference(drill: Drill): Drill {
-  // Without a required diagnosis, late detection costs nothing, so the recovery must be later.
+  // A drill that requires no diagnosis does not penalize late detection, so it needs a longer delay.
   const share = drill.diagnosis.required ? 1 / 8 : 2 / 3;
   const delay = {
     sleep: `${Math.round(durationMs(drill.par.recover) * share) + durationMs(drill.par.detect) + 10_000}ms`,

@@ -40,7 +40,7 @@ export const oversizedRecords: Deduce = ({ servers }) =>
     return [{ scope: 'startup', server, evidence }];
   });
 
-/** For a server that has rejected the length of a record, in the cases that the default limit does not explain. */
+/** Whether a logged `Unreasonable length` is caused by a custom `jute.maxbuffer` rather than a corrupt log. */
 export function hasValidRecordAboveOwnLimit(server: Participant): boolean {
   const data = dataOf(server);
   if (data === null || !data.hasLogs || !data.isLoadable || data.hasFlawedLogs) return false;

@@ -107,7 +107,7 @@ async function checkRecovery(
   // If no copy shows where the first epoch ended, its last proposals are kept, with a warning.
   const keepsProposals =
     plan.warnings.length > 0 && Object.keys(actual).some((path) => path.startsWith('/uncommitted'));
-  // A log that was cut between two records shows too early an end. The rest of the epoch is then another history.
+  // If a log is truncated at a record boundary, the rest of its epoch is reported as another history.
   const omitsEpochEnd =
     plan.warnings.length > 0 &&
     view.histories.some(({ relation }) => relation === 'unknown') &&

@@ -105,7 +105,7 @@ async function describeFiles(
   const { server, layout } = found;
   const loaded = await damageOr(() => readServerDirectory({ place: data, logs: logFolder, upTo: null }));
   const tree = 'what' in loaded ? null : loaded;
-  // The logs of a running server grow. Read before the tree, they would seem to lack its last transactions.
+  // A running server appends to its logs. Read them after the tree, so that they include all its transactions.
   const logs = listDataFiles(layout.directories.logs, 'log').map(summarizeLog);
   const snapshots = await checkSnapshots(found.snapshots, tree);
   const start = predictStart({ snapshots, logs }, server);
