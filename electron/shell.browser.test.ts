@@ -65,6 +65,19 @@ it('opens help, About and a native folder dialog', async () => {
   await expect.poll(() => muster.page.getByPlaceholder('/var/lib/zookeeper').inputValue()).toBe(home);
 });
 
+it('runs a menu command that was chosen while the page was loading', async () => {
+  await muster.page.route(
+    '**/desktop-integration-*.js',
+    async (route) => {
+      await muster.clickMenu('settings');
+      await route.continue();
+    },
+    { times: 1 },
+  );
+  await muster.page.reload();
+  await expect.poll(() => muster.page.url()).toContain('#/settings');
+});
+
 it('notifies of health changes in the background', async () => {
   await muster.window.evaluate((window) => window.hide());
   await muster.command('member.kill', { member: 1 });

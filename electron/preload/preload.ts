@@ -16,6 +16,15 @@ function createInvoker<Name extends DesktopRequestName>(
   return (input) => ipcRenderer.invoke(requestChannel, name, input);
 }
 
+const menuListeners = new Set<(command: MenuCommand) => void>();
+/** The menu works while the page is still loading. Its commands wait here for the first listener. */
+const pendingCommands: MenuCommand[] = [];
+
+ipcRenderer.on(menuChannel, (_event, command: MenuCommand) => {
+  if (menuListeners.size === 0) pendingCommands.push(command);
+  for (const listener of menuListeners) listener(command);
+});
+
 const bridge: DesktopBridge = {
   openDataFolder: createInvoker('openDataFolder'),
   openTerminal: createInvoker('openTerminal'),
@@ -27,9 +36,9 @@ const bridge: DesktopBridge = {
   readPassword: createInvoker('readPassword'),
   savePassword: createInvoker('savePassword'),
   onMenuCommand(listener) {
-    const receive = (_event: unknown, command: MenuCommand) => listener(command);
-    ipcRenderer.on(menuChannel, receive);
-    return () => void ipcRenderer.removeListener(menuChannel, receive);
+    menuListeners.add(listener);
+    for (const command of pendingCommands.splice(0)) listener(command);
+    return () => void menuListeners.delete(listener);
   },
   platform: process.platform,
   electronVersion: process.versions['electron'] ?? '',
