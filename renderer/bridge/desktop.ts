@@ -18,3 +18,12 @@ export function folderOpener(): ((member: number) => Promise<boolean>) | null {
   if (desktop === null) return null;
   return async (member) => (await desktop.openDataFolder({ member })).ok;
 }
+
+const notifiedRunKey = 'muster.notifiedRun';
+
+/** Notifies once for each run, even if the page is loaded again. */
+export function notifyOfDrillEnd(run: string, content: Parameters<DesktopBridge['notify']>[0]): void {
+  if (sessionStorage.getItem(notifiedRunKey) === run) return;
+  sessionStorage.setItem(notifiedRunKey, run);
+  void desktopBridge()?.notify(content);
+}

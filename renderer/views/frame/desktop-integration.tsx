@@ -1,6 +1,6 @@
 /** Connects the console to the desktop app: menu commands, the quit warning and system notifications. */
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { desktopBridge } from '../../bridge/desktop.ts';
+import { desktopBridge, notifyOfDrillEnd } from '../../bridge/desktop.ts';
 import { hasUnsavedEdits } from '../../bridge/draft-storage.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { parseRoute } from '../../store/route.ts';
@@ -8,6 +8,7 @@ import { selectEnsemble, selectName, selectPreferences } from '../../store/selec
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { resultLabels } from '../drills/run-labels.ts';
+import { selectOwnRun } from '../drills/run-selectors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { formatRemoteHealth, formatShortHealth } from './health-headline.ts';
 
@@ -59,20 +60,21 @@ function useHealthNotification(): void {
   }, [level]);
 }
 
+/**
+ * The console that started a drill notifies of its end. The drill's own console shuts down at that moment, and the
+ * main process refuses requests from a console that is no longer running.
+ */
 function useDrillNotification(): void {
   const t = useTranslate();
-  const run = useSelect((state) => state.drill);
-  const running = useRef<string | null>(null);
+  const { home } = useOperations();
+  const run = useSelect((state) => (home !== null && selectOwnRun(state) !== null ? null : state.drill));
   useEffect(() => {
-    if (run === null) return;
-    if (run.outcome !== null && running.current === run.run) {
-      const result = t(resultLabels[run.outcome.result]);
-      const body =
-        run.outcome.result === 'aborted'
-          ? result
-          : t('desktop.drillScore', { result, score: run.outcome.total });
-      void desktopBridge()?.notify({ title: t('desktop.drillEnded', { drill: run.drill }), body });
-    }
-    running.current = run.outcome === null ? run.run : null;
+    if (run === null || run.outcome === null) return;
+    const result = t(resultLabels[run.outcome.result]);
+    const body =
+      run.outcome.result === 'aborted'
+        ? result
+        : t('desktop.drillScore', { result, score: run.outcome.total });
+    notifyOfDrillEnd(run.run, { title: t('desktop.drillEnded', { drill: run.drill }), body });
   }, [run, t]);
 }
