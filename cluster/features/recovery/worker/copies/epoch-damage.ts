@@ -20,13 +20,13 @@ export function epochDamage(
   const pending = isBehind ? readFile('currentEpoch.tmp') : 'missing';
   const current = pending === 'missing' ? stored : pending;
   const accepted = read('acceptedEpoch');
-  const inCurrent = { file: 'currentEpoch', offset: null };
-  const inAccepted = { file: 'acceptedEpoch', offset: null };
-  if (current === 'invalid') return [{ ...inCurrent, what: messages.notANumber }];
-  if (accepted === 'invalid') return [{ ...inAccepted, what: messages.notANumber }];
-  if (isBehind && pending === 'missing')
-    return [{ ...inCurrent, what: messages.epochBehindZxid({ epoch: current, zxid: hex(lastZxid) }) }];
-  return accepted < current
-    ? [{ ...inAccepted, what: messages.acceptedBehindCurrent({ accepted, current }) }]
-    : [];
+  const damage: ServerDamage[] = [];
+  const report = (file: string, what: ServerDamage['what']) => damage.push({ file, offset: null, what });
+  if (current === 'invalid') report('currentEpoch', messages.notANumber);
+  else if (isBehind && pending === 'missing')
+    report('currentEpoch', messages.epochBehindZxid({ epoch: current, zxid: hex(lastZxid) }));
+  if (accepted === 'invalid') report('acceptedEpoch', messages.notANumber);
+  else if (current !== 'invalid' && accepted < current)
+    report('acceptedEpoch', messages.acceptedBehindCurrent({ accepted, current }));
+  return damage;
 }
