@@ -127,6 +127,8 @@ export function serverConfig({ input, outDir, format, bundle, codeSplitting = tr
         input,
         // `bufferutil` and `utf-8-validate` are optional native addons of ws.
         external: ['electron', 'bufferutil', 'utf-8-validate'],
+        // A module that the CLI loads on demand is a static import in some of the other bundles.
+        checks: { ineffectiveDynamicImport: false },
         output: {
           format,
           entryFileNames: `[name].${extension}`,
