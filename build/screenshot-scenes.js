@@ -186,8 +186,8 @@ export const scenes = {
     async prepare(page) {
       await page.locator('main form button[type=submit]').click();
       await page.locator('aside').waitFor({ timeout: 120_000 });
-      // D01 injects its fault after 3 s plus up to 5 s of jitter.
-      await page.waitForTimeout(15_000);
+      // D01 is prepared first, and injects its fault up to 8 s later.
+      await page.waitForTimeout(25_000);
     },
   },
 };
