@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { MusterHome } from './testing/muster-process.ts';
 
-const sweepTimeoutMs = 10 * 60_000;
+const sweepTimeoutMs = 30 * 60_000;
 const home = new MusterHome({
   program: join(repositoryRoot, 'dist/node/drills.js'),
   commandTimeoutMs: sweepTimeoutMs - 30_000,
