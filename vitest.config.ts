@@ -73,10 +73,11 @@ const withProcesses = {
   setupFiles: [seedTests],
   // Node reads these certificates at every start, which can triple its start time. Only npm needs them.
   env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '' },
-  testTimeout: 120_000,
-  hookTimeout: 60_000,
+  // These only end a test that hangs, so they are more than twice the longest duration on a slow machine.
+  testTimeout: 240_000,
+  hookTimeout: 120_000,
 };
-const slow = { ...withProcesses, testTimeout: 180_000, hookTimeout: 120_000 };
+const slow = { ...withProcesses, testTimeout: 360_000, hookTimeout: 240_000 };
 /** Only `npm run bench-console` sets this variable. */
 const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**/*.bench.test.ts'];
 

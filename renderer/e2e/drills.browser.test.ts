@@ -259,7 +259,11 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  it('plays a surprise drill on Raft from the alert to the debrief', async () => {
+  // This seed selects the overload drill, whose load slows every test that runs beside it.
+  it('plays a surprise drill on Raft from the alert to the debrief', {
+    tags: ['exhaustive'],
+    timeout: 400_000,
+  }, async () => {
     await startSurprise(/Raft/, '2745774379@4iqaov');
     await page.getByRole('button', { name: 'Hide drill panel' }).click();
     await drillPanel().waitFor({ state: 'detached' });
@@ -284,7 +288,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await page.getByRole('button', { name: 'Review change' }).click();
     await page.getByRole('button', { name: /^Write if still version/ }).click();
     await expectPassingReport('Player logins timing out');
-  }, 400_000);
+  });
 
   it.skipIf(isZooKeeperMissing)(
     'plays a surprise drill on Apache ZooKeeper from the alert to the debrief',

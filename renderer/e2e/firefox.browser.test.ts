@@ -69,7 +69,7 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
     }
   });
 
-  it('passes the first drill', async () => {
+  it('passes the first drill', { tags: ['exhaustive'] }, async () => {
     await open('#/drills/D01');
     await click('More options');
     await find('//input[@id=//label[.="Seed"]/@for]').fill('3');
@@ -96,5 +96,5 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
       .wait();
     expect(takeaways).toContain('What happened');
     expect(await live.muster('drill', 'history')).toMatch(/D01.*passed/i);
-  }, 300_000);
+  });
 });
