@@ -91,10 +91,17 @@ async function checkRecovery(
     first.view.plan === null ? await compareCopies(scan, { survivor, limit: null }) : first;
   const plan = view.plan as CopiesPlan;
   const actual = flatten(tree.imported);
+  // A snapshot of another history also has values whose log records are gone.
+  const inForeignSnapshots = copies.flatMap(({ stage, snapshots }, server) =>
+    stage !== 'blank' && stage.endsWith('Majority') && snapshots.length > 0
+      ? transactionsOf(stages[stage][server])
+      : [],
+  );
   checkValues(actual, [
     ...history,
     ...transactionsOf(stages.crashed[2]),
     ...(plan.isComplete ? [] : foreign),
+    ...(plan.warnings.length > 0 ? inForeignSnapshots : []),
   ]);
   const expected = replayAll(history.filter((txn) => txn.zxid <= Number(plan.zxid)));
   const isExact = isDeepStrictEqual(actual, expected);
