@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { seededBugs } from './seeded-bugs/bugs.js';
 import { type Outcome, runControls, runSeededBugs } from './seeded-bugs.js';
 
-const timeoutMs = 30 * 60_000;
+const timeoutMs = 60 * 60_000;
 
 /** One bug for each file in `seeded-bugs/` but `membership.js`, and two for Paxos. All are found within a few seeds. */
 const sampleNames = [

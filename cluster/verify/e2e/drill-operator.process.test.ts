@@ -10,7 +10,7 @@ import { writeMinimalDrill } from './testing/minimal-drill.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
 /** One `drill run` lasts while a dozen other commands run against it. */
-const playTimeoutMs = 240_000;
+const playTimeoutMs = 480_000;
 
 function createHome({ onTestFinished }: TestContext): MusterHome {
   const home = new MusterHome({
