@@ -9,6 +9,7 @@ import type { ApiError } from '../../api/errors.ts';
 import type { ClientMessage, ServerMessage } from '../../api/messages.ts';
 import {
   apiRevision,
+  closeCodes,
   defaultTimeoutMs,
   messageBytesMax,
   protocolVersion,
@@ -46,9 +47,20 @@ export interface ConnectFailure {
   readonly why: string;
 }
 
-export function connectConsole(
-  options: ConsoleClientOptions,
-): Promise<Result<ConsoleClient, ConnectFailure>> {
+type Connection = Result<ConsoleClient, ConnectFailure>;
+
+/** On a busy machine, the token can miss the server's deadline. The client then retries until its own timeout. */
+export async function connectConsole(options: ConsoleClientOptions): Promise<Connection> {
+  const { connectTimeoutMs } = options;
+  const deadlineMs = performance.now() + connectTimeoutMs;
+  for (let leftMs = connectTimeoutMs; leftMs > 0; leftMs = deadlineMs - performance.now()) {
+    const connection = await connectOnce(options, leftMs);
+    if (connection !== 'timedOut') return connection;
+  }
+  return fail({ kind: 'silent', why: `no response within ${connectTimeoutMs} ms` });
+}
+
+function connectOnce(options: ConsoleClientOptions, timeoutMs: number): Promise<Connection | 'timedOut'> {
   const socket = new WebSocket(new URL(socketPath, options.url), {
     maxPayload: responseBytesMax,
     perMessageDeflate: false,
@@ -57,9 +69,9 @@ export function connectConsole(
 
   return new Promise((resolve) => {
     const deadline = setTimeout(() => {
-      resolve(fail({ kind: 'silent', why: `no response within ${options.connectTimeoutMs} ms` }));
+      resolve('timedOut');
       socket.terminate();
-    }, options.connectTimeoutMs);
+    }, timeoutMs);
 
     function handleClose(cause: string): void {
       clearTimeout(deadline);
@@ -99,9 +111,10 @@ export function connectConsole(
       else socket.terminate();
     });
     socket.on('error', (failure) => handleClose(failure.message));
-    socket.on('close', (code, reason) =>
-      handleClose(reason.length > 0 ? String(reason) : `closed with code ${code}`),
-    );
+    socket.on('close', (code, reason) => {
+      if (code === closeCodes.late) resolve('timedOut');
+      handleClose(reason.length > 0 ? String(reason) : `closed with code ${code}`);
+    });
   });
 }
 
