@@ -1,17 +1,11 @@
 /** Runs a subset of `npm run drills`. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { MusterHome } from './testing/muster-process.ts';
 
 const sweepTimeoutMs = 30 * 60_000;
-const home = new MusterHome({
-  program: join(repositoryRoot, 'dist/node/drills.js'),
-  commandTimeoutMs: sweepTimeoutMs - 30_000,
-});
-afterAll(() => home.cleanUp());
-
 const longSweep = { tags: ['exhaustive'], timeout: sweepTimeoutMs };
 
 /** Returns the table of results, after checking that every run had its expected result and was cleaned up. */
@@ -20,6 +14,11 @@ async function sweep(
   kinds: string,
   ...options: readonly string[]
 ): Promise<string> {
+  const home = new MusterHome({
+    program: join(repositoryRoot, 'dist/node/drills.js'),
+    commandTimeoutMs: sweepTimeoutMs - 30_000,
+  });
+  onTestFinished(() => home.cleanUp());
   const { code, stdout, stderr } = await home.run(['--only', drills.join(), '--kinds', kinds, ...options]);
   const table = String(stdout);
   expect([code, stderr], table).toEqual([0, '']);
