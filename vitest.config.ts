@@ -73,7 +73,7 @@ const withProcesses = {
   setupFiles: [seedTests],
   // Node reads these certificates at every start, which can triple its start time. Only npm needs them.
   env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '' },
-  // These only end a test that hangs, so they are more than twice the longest duration on a slow machine.
+  // These timeouts detect hung tests. They leave a wide margin for slow machines.
   testTimeout: 240_000,
   hookTimeout: 120_000,
 };

@@ -17,7 +17,7 @@ function createInvoker<Name extends DesktopRequestName>(
 }
 
 const menuListeners = new Set<(command: MenuCommand) => void>();
-/** The menu works while the page is still loading. Its commands wait here for the first listener. */
+/** Menu commands that arrive while the page is loading are queued until a listener is registered. */
 const pendingCommands: MenuCommand[] = [];
 
 ipcRenderer.on(menuChannel, (_event, command: MenuCommand) => {

@@ -49,7 +49,7 @@ export interface ConnectFailure {
 
 type Connection = Result<ConsoleClient, ConnectFailure>;
 
-/** On a busy machine, the token can miss the server's deadline. The client then retries until its own timeout. */
+/** Retries until `connectTimeoutMs` expires if authentication times out, as it can on a busy machine. */
 export async function connectConsole(options: ConsoleClientOptions): Promise<Connection> {
   const { connectTimeoutMs } = options;
   const deadlineMs = performance.now() + connectTimeoutMs;

@@ -91,7 +91,7 @@ async function checkRecovery(
     first.view.plan === null ? await compareCopies(scan, { survivor, limit: null }) : first;
   const plan = view.plan as CopiesPlan;
   const actual = flatten(tree.imported);
-  // A snapshot of another history also has values whose log records are gone.
+  // A snapshot of another history can contain values whose log records are missing.
   const inForeignSnapshots = copies.flatMap(({ stage, snapshots }, server) =>
     stage !== 'blank' && stage.endsWith('Majority') && snapshots.length > 0
       ? transactionsOf(stages[stage][server])
