@@ -21,6 +21,8 @@ export interface ZkClientOptions {
   readonly requestTimeoutMs?: number;
   /** Time limit for the handshake with one server before the next is tried. */
   readonly connectTimeoutMs?: number;
+  /** Lets that limit grow to this value while a majority of the servers exceed it. */
+  readonly connectTimeoutMaxMs?: number;
   /** Maximum backoff while no server grants a session. See `ReconnectPolicy` for the exceptions. */
   readonly retryDelayMaxMs?: number;
   /**
@@ -54,6 +56,7 @@ export function resolveOptions(options: ZkClientOptions) {
     chroot,
     sessionTimeoutMs,
     connectTimeoutMs,
+    connectTimeoutMaxMs: Math.max(connectTimeoutMs, options.connectTimeoutMaxMs ?? 0),
     retryDelayMaxMs,
     onExpiry,
     outage: options.outage ?? null,

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Scope } from '../base/scope.ts';
 import { createZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
+import { HandshakeTimeout } from './handshake-timeout.ts';
 import { ReconnectPolicy } from './reconnect-policy.ts';
 import { expectSuccess, recordStates } from './testing/outcomes.ts';
 import { emptyZnodes, grant, startScriptedServer } from './testing/scripted-server.ts';
@@ -120,7 +121,28 @@ describe('ReconnectPolicy', () => {
   });
 });
 
+it('extends the handshake timeout only after more than a minority has exceeded it', () => {
+  const servers = [1, 2, 3, 4, 5].map((port) => ({ host: 'zk', port }));
+  const timeout = new HandshakeTimeout({ servers, connectTimeoutMs: 500, connectTimeoutMaxMs: 3_000 });
+  const limits = servers.map(() => {
+    timeout.onTimeout();
+    return timeout.currentMs;
+  });
+  expect(limits).toEqual([500, 500, 1_000, 2_000, 3_000]);
+  timeout.reset();
+  expect(timeout.currentMs).toBe(500);
+});
+
 describe('a session', () => {
+  it('is established with a server that is slower than the first handshake timeout', async () => {
+    const { server, client } = await connect(
+      { script: emptyZnodes, handshakeDelayMs: 200 },
+      { connectTimeoutMs: 50, connectTimeoutMaxMs: 5_000 },
+    );
+    await expectSuccess(client.exists('/'));
+    expect(server.requests).toHaveLength(1);
+  });
+
   it('reconnects without delay for as long as requests succeed', async () => {
     const { server, client } = await connect({ script: emptyZnodes });
     for (let round = 0; round < 8; round += 1) {

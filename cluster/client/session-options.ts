@@ -25,6 +25,7 @@ export interface SessionOptions {
   /** The requested timeout; the server may negotiate a different one. */
   readonly sessionTimeoutMs: number;
   readonly connectTimeoutMs: number;
+  readonly connectTimeoutMaxMs: number;
   readonly retryDelayMaxMs: number;
   readonly onExpiry: 'stop' | 'renew';
   readonly outage: OutageOptions | null;

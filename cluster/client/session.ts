@@ -22,6 +22,7 @@ import { clientMessages } from '../i18n/messages/client.en.ts';
 import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
 import { type ConnectionFailure, combineFailures } from './connection-failure.ts';
+import { HandshakeTimeout } from './handshake-timeout.ts';
 import { ReadOnlyAttempts } from './read-only-attempts.ts';
 import { ReconnectPolicy } from './reconnect-policy.ts';
 import { RequestPipeline } from './request-pipeline.ts';
@@ -43,6 +44,7 @@ const tickMs = 50;
 export class Session {
   readonly #options: SessionOptions;
   readonly #policy: ReconnectPolicy;
+  readonly #handshakeTimeout: HandshakeTimeout;
   readonly #pipeline: RequestPipeline;
   readonly #listeners = new Set<(state: ClientState) => void>();
   #state: ClientState = { kind: 'disconnected', reason: null };
@@ -64,6 +66,7 @@ export class Session {
     this.#readOnlyAttempts = new ReadOnlyAttempts(options.outage);
     this.#pipeline = new RequestPipeline(new Chroot(options.chroot));
     this.#policy = new ReconnectPolicy(options);
+    this.#handshakeTimeout = new HandshakeTimeout(options);
     this.#servingServers = options.outage?.servingServers?.();
     this.#timeoutMs = options.sessionTimeoutMs;
   }
@@ -168,7 +171,7 @@ export class Session {
         session,
         readOnly,
       }),
-      connectTimeoutMs: this.#options.connectTimeoutMs,
+      connectTimeoutMs: this.#handshakeTimeout.currentMs,
       events: {
         opened: (hello) => this.#onOpened(connection, hello, exactSessionIdOf(session)),
         received: (frame) => {
@@ -198,6 +201,7 @@ export class Session {
     this.#policy.resetAttempts();
     this.#failures.clear();
     this.#readOnlyAttempts.reset();
+    this.#handshakeTimeout.reset();
     this.#pipeline.attach(connection, { sync: this.#options.syncsOnConnect && !hello.readOnly });
     this.#setState({
       kind: 'connected',
@@ -212,6 +216,7 @@ export class Session {
     // Waiting for an unresponsive server has already taken most of a session timeout.
     else if (isGranted && failure.problem !== 'silent') this.#policy.onDropped(server);
     this.#failures.set(formatServer(server), failure);
+    if (failure.problem === 'silent') this.#handshakeTimeout.onTimeout();
     if (failure.problem === 'authenticationRequired') {
       this.#policy.pause(performance.now());
       this.#pipeline.rejectUnauthenticated();
@@ -314,6 +319,7 @@ export class Session {
     if (serving === this.#servingServers) return;
     this.#servingServers = serving;
     if (serving === '') return;
+    this.#handshakeTimeout.reset();
     this.#policy.resetAttempts();
     this.#reschedule();
   }

@@ -32,6 +32,7 @@ export async function startScriptedServer(options: {
   readonly grantedTimeoutMs?: number;
   /** Replaces the response to the handshake with this number, counted from 1. */
   readonly handshake?: (number: number, acceptsReadOnly: boolean) => Uint8Array | 'close';
+  readonly handshakeDelayMs?: number;
   /** The response to `srvr`. */
   readonly srvr?: string;
 }): Promise<ScriptedServer> {
@@ -56,7 +57,9 @@ export async function startScriptedServer(options: {
         if (isConnected) respond(socket, frame);
         else {
           handshakes += 1;
-          send(socket, handshake(handshakes, frame.at(-1) === 1));
+          const response = handshake(handshakes, frame.at(-1) === 1);
+          if (options.handshakeDelayMs === undefined) send(socket, response);
+          else setTimeout(() => send(socket, response), options.handshakeDelayMs);
         }
         isConnected = true;
       }

@@ -5,12 +5,15 @@ import { SharedSession } from './shared-session.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function tracedSession(): { readonly session: SharedSession; readonly events: string[] } {
+function tracedSession(state?: ZkClient['state']): {
+  readonly session: SharedSession;
+  readonly events: string[];
+} {
   const events: string[] = [];
   const open = (): ZkClient => {
     events.push('open');
     const close = async (): Promise<void> => void events.push('close');
-    return { close } as unknown as ZkClient;
+    return { close, state } as unknown as ZkClient;
   };
   return { events, session: new SharedSession({ open, idleMs: 1_000 }) };
 }
@@ -44,4 +47,15 @@ it('returns a closed client after shutdown', async () => {
   late();
   expect(events).toEqual(['open', 'close']);
   expect(vi.getTimerCount()).toBe(0);
+});
+
+it('keeps connecting to slow servers after a request has failed', () => {
+  const { session, events } = tracedSession({ kind: 'disconnected', reason: 'Timed out', cause: 'silent' });
+  const release = session.hold();
+  const { client } = session;
+  release();
+  vi.advanceTimersByTime(10_000);
+  expect(session.current).toBe(client);
+  vi.advanceTimersByTime(5_000);
+  expect(events).toEqual(['open', 'close']);
 });

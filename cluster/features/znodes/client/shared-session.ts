@@ -5,6 +5,9 @@
 import type { Stop } from '../../../base/scope.ts';
 import type { ZkClient } from '../../../client/client.ts';
 
+/** A client whose handshakes time out is kept longer, so that a retried request finds it connected. */
+const connectingIdleMs = 15_000;
+
 export class SharedSession {
   readonly #open: () => ZkClient;
   readonly #idleMs: number;
@@ -40,7 +43,10 @@ export class SharedSession {
       held = false;
       this.#holders -= 1;
       if (this.#holders > 0 || this.#isClosed) return;
-      this.#idleTimer = setTimeout(() => void this.#closeClient(), this.#idleMs);
+      const state = this.#client?.state;
+      const isConnecting = state?.kind === 'disconnected' && state.cause === 'silent';
+      const idleMs = isConnecting ? connectingIdleMs : this.#idleMs;
+      this.#idleTimer = setTimeout(() => void this.#closeClient(), idleMs);
     };
   }
 

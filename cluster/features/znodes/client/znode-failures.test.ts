@@ -22,3 +22,17 @@ it.each([
     });
   },
 );
+
+it.each([
+  [false, 'deadline', 'Nothing was changed'],
+  [true, 'outcomeUnknown', 'the outcome is unknown'],
+])('says whether a write may have been applied (sent: %s)', (sent, code, meaning) => {
+  const failure = noResponseFailure(
+    { kind: 'delete', path: '/a', version: -1 },
+    { code: 'connectionLoss', sent, reason: 'zk1:2181: a reason', cause: 'silent' },
+  );
+  expect(inEnglish(znodeFailure(failure, 'deadline'))).toMatchObject({
+    code,
+    meaning: expect.stringContaining(meaning),
+  });
+});

@@ -11,10 +11,10 @@ export function znodeFailure(failure: ZkFailure, timeoutCode: ApiErrorCode): Api
   const error = explainFailure(failure);
   if (error.code !== 'unreachable') return error;
   const { cause } = failure;
-  if (cause !== 'notServing' && timeoutCode !== 'unreachable')
+  if (cause !== 'notServing' && timeoutCode === 'noQuorum')
     return apiFailure(timeoutCode, error.what, error.facts);
-  if (cause === undefined) return error;
-  const code = cause === 'notServing' ? 'noQuorum' : 'unreachable';
+  if (cause === undefined) return { ...error, code: timeoutCode };
+  const code = cause === 'notServing' ? 'noQuorum' : timeoutCode;
   return { ...error, code, todo: connectionAdvice(cause), facts: { ...error.facts, reason: cause } };
 }
 

@@ -100,6 +100,7 @@ export function createZnodes(options: {
         servers: connect,
         sessionTimeoutMs: consoleSessionTimeoutMs,
         ...options.clientOptions,
+        connectTimeoutMaxMs: consoleOperationMs,
         requestTimeoutMs: consoleOperationMs,
         onExpiry: 'renew',
       });
