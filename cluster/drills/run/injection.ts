@@ -6,6 +6,7 @@ import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { apiErrorText } from '../localize.ts';
 import type { Observation } from '../observation.ts';
 import { resolveText, resolveVariables, type Variables } from '../variables.ts';
+import { CommandAttempts, isUnanswered, retryDelayMs } from './command-attempts.ts';
 import type { RunEffect } from './messages.ts';
 import type { PlannedStep, RunPlan } from './plan.ts';
 
@@ -15,6 +16,10 @@ export interface CompletedStep {
   readonly atMs: number;
   /** The command's result, such as a fault record. */
   readonly result: unknown;
+}
+
+interface AnsweredStep extends Omit<CompletedStep, 'result'> {
+  readonly isAccepted: boolean;
 }
 
 const reportDelayMs = 3_000;
@@ -81,13 +86,12 @@ export class Injection {
   }
 
   /** Returns an error if a method step was rejected. A decoy may fail, since it can race with other actions. */
-  handleResponse(part: Part, outcome: Result<unknown, ApiError>): DisplayText | null {
-    const step = this.#queues[part].complete();
-    const source = step?.planned.step;
-    const isAccepted = outcome.ok || (source !== undefined && 'expect' in source && source.expect === 'any');
-    if (step !== null && isAccepted)
-      this.completed.push({ ...step, result: outcome.ok ? outcome.value : null });
-    if (isAccepted || part === 'decoys') return null;
+  handleResponse(part: Part, outcome: Result<unknown, ApiError>, nowMs: number): DisplayText | null {
+    const step = this.#queues[part].complete(outcome, nowMs);
+    if (step === null) return null;
+    const { isAccepted, ...sent } = step;
+    if (isAccepted) this.completed.push({ ...sent, result: outcome.ok ? outcome.value : null });
+    if (outcome.ok || isAccepted || part === 'decoys') return null;
     return drillMessages.injectionFailed({ reason: apiErrorText(outcome.error) });
   }
 }
@@ -97,6 +101,8 @@ class StepQueue {
   readonly #steps: readonly PlannedStep[];
   #next = 0;
   #sentAtMs: number | null = null;
+  #attempts = new CommandAttempts();
+  #retryAtMs = 0;
 
   constructor(steps: readonly PlannedStep[]) {
     this.#steps = steps;
@@ -105,22 +111,36 @@ class StepQueue {
   takeDue(nowMs: number, startedAtMs: number): PlannedStep | null {
     const step = this.#steps[this.#next];
     if (this.#sentAtMs !== null || step === undefined || step.atMs > nowMs - startedAtMs) return null;
+    if (nowMs < this.#retryAtMs) return null;
     this.#sentAtMs = nowMs;
     return step;
   }
 
-  complete(): Omit<CompletedStep, 'result'> | null {
+  /** Returns null if the step will be sent again. */
+  complete(outcome: Result<unknown, ApiError>, nowMs: number): AnsweredStep | null {
     const planned = this.#steps[this.#next];
-    if (planned === undefined || this.#sentAtMs === null) return null;
-    const step = { planned, atMs: this.#sentAtMs };
+    const atMs = this.#sentAtMs;
+    if (planned === undefined || atMs === null) return null;
     this.#sentAtMs = null;
+    const { step, command } = planned;
+    const isAccepted = this.#attempts.record(outcome) || ('expect' in step && step.expect === 'any');
+    if (!isAccepted && !outcome.ok && isRepeatable(command, outcome.error) && this.#attempts.mayRetry) {
+      this.#retryAtMs = nowMs + retryDelayMs;
+      return null;
+    }
     this.#next += 1;
-    return step;
+    this.#attempts = new CommandAttempts();
+    return { planned, atMs, isAccepted };
   }
 
   get isFinished(): boolean {
     return this.#next === this.#steps.length;
   }
+}
+
+/** A fault is never repeated, because a second attempt could damage more than the drill describes. */
+function isRepeatable(command: string, error: ApiError): boolean {
+  return command.startsWith('znode.') && (isUnanswered(error) || error.code === 'noQuorum');
 }
 
 function commandOf(

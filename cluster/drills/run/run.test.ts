@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagnosis } from '../../api/drills.ts';
+import type { ApiErrorCode } from '../../api/errors.ts';
 import { fail } from '../../base/result.ts';
 import type { Observation } from '../observation.ts';
 import { observationAt, RunHarness } from '../testing/run-harness.ts';
@@ -144,6 +145,20 @@ describe('a drill run', () => {
       kind: 'debrief',
       ending: { kind: 'aborted', why: { zh: '故障注入失败：No. Not now.' } },
     });
+  });
+
+  it.each<[string, readonly ApiErrorCode[], number, string | undefined]>([
+    ['znode.set', ['deadline', 'noQuorum', 'outcomeUnknown'], 4, undefined],
+    ['znode.set', Array(9).fill('deadline'), 6, 'aborted'],
+    ['znode.create', ['outcomeUnknown', 'nodeExists'], 2, undefined],
+    ['znode.create', ['nodeExists'], 1, 'aborted'],
+    ['fault.inject', ['deadline'], 1, 'aborted'],
+  ])('sends the method step %s that fails with %j %i times', (command, codes, attempts, ending) => {
+    const harness = new RunHarness({ method: [{ command }] }, 'person');
+    harness.errors.push(...codes.map((code) => ({ ...failure, code })));
+    expect(commandsOf(harness.observe('healthy', 12_000))).toHaveLength(attempts);
+    expect(harness.run.ending?.kind).toBe(ending);
+    expect(harness.run.injection.completed).toHaveLength(ending === undefined ? 1 : 0);
   });
 
   it('ignores observations older than the last command response', () => {

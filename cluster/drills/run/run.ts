@@ -272,7 +272,7 @@ export class DrillRun {
     if (sender === 'operator') this.#script?.handleResponse(outcome);
     else if (sender === 'preparation') this.#preparation.handleResponse(outcome);
     else {
-      const problem = this.injection.handleResponse(sender, outcome);
+      const problem = this.injection.handleResponse(sender, outcome, nowMs);
       if (problem !== null) return this.#end(aborted(problem));
     }
     return [];

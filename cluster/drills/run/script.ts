@@ -12,6 +12,7 @@ import { evaluateCheck, formatCheck } from '../evaluate-check.ts';
 import { apiErrorText } from '../localize.ts';
 import type { Observation } from '../observation.ts';
 import { resolveVariables } from '../variables.ts';
+import { CommandAttempts, retryDelayMs } from './command-attempts.ts';
 
 export type ScriptAction =
   | { readonly kind: 'waiting' }
@@ -23,10 +24,6 @@ export type ScriptAction =
   | { readonly kind: 'diagnose'; readonly diagnosis: Diagnosis }
   | { readonly kind: 'hint' };
 
-/** Rejected commands are retried because the leader may just have changed, or the ensemble may be overloaded. */
-const attemptsMax = 6;
-const retryDelayMs = 1_000;
-
 const waiting: ScriptAction = { kind: 'waiting' };
 
 export class Script {
@@ -36,9 +33,7 @@ export class Script {
   #index = 0;
   #stepStartedAtMs: number | null = null;
   #isAwaitingResponse = false;
-  /** Counted per step. */
-  #rejections = 0;
-  #isOutcomeUnknown = false;
+  #attempts = new CommandAttempts();
   #failure: DisplayText | null = null;
 
   constructor(steps: readonly (ScriptStep | PreparationStep)[], variables: Map<string, unknown>) {
@@ -69,7 +64,7 @@ export class Script {
       );
     }
     if ('command' in step) {
-      if (this.#rejections > 0 && waitedMs < retryDelayMs) return waiting;
+      if (this.#attempts.count > 0 && waitedMs < retryDelayMs) return waiting;
       this.#isAwaitingResponse = true;
       return {
         kind: 'command',
@@ -91,14 +86,10 @@ export class Script {
     if (step === undefined || !('command' in step)) return;
     this.#isAwaitingResponse = false;
     const expected = 'expect' in step ? step.expect : 'done';
-    // A create that timed out may have been applied, in which case its retry finds the znode.
-    const isApplied = !outcome.ok && outcome.error.code === 'nodeExists' && this.#isOutcomeUnknown;
-    this.#isOutcomeUnknown ||= !outcome.ok && ['deadline', 'outcomeUnknown'].includes(outcome.error.code);
-    const actual = outcome.ok || isApplied ? 'done' : 'refused';
+    const actual = this.#attempts.record(outcome) ? 'done' : 'refused';
     if (expected !== 'any' && expected !== actual) {
-      this.#rejections += 1;
       this.#stepStartedAtMs = null;
-      if (!outcome.ok && this.#rejections < attemptsMax) return;
+      if (!outcome.ok && this.#attempts.mayRetry) return;
       const params = { step: this.#index + 1, command: standardName(valueAliases.command, step.command) };
       this.#fail(
         outcome.ok
@@ -119,8 +110,7 @@ export class Script {
   #advance(): void {
     this.#index += 1;
     this.#stepStartedAtMs = null;
-    this.#rejections = 0;
-    this.#isOutcomeUnknown = false;
+    this.#attempts = new CommandAttempts();
   }
 
   #fail(reason: DisplayText): ScriptAction {

@@ -2,7 +2,8 @@
 
 import type { DrillProgress } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
-import { ok } from '../../base/result.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok } from '../../base/result.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
 import type { Observation } from '../observation.ts';
 import type { RunEffect } from '../run/messages.ts';
@@ -52,6 +53,8 @@ export class RunHarness {
   nowMs = 0;
   /** Overrides for all later observations. */
   changes: Partial<Observation> = {};
+  /** The errors of the next commands, in order. */
+  readonly errors: ApiError[] = [];
 
   constructor(
     changes: Partial<Record<keyof Drill, unknown>> = {},
@@ -72,7 +75,7 @@ export class RunHarness {
     this.run = new DrillRun(plan.value);
   }
 
-  /** Feeds an observation every 250 ms. Every command succeeds immediately. */
+  /** Feeds an observation every 250 ms. Every command is answered immediately. */
   observe(level: Level, forMs = 250): readonly RunEffect[] {
     const before = this.effects.length;
     for (const untilMs = this.nowMs + forMs; this.nowMs < untilMs; ) {
@@ -96,8 +99,10 @@ export class RunHarness {
   #respond(effect: RunEffect): void {
     const { nowMs } = this;
     if (effect.kind === 'injectionCompleted') this.run.step({ kind: 'surveyed', nowMs });
-    if (effect.kind === 'command')
-      this.run.step({ kind: 'response', sender: effect.sender, nowMs, outcome: ok(null) });
+    if (effect.kind !== 'command') return;
+    const error = this.errors.shift();
+    const outcome = error === undefined ? ok(null) : fail(error);
+    this.run.step({ kind: 'response', sender: effect.sender, nowMs, outcome });
   }
 }
 
