@@ -5,8 +5,8 @@ import { connectionHandlers } from '../control/console-server/connection-handler
 import type { AllHandlers, Handlers } from '../control/console-server/handlers.ts';
 import type { ConsoleSupervisor, MemberOperation } from '../control/console-server/ports.ts';
 import { backupHandlers } from '../features/backups/handlers.ts';
-import { createOnMember } from '../features/faults/create-on-member.ts';
 import { faultHandlers } from '../features/faults/handlers.ts';
+import { memberWriteHandlers } from '../features/faults/write-on-member.ts';
 import { inspectionHandlers } from '../features/inspect/handlers.ts';
 import { sendWordToMember } from '../features/inspect/member-words.ts';
 import { recentEvents } from '../features/inspect/timeline-feed.ts';
@@ -54,7 +54,7 @@ export function createHandlers(
     ...drillHandlers(drills),
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
-    'znode.createOn': (input) => createOnMember(input, supervisor.view()),
+    ...memberWriteHandlers(() => supervisor.view()),
     'tree.applications': ({ path }) => applications.find(path),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),

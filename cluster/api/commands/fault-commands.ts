@@ -6,6 +6,13 @@ import { faultRecord, faultRequest, healReport, siteRepair } from '../faults.ts'
 import { member } from '../member-id.ts';
 import { znodePath } from '../znode.ts';
 
+const memberWrite = {
+  access: 'write',
+  timeoutMinutes: 2,
+  input: z.object({ member, path: znodePath, text: z.string().max(10_000).describe('The data, as text.') }),
+  output: z.null(),
+} as const;
+
 export const faultCommands = {
   partition: {
     description: 'Cuts all links between groups of members. A member in no group is isolated.',
@@ -54,10 +61,11 @@ export const faultCommands = {
   },
   'znode.createOn': {
     description: 'Creates a persistent znode as a new client of one member, once that member serves.',
-    access: 'write',
-    timeoutMinutes: 2,
-    input: z.object({ member, path: znodePath, text: z.string().max(10_000).describe('The data, as text.') }),
-    output: z.null(),
+    ...memberWrite,
+  },
+  'znode.setOn': {
+    description: 'Sets a znode’s data as a new client of one member, once that member serves.',
+    ...memberWrite,
   },
   'site.repair': {
     description:

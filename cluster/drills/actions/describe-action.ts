@@ -100,6 +100,7 @@ const describers = new Map<string, Describer>([
   ['znode.create', znodeCommand(drillMessages.createZnode)],
   ['znode.createOn', znodeCommand(drillMessages.createZnode)],
   ['znode.set', znodeCommand(drillMessages.setZnode)],
+  ['znode.setOn', znodeCommand(drillMessages.setZnode)],
   ['znode.delete', znodeCommand(drillMessages.deleteZnode)],
   ['znode.setAcl', znodeCommand(drillMessages.setAcl)],
   [

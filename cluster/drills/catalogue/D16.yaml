@@ -48,14 +48,13 @@ method:
     after: 1s
     fault: { kind: disruptApply, mode: skip, path: /prices }
     target: $odd
-  # Each update uses a new session on an arbitrary member, because a member can skip a write unnoticed only if
-  # the client is connected to another member.
+  # A member skips only the writes of clients that are connected to another member.
   - name:
       en: The new price list is published.
       zh: 新价目表发布。
     after: 2s
-    command: znode.set
-    with: { path: /prices/bread, data: { utf8: '2.95' }, version: -1 }
+    command: znode.setOn
+    with: { member: $right, path: /prices/bread, text: '2.95' }
   - { after: 4s, command: znode.set, with: { path: /prices/butter, data: { utf8: '2.60' }, version: -1 } }
   - { after: 6s, command: znode.set, with: { path: /prices/cheese, data: { utf8: '4.30' }, version: -1 } }
   - { after: 8s, command: znode.set, with: { path: /prices/coffee, data: { utf8: '7.40' }, version: -1 } }

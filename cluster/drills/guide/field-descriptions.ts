@@ -99,7 +99,8 @@ const faults = {
   sizeBytes: 'The data size that `largeZnodes`, `growTree` and `publish` write.',
   'fault[misuseMembership].how':
     '`unreachable`: adds a voter at an unreachable address; `duplicate`: adds an existing member again.',
-  'fault[spoilApply].how': '`stall`: stops applying entries; `skip`: skips the next writes.',
+  'fault[spoilApply].how':
+    '`stall`: stops applying entries; `skip`: skips the next writes of other members’ clients.',
   entries: 'Number of writes to skip.',
   'fault[spoilApply].path': 'Skips only writes to this subtree.',
   'fault[load].how': 'The type of harmful load.',

@@ -25,7 +25,7 @@ import { ShellActions, type ShellCommand } from './shell-actions.ts';
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });
 
 const znodeWrites =
-  /^(?:znode\.(?:create|createOn|set|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|runServers|refound)|fault\.inject)$/;
+  /^(?:znode\.(?:create|createOn|set|setOn|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|runServers|refound)|fault\.inject)$/;
 
 export interface ActionRecorderOptions {
   readonly drill: Drill;

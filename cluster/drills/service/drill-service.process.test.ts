@@ -1,23 +1,30 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, assert, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { noConnectionSource } from '../../app/testing/fake-supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
+import type { OwnedZnodes } from '../../features/znodes/client/znodes.ts';
 import { drillFile } from '../drill-file.ts';
 import { minimalDrillFile } from '../testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 import { DrillService } from './drill-service.ts';
+import { executeInDrill } from './execute-in-drill.ts';
 import { DrillHistory } from './history.ts';
 
 let folder: string;
+let catalogue: Catalogue;
 let service: DrillService;
 let defects: unknown[];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'muster-drills-'));
   defects = [];
+  catalogue = new Catalogue({
+    builtIn: join(repositoryRoot, 'cluster/drills/catalogue'),
+    own: join(folder, 'own'),
+  });
   service = new DrillService({
     instanceContext: {
       spawn: childProcessSpawn,
@@ -28,10 +35,7 @@ beforeEach(() => {
       connections: noConnectionSource,
       onDefect: (defect) => defects.push(defect),
     },
-    catalogue: new Catalogue({
-      builtIn: join(repositoryRoot, 'cluster/drills/catalogue'),
-      own: join(folder, 'own'),
-    }),
+    catalogue,
     history: new DrillHistory(join(folder, 'history')),
     runsFolder: join(folder, 'runs'),
     campaigns: join(folder, 'campaigns.json'),
@@ -87,4 +91,36 @@ it('keeps an outage during the preparation out of the charts, the replay and the
   expect(first?.atMs).toBeGreaterThan(killedAtMs);
   run.abort('Checked.');
   expect((await report).seconds[0]?.writes).toEqual(first?.writes);
+});
+
+it('makes the member of D16 diverge while the znode browser is connected to it', async () => {
+  const original = catalogue.find('D16')?.drill;
+  assert(original !== undefined);
+  const ready = { wait: { probe: 'znode', with: { path: '/ready' }, tolerance: 'yes' }, atMost: '60s' };
+  const drill = {
+    ...original,
+    cast: { ...original.cast, odd: 'leader' as const },
+    preparation: [...original.preparation, ready],
+  };
+  const started = await service.startRun({ ...request, drill, onTime: true, keep: false });
+  assert(started.ok);
+  const { run, instance } = started.value;
+  const { supervisor } = instance;
+  const znodes = instance.services.znodes as OwnedZnodes;
+  const send = (command: string, input: unknown) =>
+    executeInDrill({ command, input }, { ...instance.services, interceptor: null });
+  const slowly = { timeout: 45_000 };
+  await expect.poll(() => znodes.get({ path: '/prices/tea' }), slowly).toMatchObject({ ok: true });
+  const stopWatching = znodes.watchZnode('/prices', () => undefined);
+  const { connection } = znodes;
+  assert(connection?.kind === 'connected');
+  const to = supervisor.view().members.find(({ clientPort }) => clientPort === connection.server.port)?.id;
+  if (supervisor.view().leader !== to) await send('action.run', { action: { kind: 'transfer', to } });
+  await expect.poll(() => supervisor.view().leader, slowly).toBe(to);
+  await send('znode.createOn', { member: to, path: '/ready', text: 'yes' });
+  await expect
+    .poll(() => supervisor.view().health.reasons.find(({ kind }) => kind === 'diverged'), slowly)
+    .toMatchObject({ kind: 'diverged' });
+  stopWatching();
+  run.abort('Checked.');
 });
