@@ -40,7 +40,7 @@ export const serverMessages = defineMessages('server', {
   unreachableAdvice: 'Check the addresses, the network, and the TLS and login settings.',
   timeoutDetail: 'The request timed out. A write may have been applied or may still be applied.',
   timeoutAdvice: 'Check cluster health, and read the znode before retrying a write.',
-  outcomeUnknownDetail: 'The connection was lost before the response, so the outcome is unknown.',
+  outcomeUnknownDetail: 'No response arrived, so the outcome is unknown.',
   outcomeUnknownAdvice: 'Check the znode or `muster status` before retrying.',
   unknownMemberAdvice: 'Run `muster status` to list the members.',
   wrongStateAdvice: "Run `muster status` to see each member's state.",

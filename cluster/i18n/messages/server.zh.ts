@@ -40,7 +40,7 @@ export const server: Translation<typeof serverMessages> = {
   unreachableAdvice: '请检查地址、网络，以及 TLS 和登录设置。',
   timeoutDetail: '未及时得到响应。写入仍可能发生，或可能已经发生。',
   timeoutAdvice: '请查看集群的健康状况，并在重试写入之前先读取一次。',
-  outcomeUnknownDetail: '在得到响应之前连接已断开：所请求的操作可能已发生，也可能没有。',
+  outcomeUnknownDetail: '未收到响应，因此结果未知。',
   outcomeUnknownAdvice: '请查看该 Znode 或 `muster status` 以确认，必要时重试。',
   unknownMemberAdvice: '请用 `muster status` 查看现有成员。',
   wrongStateAdvice: '请用 `muster status` 查看各成员的状态。',
