@@ -24,6 +24,8 @@ export const copiesMessages = defineMessages('copies', {
   onMajority: 'A majority of the servers logged its own transactions.',
   noMajorityWithout:
     'The files do not show whether its own transactions were committed, because a majority of the servers may have logged them.',
+  unreadableTail:
+    'The files do not show whether its own transactions were committed, because some of them are missing or unreadable. A majority lacks them, but may have started from older files.',
   longTail:
     'The files do not show whether its own transactions were committed. A majority lacks them, but they are more than a leader usually proposes without a quorum. That majority may have started from older files.',
   uncommitted:

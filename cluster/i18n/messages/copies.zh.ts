@@ -22,6 +22,8 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   wasAnswered: '它独有的事务中有一部分已经提交：有客户端建立了会话，随后又用该会话写入。',
   onMajority: '多数服务器都记录了它独有的事务。',
   noMajorityWithout: '文件无法表明它独有的事务是否已提交，因为多数服务器可能都曾记录过这些事务。',
+  unreadableTail:
+    '文件无法表明它独有的事务是否已提交，因为其中一部分缺失或无法读取。多数服务器没有这些事务，但这些服务器可能是从较旧的文件启动的。',
   longTail:
     '文件无法表明它独有的事务是否已提交。多数服务器没有这些事务，但其数量超出了领导者在失去法定人数时通常的提议量。这些服务器可能是从较旧的文件启动的。',
   uncommitted:

@@ -48,7 +48,7 @@ export function loadRecording(file: string): Recording {
 }
 
 /** To renew one, copy it from `.cache/recordings` after `recover-files.interop.test.ts` has run. */
-export function storedRecording(version: '3.4.14' | '3.9.3'): Recording {
+export function storedRecording(version: '3.4.14' | '3.5.9' | '3.9.3'): Recording {
   return loadRecording(join(import.meta.dirname, `${version}.json.br`));
 }
 

@@ -54,6 +54,17 @@ function purged(files?: Files): Files {
   return only(files, (name) => !(zxidOfFile(name) < (name.startsWith('log') ? zxidOfFile(first) : snapshot)));
 }
 
+/** A log that holds only the last transactions of a server. */
+function lastRecords(files: Files | undefined, count: number): Files {
+  const logs = filesNamed(files, 'log').map(([, log]) => log);
+  const header = logs.slice(0, 1).map((log) => log.subarray(0, recordsOf(log)[0]?.offset));
+  const records = logs.flatMap((log) =>
+    recordsOf(log).map(({ offset, end }) => log.subarray(offset, end + 1)),
+  );
+  const name = `log.${transactionsOf(files).at(-count)?.zxid.toString(16)}`;
+  return { [name]: Buffer.concat([...header, ...records.slice(-count), Buffer.alloc(4_096)]) };
+}
+
 function edited(files: Files, { zxid: id }: Txn, edit: (log: Buffer, record: LoggedRecord) => void): Files {
   const logs = filesNamed(files, 'log').map(([name, original]) => {
     const log = Buffer.from(original);
@@ -125,6 +136,11 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
       }
     },
   );
+
+  it('do not classify a tail as uncommitted if its first transactions are unreadable', async () => {
+    const result = await compare([...stages.staleMajority, lastRecords(stages.crashed[2], 5)]);
+    expect(result).toMatchObject({ relations: ['main', 'unknown'], plan: null });
+  });
 
   it('recognize a stale copy that ends before the oldest log of the others', async () => {
     const result = await compare([purged(stages.final[0]), stages.early[1]]);
@@ -253,4 +269,10 @@ describe('the input of a recovery', () => {
     await expect(comparePaths([join(folder, 'zk2')])).rejects.toThrow('does not exist');
     await expect(comparePaths([import.meta.filename])).rejects.toThrow('is not a ZooKeeper data file');
   });
+});
+
+it('does not fill a gap with the transactions of another history that used the same zxids', async () => {
+  // One copy lacks exactly the zxids that a stale majority reused.
+  const seed = 1_735_464_035;
+  expect(await checkSeeds(storedRecording('3.5.9'), seed, 1)).toMatchObject({ diverged: [seed] });
 });

@@ -20,6 +20,7 @@ import {
   type History,
   isAltered,
   type Part,
+  rangesOfRuns,
   traceHistory,
   traceRemaining,
 } from './trace-history.ts';
@@ -167,6 +168,14 @@ function reusesZxids({ runs, parts }: Branch, later: History): boolean {
   return stamps.some(({ zxid, timeMs }) => timeMs !== null && (times.get(zxid) ?? timeMs) !== timeMs);
 }
 
+/** Whether a branch ends at a later time than the next transaction that `later` has in the same epoch. */
+function isOutOfOrder({ runs }: Branch, later: History): boolean {
+  const end = runs.at(-1);
+  if (end === undefined) return false;
+  const next = later.runs.find(({ first }) => first > end.last);
+  return next !== undefined && epochOf(next.first) === epochOf(end.last) && next.firstTimeMs < end.lastTimeMs;
+}
+
 function epochEndAt({ common }: Branch, later: History) {
   return [...later.epochEnds.values()].find(({ zxid, logs }) => zxid === common && logs.length > 0);
 }
@@ -194,6 +203,9 @@ async function testJoin(
     const without = await replayHistory(scan, later, base, target);
     if (without.digest === 'matches' && without.gaps.length === 0) return 'separate';
     const withBranch = await replayHistory(scan, joined, base, target);
+    // Any transactions can fill a gap. Only a digest distinguishes a clock adjustment from another history.
+    if (!branch.isAltered && withBranch.digest !== 'matches' && isOutOfOrder(branch, later))
+      return 'separate';
     const balance = defectsOf(without) - defectsOf(withBranch);
     if (balance !== 0) return balance > 0 ? 'joined' : 'separate';
     if (branch.isAltered) return 'undecided';
@@ -225,6 +237,8 @@ async function classify(branch: Branch, later: History, scan: Scan, trees: TreeC
   const without = epochEndAt(branch, later)?.logs.filter(({ hasPadding }) => hasPadding) ?? [];
   if (!voters.isMajority(without.map(({ copy }) => copy)))
     return { kind: 'unknown', why: messages.noMajorityWithout };
+  if (countIndexes(rangesOfRuns(branch.runs)) < countIndexes(branch.ranges))
+    return { kind: 'unknown', why: messages.unreadableTail };
   const epoch = epochOf(later.known.find(({ from }) => from > branch.common)?.from ?? 0);
   return isShort
     ? { kind: 'uncommitted', why: messages.uncommitted({ epoch }) }
