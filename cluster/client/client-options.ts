@@ -21,7 +21,7 @@ export interface ZkClientOptions {
   readonly requestTimeoutMs?: number;
   /** Time limit for the handshake with one server before the next is tried. */
   readonly connectTimeoutMs?: number;
-  /** Lets that limit grow to this value while a majority of the servers exceed it. */
+  /** Maximum handshake timeout after repeated timeouts. Defaults to `connectTimeoutMs`. See `HandshakeTimeout`. */
   readonly connectTimeoutMaxMs?: number;
   /** Maximum backoff while no server grants a session. See `ReconnectPolicy` for the exceptions. */
   readonly retryDelayMaxMs?: number;

@@ -1,7 +1,7 @@
 /**
- * The time limit for a handshake. It starts short, so that a client quickly passes over an unresponsive minority.
- * More timeouts than a minority explains suggest an ensemble that is slow to commit the session, and that would
- * never meet the short limit. Each of them doubles it.
+ * Calculates the handshake timeout. The initial value is short, so that the client fails over quickly. An overloaded
+ * ensemble needs longer to commit a new session, so once the number of timeouts reaches the quorum size, the value
+ * doubles with each timeout.
  */
 import { majorityOf } from '../base/majority.ts';
 import type { SessionOptions } from './session-options.ts';

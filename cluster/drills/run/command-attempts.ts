@@ -1,4 +1,4 @@
-/** Counts the attempts at the command of one step. */
+/** Tracks the retries of a drill step's command. */
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
 

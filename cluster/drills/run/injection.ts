@@ -138,7 +138,7 @@ class StepQueue {
   }
 }
 
-/** A fault is never repeated, because a second attempt could damage more than the drill describes. */
+/** Only znode commands are retried, because fault injection is not idempotent. */
 function isRepeatable(command: string, error: ApiError): boolean {
   return command.startsWith('znode.') && (isUnanswered(error) || error.code === 'noQuorum');
 }

@@ -53,7 +53,7 @@ export class RunHarness {
   nowMs = 0;
   /** Overrides for all later observations. */
   changes: Partial<Observation> = {};
-  /** The errors of the next commands, in order. */
+  /** Each command fails with the next error in this queue, or succeeds if the queue is empty. */
   readonly errors: ApiError[] = [];
 
   constructor(

@@ -1,4 +1,4 @@
-/** Writes through one member, for drills whose outcome depends on the member that a client is connected to. */
+/** Command handlers that send a write to a specific member in a new session. Drills use them. */
 
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
@@ -9,7 +9,7 @@ import { explainFailure, type ZkFailure } from '../../client/failure.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 
-/** Includes an election. */
+/** The timeout allows for a leader election. */
 const requestTimeoutMs = 90_000;
 
 export function memberWriteHandlers(view: () => EnsembleView) {

@@ -5,7 +5,7 @@
 import type { Stop } from '../../../base/scope.ts';
 import type { ZkClient } from '../../../client/client.ts';
 
-/** A client whose handshakes time out is kept longer, so that a retried request finds it connected. */
+/** The idle timeout after a handshake has timed out. It lets the client connect before the request is retried. */
 const connectingIdleMs = 15_000;
 
 export class SharedSession {
