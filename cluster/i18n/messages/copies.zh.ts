@@ -39,6 +39,8 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   digestDiffers: '树与领导者记录的摘要不一致。可能缺少事务，或某条记录、某个快照中的值有误。',
   epochEndUnknown:
     '文件无法表明 epoch {epoch} 之前的最后一个事务是哪一个，也没有摘要可以确认结果。可能缺少某个日志，或者该 epoch 属于另一段历史。',
+  partialMulti:
+    '所有日志中都没有事务 {zxid} 的可读记录，也没有摘要可以确认结果。如果该事务是 `multi`，{file} 可能只包含其中的部分操作。',
   noLogs:
     '{copy} 没有事务日志，因此缺少最后一个快照之后的写入。如果该服务器有单独的 `dataLogDir`，请添加该文件夹。',
   noPadding: '{copy} 的 {file} 末尾没有预分配空间，说明文件曾被截断，可能缺少之后的事务。',

@@ -159,6 +159,15 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
     expect(result.tree).toEqual(replayAll(history.filter((txn) => txn !== write)));
   });
 
+  it('need a digest to be complete if the last transaction of the snapshot is corrupt', async () => {
+    const files = stages.final[0] ?? {};
+    const last = zxidOfFile(filesNamed(files, 'snapshot').at(-1)?.[0] ?? '');
+    const txn = history.find(({ zxid: id }) => id === last) as Txn;
+    const damaged = edited(files, txn, (log, { end }) => log.writeUInt8(log.readUInt8(end - 1) ^ 1, end - 1));
+    expect((await compare([damaged])).plan?.isComplete).toBe(version !== '3.4.14');
+    expect((await compare([damaged, stages.final[1]])).plan?.isComplete).toBe(true);
+  });
+
   it('do not trust a corrupt record whose checksum was corrected', async () => {
     const intact = withoutSnapshots(stages.final[0]);
     const patched = edited(intact, write, (log, record) => {
