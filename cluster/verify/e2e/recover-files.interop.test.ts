@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, assert, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { copiesComparison, type RecoveredDirectory, recoveredDirectory } from '../../api/data-copies.ts';
 import { type ApacheServer, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
@@ -10,6 +10,7 @@ import { expectSuccess, text } from '../../client/testing/outcomes.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { checkSeeds, replayAll } from '../../features/recovery/testing/check-recovery.ts';
 import { damageCopies, transactionsOf } from '../../features/recovery/testing/damage-copies.ts';
+import { partialMulti } from '../../features/recovery/testing/partial-multi.ts';
 import {
   connectTo,
   filesOf,
@@ -96,6 +97,15 @@ async function checkOnServers(release: Release, recording: Recording, seed: numb
   await close();
 }
 
+async function fetchRelease({
+  version,
+  jars,
+}: Pick<typeof latestRelease, 'version' | 'jars'>): Promise<Release> {
+  const folder = jars && (await fetchJars(join(repositoryRoot, '.cache/applications'), jars));
+  if (folder?.ok === false) throw new Error(`${folder.error.what} ${folder.error.meaning}`);
+  return { isLegacy: version.startsWith('3.4'), ...(folder && { classPath: join(folder.value, '*') }) };
+}
+
 const hasFinalCopy = (recording: Recording) => (seed: number) =>
   damageCopies(recording, seed).some(
     ({ stage, held }) => stage === 'final' && (held.at(-1)?.zxid ?? 0) > 2 ** 33,
@@ -145,6 +155,26 @@ describe.skipIf(!findApache().ok)('recovering Apache ZooKeeper from its files', 
     await client.close();
   });
 
+  it('restores the part of a multi that ZooKeeper 3.4 loses when it starts', {
+    tags: ['exhaustive'],
+  }, async () => {
+    const legacy = releases.find(({ name }) => name === '3.4.14');
+    assert(legacy);
+    const { servers, close } = await prepareServers(await fetchRelease(legacy));
+    onTestFinished(close);
+    const { files, path, zxid } = partialMulti();
+    const modifiedAt = async () => {
+      await startAll(servers);
+      const tree = await treeOn(servers[0] as ApacheServer);
+      await killAll(servers);
+      return Number(tree[path]?.mzxid);
+    };
+    for (const server of servers) replaceFiles(server, files);
+    expect(await modifiedAt()).toBeLessThan(zxid);
+    install(await recover([files]), servers);
+    expect(await modifiedAt()).toBe(zxid);
+  });
+
   const tested = [
     ...releases.filter(({ name }) => ['3.4.14', '3.5.9', '3.8.0-debian', '3.9.3'].includes(name)),
     latestRelease,
@@ -153,12 +183,7 @@ describe.skipIf(!findApache().ok)('recovering Apache ZooKeeper from its files', 
     it(`recovers seeded damage on ${version}`, { tags: ['exhaustive'], timeout: 900_000 }, async ({
       annotate,
     }) => {
-      const folder = jars && (await fetchJars(join(repositoryRoot, '.cache/applications'), jars));
-      if (folder?.ok === false) throw new Error(`${folder.error.what} ${folder.error.meaning}`);
-      const release = {
-        isLegacy: version.startsWith('3.4'),
-        ...(folder && { classPath: join(folder.value, '*') }),
-      };
+      const release = await fetchRelease({ version, jars });
       // A seed can be replayed only with the same recording.
       const file = join(repositoryRoot, `.cache/recordings/${version}.json.br`);
       if (!existsSync(file)) saveRecording(file, await recordOutage(release));

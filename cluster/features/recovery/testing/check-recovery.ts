@@ -9,8 +9,9 @@ import { epochOf, lastTransaction } from '../../../api/log-ranges.ts';
 import { hex, zxid } from '../../../base/ids.ts';
 import { ancestorsOf } from '../../../base/path.ts';
 import { partsOf } from '../../../control/drivers/zookeeper-files/record-view.ts';
-import type { Txn } from '../../../engine/store/apache-files/txn.ts';
+import { isRejected, type Txn } from '../../../engine/store/apache-files/txn.ts';
 import { finishReplay, replayTxn } from '../../../engine/store/apache-files/txn-replay.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
 import { emptyTree } from '../../tree-files/worker/server-tree.ts';
 import { compareCopies, latestState } from '../worker/copies/compare-copies.ts';
 import { scanPaths } from '../worker/copies/scan-copies.ts';
@@ -91,6 +92,14 @@ async function checkRecovery(
     first.view.plan === null ? await compareCopies(scan, { survivor, limit: null }) : first;
   const plan = view.plan as CopiesPlan;
   const actual = flatten(tree.imported);
+  // The warning of a partial `multi` applies to that transaction alone, so it relaxes none of the other checks.
+  const isAboutMulti = (warning: DisplayText) => String(warning).includes('`multi`');
+  const hasWarning = !plan.warnings.every(isAboutMulti);
+  const partial = plan.warnings.some(isAboutMulti)
+    ? history.find(
+        (txn) => txn.zxid === tree.base?.zxid && txn.change.kind === 'multi' && !held.has(identityOf(txn)),
+      )
+    : undefined;
   // A snapshot of another history can contain values whose log records are missing.
   const inForeignSnapshots = copies.flatMap(({ stage, snapshots }, server) =>
     stage !== 'blank' && stage.endsWith('Majority') && snapshots.length > 0
@@ -101,33 +110,37 @@ async function checkRecovery(
     ...history,
     ...transactionsOf(stages.crashed[2]),
     ...(plan.isComplete ? [] : foreign),
-    ...(plan.warnings.length > 0 ? inForeignSnapshots : []),
+    ...(hasWarning ? inForeignSnapshots : []),
   ]);
-  const expected = replayAll(history.filter((txn) => txn.zxid <= Number(plan.zxid)));
+  const applied = history.filter((txn) => txn.zxid <= Number(plan.zxid));
+  const expected = replayAll(applied);
   const isExact = isDeepStrictEqual(actual, expected);
+  const lacksOnlyPart = prefixesOf(partial).some((prefix) =>
+    isDeepStrictEqual(actual, replayAll(applied.map((txn) => (txn === partial ? prefix : txn)))),
+  );
   const isHeld = (txn: Txn) => txn.zxid <= covered || held.has(identityOf(txn));
   const isListed = (txn: Txn) =>
     plan.missing.some(({ from, to }) => Number(from) <= txn.zxid && txn.zxid <= Number(to));
-  const absent = history.filter((txn) => txn.zxid <= Number(plan.zxid) && !isHeld(txn));
+  const absent = applied.filter((txn) => !isHeld(txn));
 
   expect(Number(plan.zxid), 'the last transaction').toBeGreaterThanOrEqual(last);
   // If no copy shows where the first epoch ended, its last proposals are kept, with a warning.
-  const keepsProposals =
-    plan.warnings.length > 0 && Object.keys(actual).some((path) => path.startsWith('/uncommitted'));
+  const keepsProposals = hasWarning && Object.keys(actual).some((path) => path.startsWith('/uncommitted'));
   // If a log is truncated at a record boundary, the rest of its epoch is reported as another history.
   const omitsEpochEnd =
-    plan.warnings.length > 0 &&
+    hasWarning &&
     view.histories.some(({ relation }) => relation === 'unknown') &&
     history.some((txn) => epochOf(txn.zxid) < epochOf(last) && isListed(txn));
   if (plan.isComplete || (absent.length === 0 && !keepsProposals && !omitsEpochEnd))
-    expect(isExact, 'the tree is the committed one').toBe(true);
-  else if (!isExact && plan.warnings.length === 0)
-    expect(absent.some(isListed), 'the loss is listed').toBe(true);
+    expect(isExact || (lacksOnlyPart && !plan.isComplete), 'the tree is the committed one').toBe(true);
+  else if (!isExact && !hasWarning) expect(absent.some(isListed), 'the loss is listed').toBe(true);
   if (own.some(({ corrupt }) => corrupt.some((txn) => txn.zxid > Number(plan.zxid))))
     expect(plan.isComplete, 'a corrupt last record is reported').toBe(false);
   const usable = new Set([
     '0',
-    ...history.filter((txn) => isHeld(txn) && !isListed(txn)).map((txn) => String(txn.zxid)),
+    ...history
+      .filter((txn) => isHeld(txn) && !isListed(txn) && txn !== partial)
+      .map((txn) => String(txn.zxid)),
   ]);
   for (const [path, { data, mzxid, ephemeralOwner }] of Object.entries(expected)) {
     const needed = [
@@ -135,12 +148,21 @@ async function checkRecovery(
       ...[path, ...ancestorsOf(path)].map((ancestor) => expected[ancestor]?.czxid ?? '0'),
     ];
     // The remains of another history cannot be told from a later epoch of this one, which a warning says.
-    const isOverwritten = isDiverged && plan.warnings.length > 0 && Number(actual[path]?.mzxid) > last;
+    const isOverwritten = isDiverged && hasWarning && Number(actual[path]?.mzxid) > last;
     if (!isOverwritten && ephemeralOwner === '0' && needed.every((id) => usable.has(id)) && !isExact)
       expect(actual[path]?.data, path).toBe(data);
   }
   if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';
   return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';
+}
+
+/** The states in which a snapshot can contain a `multi`: with its first operation, but without its last. */
+function prefixesOf(txn: Txn | undefined): Txn[] {
+  if (txn === undefined || isRejected(txn)) return [];
+  const parts = partsOf(txn.change);
+  return parts
+    .slice(1)
+    .map((_, index) => ({ ...txn, change: { kind: 'multi', parts: parts.slice(0, index + 1) } }));
 }
 
 function checkValues(tree: FlatTree, transactions: readonly Txn[]): void {

@@ -47,7 +47,10 @@ export function loadRecording(file: string): Recording {
   );
 }
 
-/** To renew one, copy it from `.cache/recordings` after `recover-files.interop.test.ts` has run. */
+/**
+ * To renew one, copy it from `.cache/recordings` after `recover-files.interop.test.ts` has run. Tests with fixed seeds
+ * depend on those of 3.4.14 and 3.5.9.
+ */
 export function storedRecording(version: '3.4.14' | '3.5.9' | '3.9.3'): Recording {
   return loadRecording(join(import.meta.dirname, `${version}.json.br`));
 }

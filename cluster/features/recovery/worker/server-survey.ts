@@ -154,6 +154,7 @@ async function describeFiles(
     isOutdated,
     warnings: [
       ...(isOutdated ? [messages.olderThanSeen({ zxid: hex(last), seen: hex(seenZxid) })] : []),
+      ...(tree?.hasPartialMulti ? [messages.partialMulti({ file: basename(tree.snapshot) })] : []),
       ...(lacksLogs ? [messages.noLogs] : []),
       ...(server.settings === undefined && isBeforeFirstSnapshot({ place: data, logs: logFolder })
         ? [messages.beforeFirstSnapshot]

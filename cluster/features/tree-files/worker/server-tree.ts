@@ -31,6 +31,7 @@ import { errorText } from '../../../i18n/error.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
 import { fileTypeOf, notASnapshot } from './file-type.ts';
+import { canHavePartialMulti, lacksPartOf } from './partial-multi.ts';
 import { decompressSnappy, snappyBlocks } from './snappy.ts';
 import { UnusableFile, withFileContext, withFileContextSync } from './unusable-file.ts';
 
@@ -50,6 +51,8 @@ export interface ServerTree {
   readonly seenZxid: number;
   /** Reasons for each skipped snapshot or log tail. */
   readonly passedOver: readonly DisplayText[];
+  /** The snapshot lacks part of the `multi` that it is named after. The tree has all of it. */
+  readonly hasPartialMulti?: boolean;
 }
 
 export interface ServerFiles {
@@ -124,9 +127,12 @@ export function replayLogs(
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
   let transactions = 0;
   // Logs stay in `dataDir` when `dataLogDir` is set later.
-  const folders = base.zxid === upTo ? [] : [...new Set([logs ?? place, place])];
+  const folders = [...new Set([logs ?? place, place])];
   const files = folders.flatMap((folder) => listDataFiles(folder, 'log')).sort((a, b) => a.zxid - b.zxid);
-  for (const txn of transactionsAfter(base.zxid, { files, passedOver })) {
+  const own = canHavePartialMulti(imported, base.zxid) ? transactionAt(base.zxid, files) : null;
+  const hasPartialMulti = own !== null && lacksPartOf(imported, own);
+  if (own?.change.kind === 'multi') replayTxn(imported, own);
+  for (const txn of base.zxid === upTo ? [] : transactionsAfter(base.zxid, { files, passedOver })) {
     if (upTo !== null && txn.zxid > upTo) break;
     last = txn;
     // The snapshot includes this transaction, but its digest shows whether the two belong together.
@@ -148,7 +154,16 @@ export function replayLogs(
   finishReplay(imported, last.zxid);
   const named = listDataFiles(place, 'snapshot').map((file) => file.zxid);
   const seenZxid = lastTransaction(named.filter((id) => id <= (upTo ?? id)));
-  return { imported, zxid: last.zxid, snapshot: base.file, transactions, digest, seenZxid, passedOver };
+  return {
+    imported,
+    zxid: last.zxid,
+    snapshot: base.file,
+    transactions,
+    digest,
+    seenZxid,
+    passedOver,
+    hasPartialMulti,
+  };
 }
 
 /** The first zxid of an epoch has no transaction. A server records the epoch once it has all earlier ones. */
@@ -210,6 +225,21 @@ export async function readSnapshotFile(file: string, reader: SnapshotFileReader)
     if (!(failure instanceof MalformedInput)) throw failure;
     throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
+}
+
+/** Returns null if the log has no valid record of it. Throws `UnusableFile`. */
+function transactionAt(target: number, files: readonly DataFile[]): Txn | null {
+  const path = files.findLast((file) => file.zxid <= target)?.path;
+  if (path === undefined) return null;
+  return withFileContextSync(path, () => {
+    const scanner = new LogScanner(unpackedLog(path));
+    try {
+      while (scanner.next()) if (scanner.zxid === target) return scanner.txn();
+      return null;
+    } finally {
+      scanner.close();
+    }
+  });
 }
 
 /** Also yields the transaction `after` itself if it is read. Throws `UnusableFile` on a gap in the zxids. */

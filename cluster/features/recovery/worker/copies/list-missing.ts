@@ -5,12 +5,12 @@ import { clipRanges, epochZxids } from '../../../../api/log-ranges.ts';
 import { hex } from '../../../../base/ids.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { canHavePartialMulti } from '../../../tree-files/worker/partial-multi.ts';
 import { type ComparedScan, toZxidRange } from './describe-copies.ts';
 import { allZxids, listedMax, listTransactions, toListed } from './read-runs.ts';
 import type { RebuiltTree } from './rebuild-tree.ts';
 import { branchOf } from './relate-histories.ts';
 import { epochsAfter } from './replay-history.ts';
-import type { Scan } from './scan-copies.ts';
 import { historyLetter } from './select-state.ts';
 import { copiesOf, type History } from './trace-history.ts';
 import { findUnreadEnds } from './unread-ends.ts';
@@ -92,7 +92,7 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   const add = (warning: DisplayText | null | undefined | false) => warning && warnings.push(warning);
   add(tree.disagreement);
   add(tree.base?.warning);
-  add(partialMultiWarning(scan, main, tree));
+  add(partialMultiWarning(main, tree));
   const [path] = tree.imported.missingAcls;
   add(path !== undefined && messages.aclUnknown({ path, count: tree.imported.missingAcls.size }));
   const hasGaps = tree.gaps.length > 0;
@@ -123,19 +123,9 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   return warnings;
 }
 
-/** ZooKeeper 3.4 can name a snapshot after a `multi` that it has only partly applied. The rest is only in the log. */
-function partialMultiWarning(
-  scan: Scan,
-  { runs }: History,
-  { base, digest }: RebuiltTree,
-): DisplayText | null {
-  if (base?.copy.kind !== 'directory' || base.digest || digest === 'matches') return null;
-  const lastReadable = runs.findLast(({ first }) => first <= base.zxid)?.last ?? 0;
-  const isDamaged = scan.logs.some((log) =>
-    log.damage.some(({ afterZxid, lostBytes }) => {
-      const after = afterZxid || log.zxid - 1;
-      return lostBytes > 0 && lastReadable <= after && after < base.zxid;
-    }),
-  );
-  return isDamaged ? messages.partialMulti({ file: base.file, zxid: hex(base.zxid) }) : null;
+function partialMultiWarning({ runs }: History, { base, digest, imported }: RebuiltTree): DisplayText | null {
+  if (base?.copy.kind !== 'directory' || digest === 'matches' || !canHavePartialMulti(imported, base.zxid))
+    return null;
+  const isLogged = runs.some(({ first, last }) => first <= base.zxid && base.zxid <= last);
+  return isLogged ? null : messages.partialMulti({ file: base.file, zxid: hex(base.zxid) });
 }

@@ -93,7 +93,7 @@ export async function replayHistory(
   for (const { scanner, log } of readRuns(history.runs, { from: start, to: target })) {
     const txn = scanner.txn();
     if (txn.zxid > fuzzyEnd) strict.apply(txn);
-    // Before 3.6, a snapshot can be named after a `multi` of which it has only a part (ZOOKEEPER-3127).
+    // A snapshot can lack part of the `multi` that it is named after; see `partial-multi.ts`.
     else if (txn.zxid > start || txn.change.kind === 'multi') replayTxn(imported, txn);
     if (txn.digest !== null || (txn.zxid > start && !isRejected(txn))) expected = txn.digest;
     if (txn.zxid === start) continue;
