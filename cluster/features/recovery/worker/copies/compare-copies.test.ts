@@ -285,3 +285,18 @@ it('does not fill a gap with the transactions of another history that used the s
   const seed = 1_735_464_035;
   expect(await checkSeeds(storedRecording('3.5.9'), seed, 1)).toMatchObject({ diverged: [seed] });
 });
+
+it('reports a log fragment of another history whose zxids a snapshot covers', async () => {
+  const seed = 502_845_646;
+  expect(await checkSeeds(storedRecording('3.4.14'), seed, 1)).toMatchObject({ diverged: [seed] });
+});
+
+it('takes the end of an epoch from a follower, without the uncommitted proposals of the leader', async () => {
+  const { stages, tree } = storedRecording('3.9.3');
+  const [lost] = filesNamed(stages.final[0], 'log').findLast(([name]) => zxidOfFile(name) < 2 ** 33) ?? [];
+  const servers = [only(stages.final[0], (name) => name !== lost), stages.crashed[1], stages.crashed[2]];
+  const withFirstSnapshot = (files?: Files) => only(files, (name) => !/^snapshot\.[1-9]/.test(name));
+  const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk1' });
+  expect(result.plan?.digest).toBe('matches');
+  expect(result.tree).toEqual(tree);
+});

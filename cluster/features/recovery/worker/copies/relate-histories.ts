@@ -106,6 +106,11 @@ export async function relateHistories(
       continue;
     }
     const { later, index, branch } = closest;
+    const confirmed = await joinCommittedPart(branch, later, scan, trees);
+    if (confirmed !== null) {
+      related[index] = { ...later, ...confirmed };
+      continue;
+    }
     const kept = [...later.adopted].filter((part) => !branch.runs.some(({ last }) => last === part.last));
     const isHeadAltered = branch.isAltered && later.head.last === history.head.last;
     const joined = isHeadAltered
@@ -168,12 +173,43 @@ function reusesZxids({ runs, parts }: Branch, later: History): boolean {
   return stamps.some(({ zxid, timeMs }) => timeMs !== null && (times.get(zxid) ?? timeMs) !== timeMs);
 }
 
-/** Whether a branch ends at a later time than the next transaction that `later` has in the same epoch. */
-function isOutOfOrder({ runs }: Branch, later: History): boolean {
+/** Whether the end of a branch and a transaction of `later` in the same epoch have their times in reverse order. */
+function isOutOfOrder({ runs, common }: Branch, later: History): boolean {
   const end = runs.at(-1);
   if (end === undefined) return false;
-  const next = later.runs.find(({ first }) => first > end.last);
-  return next !== undefined && epochOf(next.first) === epochOf(end.last) && next.firstTimeMs < end.lastTimeMs;
+  return [
+    ...later.runs.map(({ first, firstTimeMs }) => ({ zxid: first, timeMs: firstTimeMs })),
+    ...later.snapshots.flatMap(({ stamps }) => stamps),
+  ].some(
+    ({ zxid, timeMs }) =>
+      timeMs !== null &&
+      zxid > common &&
+      epochOf(zxid) === epochOf(end.last) &&
+      (zxid - end.last) * (timeMs - end.lastTimeMs) < 0,
+  );
+}
+
+/**
+ * A branch can consist of committed transactions that `later` lacks, followed by uncommitted proposals. Tries each zxid
+ * at which a copy leaves the branch, and returns the longest history that the digest confirms.
+ */
+async function joinCommittedPart(
+  branch: Branch,
+  later: History,
+  scan: Scan,
+  trees: TreeCache,
+): Promise<History | null> {
+  const ends = new Set(
+    scan.copies.flatMap((copy) => branch.runs.findLast(({ copies }) => copies.includes(copy))?.last ?? []),
+  );
+  if (ends.size < 2 || branch.isAltered || reusesZxids(branch, later)) return null;
+  if ((await trees.get(later)).digest !== 'differs') return null;
+  for (const end of [...ends].sort((a, b) => b - a)) {
+    const parts = branch.parts.filter(({ last }) => last <= end);
+    const joined = traceHistory(scan, later.head, new Set([...later.adopted, ...parts]));
+    if ((await trees.get(joined)).digest === 'matches') return joined;
+  }
+  return null;
 }
 
 function epochEndAt({ common }: Branch, later: History) {
@@ -220,6 +256,8 @@ async function testJoin(
   const zxid = history.head.last;
   const earlier = await replayHistory(scan, history, usableBases(history, zxid)[0] ?? null, zxid);
   const isComplete = earlier.gaps.length === 0;
+  // A fragment of a log gives too few znodes to compare.
+  if (!isComplete && isOutOfOrder(branch, later)) return 'separate';
   const { imported } = await trees.get(later);
   return canPrecede({ tree: earlier.imported.tree, zxid, isComplete }, imported.tree) ? 'joined' : 'separate';
 }
