@@ -45,6 +45,7 @@ const compare = (servers: readonly (Files | undefined)[], selection?: Partial<Co
 
 const only = (files: Files = {}, isKept: (name: string) => boolean): Files =>
   Object.fromEntries(Object.entries(files).filter(([name]) => isKept(name)));
+const withFirstSnapshot = (files?: Files) => only(files, (name) => !/^snapshot\.[1-9]/.test(name));
 const withoutSnapshots = (files?: Files) => only(files, (name) => !name.startsWith('snapshot'));
 
 /** As after `autopurge`, but with only one snapshot. */
@@ -295,8 +296,17 @@ it('takes the end of an epoch from a follower, without the uncommitted proposals
   const { stages, tree } = storedRecording('3.9.3');
   const [lost] = filesNamed(stages.final[0], 'log').findLast(([name]) => zxidOfFile(name) < 2 ** 33) ?? [];
   const servers = [only(stages.final[0], (name) => name !== lost), stages.crashed[1], stages.crashed[2]];
-  const withFirstSnapshot = (files?: Files) => only(files, (name) => !/^snapshot\.[1-9]/.test(name));
   const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk1' });
   expect(result.plan?.digest).toBe('matches');
+  expect(result.tree).toEqual(tree);
+});
+
+it('fills a gap from a copy that diverged only after it', async () => {
+  const { stages, tree } = storedRecording('3.9.3');
+  const shared = transactionsOf(stages.early[1]).at(-1)?.zxid ?? 0;
+  const [lost] = filesNamed(stages.final[1], 'log').findLast(([name]) => zxidOfFile(name) <= shared) ?? [];
+  const servers = [stages.staleMajority[0], only(stages.final[1], (name) => name !== lost)];
+  const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk2' });
+  expect(result).toMatchObject({ relations: ['diverged', 'main'], plan: { digest: 'matches' } });
   expect(result.tree).toEqual(tree);
 });

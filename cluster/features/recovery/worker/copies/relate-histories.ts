@@ -162,7 +162,7 @@ class TreeCache {
 }
 
 /** Whether `later` has another transaction at one of the zxids of a branch. */
-function reusesZxids({ runs, parts }: Branch, later: History): boolean {
+function reusesZxids({ runs, parts }: Pick<Branch, 'runs' | 'parts'>, later: History): boolean {
   const times = new Map<number, number>(later.runs.map(({ last, lastTimeMs }) => [last, lastTimeMs]));
   for (const { zxid, timeMs } of later.snapshots.flatMap(({ stamps }) => stamps))
     if (timeMs !== null) times.set(zxid, timeMs);
@@ -190,8 +190,8 @@ function isOutOfOrder({ runs, common }: Branch, later: History): boolean {
 }
 
 /**
- * A branch can consist of committed transactions that `later` lacks, followed by uncommitted proposals. Tries each zxid
- * at which a copy leaves the branch, and returns the longest history that the digest confirms.
+ * A branch can consist of committed transactions that `later` lacks, followed by proposals or another history. Tries
+ * each zxid at which a copy leaves the branch or `later` resumes, and returns the longest history that the digest confirms.
  */
 async function joinCommittedPart(
   branch: Branch,
@@ -202,10 +202,14 @@ async function joinCommittedPart(
   const ends = new Set(
     scan.copies.flatMap((copy) => branch.runs.findLast(({ copies }) => copies.includes(copy))?.last ?? []),
   );
-  if (ends.size < 2 || branch.isAltered || reusesZxids(branch, later)) return null;
+  const resumed = later.runs.find(({ first }) => first > branch.common)?.first;
+  const gapEnd = branch.runs.find(({ last }) => last + 1 === resumed);
+  if (gapEnd !== undefined) ends.add(gapEnd.last);
+  if (ends.size < 2 || branch.isAltered) return null;
   if ((await trees.get(later)).digest !== 'differs') return null;
   for (const end of [...ends].sort((a, b) => b - a)) {
     const parts = branch.parts.filter(({ last }) => last <= end);
+    if (reusesZxids({ parts, runs: branch.runs.filter(({ last }) => last <= end) }, later)) continue;
     const joined = traceHistory(scan, later.head, new Set([...later.adopted, ...parts]));
     if ((await trees.get(joined)).digest === 'matches') return joined;
   }
