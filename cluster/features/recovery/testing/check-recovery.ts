@@ -92,7 +92,7 @@ async function checkRecovery(
     first.view.plan === null ? await compareCopies(scan, { survivor, limit: null }) : first;
   const plan = view.plan as CopiesPlan;
   const actual = flatten(tree.imported);
-  // The warning of a partial `multi` applies to that transaction alone, so it relaxes none of the other checks.
+  // The warning about a partially applied `multi` concerns one transaction. The other checks ignore it.
   const isAboutMulti = (warning: DisplayText) => String(warning).includes('`multi`');
   const hasWarning = !plan.warnings.every(isAboutMulti);
   const partial = plan.warnings.some(isAboutMulti)
@@ -156,7 +156,7 @@ async function checkRecovery(
   return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';
 }
 
-/** The states in which a snapshot can contain a `multi`: with its first operation, but without its last. */
+/** Returns each partially applied form of a `multi`, from its first operation to all but its last. */
 function prefixesOf(txn: Txn | undefined): Txn[] {
   if (txn === undefined || isRejected(txn)) return [];
   const parts = partsOf(txn.change);

@@ -2,7 +2,7 @@
 import { filesNamed, recordsOf, zxidOfFile } from './damage-copies.ts';
 import { type Files, storedRecording } from './recording.ts';
 
-/** The files of that server if it had stopped after the `multi`, and the znode whose change the snapshot lacks. */
+/** Returns the files of server 2, with the log truncated after the `multi`. The snapshot lacks the write to `path`. */
 export function partialMulti(): { readonly files: Files; readonly path: string; readonly zxid: number } {
   const zxid = 0x1_0000_0187;
   const files = { ...storedRecording('3.4.14').stages.crashed[1] };

@@ -7,12 +7,15 @@ import { configPath } from '../../../base/path.ts';
 import type { ImportedTree } from '../../../engine/store/apache-files/imported-tree.ts';
 import { isRejected, type Txn } from '../../../engine/store/apache-files/txn.ts';
 
-/** Only a tree of 3.4 lacks `/zookeeper/config`. The first zxid of an epoch has no transaction. */
+/** ZooKeeper 3.5 and later create `/zookeeper/config`. A zxid whose counter is 0 does not identify a transaction. */
 export function canHavePartialMulti({ tree }: ImportedTree, snapshotZxid: number): boolean {
   return tree.get(configPath) === undefined && snapshotZxid % epochZxids !== 0;
 }
 
-/** A fuzzy snapshot may include later changes, so a missing or newer znode is no evidence. */
+/**
+ * Returns true if an operation of the `multi` has not been applied to the tree. Deleted and recreated znodes are
+ * ignored, because a fuzzy snapshot can include later transactions.
+ */
 export function lacksPartOf({ tree }: ImportedTree, { zxid, change }: Txn): boolean {
   if (change.kind !== 'multi' || isRejected({ change })) return false;
   const deleted = new Set(change.parts.flatMap((part) => (part.kind === 'delete' ? part.path : [])));

@@ -51,7 +51,7 @@ export interface ServerTree {
   readonly seenZxid: number;
   /** Reasons for each skipped snapshot or log tail. */
   readonly passedOver: readonly DisplayText[];
-  /** The snapshot lacks part of the `multi` that it is named after. The tree has all of it. */
+  /** True if the snapshot contained a partially applied `multi`, which was completed from the transaction log. */
   readonly hasPartialMulti?: boolean;
 }
 
@@ -227,7 +227,7 @@ export async function readSnapshotFile(file: string, reader: SnapshotFileReader)
   }
 }
 
-/** Returns null if the log has no valid record of it. Throws `UnusableFile`. */
+/** Reads the transaction with the given zxid, or returns null if it has no valid record. Throws `UnusableFile`. */
 function transactionAt(target: number, files: readonly DataFile[]): Txn | null {
   const path = files.findLast((file) => file.zxid <= target)?.path;
   if (path === undefined) return null;

@@ -173,7 +173,7 @@ function reusesZxids({ runs, parts }: Pick<Branch, 'runs' | 'parts'>, later: His
   return stamps.some(({ zxid, timeMs }) => timeMs !== null && (times.get(zxid) ?? timeMs) !== timeMs);
 }
 
-/** Whether the end of a branch and a transaction of `later` in the same epoch have their times in reverse order. */
+/** Returns true if joining the branch to `later` would make the timestamps decrease within an epoch. */
 function isOutOfOrder({ runs, common }: Branch, later: History): boolean {
   const end = runs.at(-1);
   if (end === undefined) return false;
@@ -190,8 +190,8 @@ function isOutOfOrder({ runs, common }: Branch, later: History): boolean {
 }
 
 /**
- * A branch can consist of committed transactions that `later` lacks, followed by proposals or another history. Tries
- * each zxid at which a copy leaves the branch or `later` resumes, and returns the longest history that the digest confirms.
+ * Joins the longest prefix of a branch that makes the digest of `later` match, or returns null. The rest of the branch
+ * may be uncommitted or diverged. A prefix ends at the last transaction of a copy, or at the end of a gap in `later`.
  */
 async function joinCommittedPart(
   branch: Branch,
@@ -260,7 +260,7 @@ async function testJoin(
   const zxid = history.head.last;
   const earlier = await replayHistory(scan, history, usableBases(history, zxid)[0] ?? null, zxid);
   const isComplete = earlier.gaps.length === 0;
-  // A fragment of a log gives too few znodes to compare.
+  // An incomplete tree may contain too few znodes to reveal a conflict, so the timestamps are also checked.
   if (!isComplete && isOutOfOrder(branch, later)) return 'separate';
   const { imported } = await trees.get(later);
   return canPrecede({ tree: earlier.imported.tree, zxid, isComplete }, imported.tree) ? 'joined' : 'separate';

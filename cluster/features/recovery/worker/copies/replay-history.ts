@@ -93,7 +93,7 @@ export async function replayHistory(
   for (const { scanner, log } of readRuns(history.runs, { from: start, to: target })) {
     const txn = scanner.txn();
     if (txn.zxid > fuzzyEnd) strict.apply(txn);
-    // A snapshot can lack part of the `multi` that it is named after; see `partial-multi.ts`.
+    // A `multi` at the zxid of the snapshot may be only partially applied (ZOOKEEPER-3127), so it is replayed.
     else if (txn.zxid > start || txn.change.kind === 'multi') replayTxn(imported, txn);
     if (txn.digest !== null || (txn.zxid > start && !isRejected(txn))) expected = txn.digest;
     if (txn.zxid === start) continue;
