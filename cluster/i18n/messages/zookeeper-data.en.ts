@@ -12,7 +12,7 @@ export const zookeeperDataMessages = defineMessages('zookeeperData', {
   beforeFirstSnapshot:
     'the logs start with the first transaction, which is normal on ZooKeeper 3.4; that release does start, and later ones need `snapshot.trust.empty=true`',
   partialMulti:
-    '{file} contains only part of a `multi`, and a server that starts from it does not replay the rest; `muster recover --from` writes a directory with the whole transaction',
+    'the snapshot contains only part of a `multi`, and a server that starts from it does not replay the rest; `muster recover --from` writes a directory with the whole transaction',
   digestDiffers: 'the tree differs from the digest in the last transaction',
   olderThanSeen: 'the files end at zxid {zxid}, but transactions up to {seen} had been applied',
   incompleteResult:

@@ -12,7 +12,7 @@ export const zookeeperData: Translation<typeof zookeeperDataMessages> &
   beforeFirstSnapshot:
     '日志从第一个事务开始，这在 ZooKeeper 3.4 上是正常的；该版本可以启动，之后的版本需要 `snapshot.trust.empty=true`',
   partialMulti:
-    '{file} 只包含某个 `multi` 的部分操作，从该快照启动的服务器不会重放其余操作；`muster recover --from` 可以写出包含完整事务的目录',
+    '快照只包含某个 `multi` 的部分操作，从该快照启动的服务器不会重放其余操作；`muster recover --from` 可以写出包含完整事务的目录',
   digestDiffers: '树与最后一个事务中记录的摘要不一致',
   olderThanSeen: '文件止于 zxid {zxid}，但此前已应用到 {seen} 的事务',
   incompleteResult: '读取到的树缺少部分写入：{problem}。请用 `muster wal verify` 检查文件。',

@@ -28,15 +28,16 @@ it.each([null, multiZxid])('a backup up to %s takes the rest of the multi from t
   expect(flatten(tree.imported)).toEqual(committed);
 });
 
-it('the check of a directory warns of this snapshot and of no other', async () => {
-  const warned: string[] = [];
+it('the check of a directory reports this snapshot as damaged, and no other', async () => {
+  const damaged: string[] = [];
   for (const files of recording.stages.final)
     for (const [snapshot] of filesNamed(files, 'snapshot')) {
       const data = directoryWith(files, (name) => name.startsWith('snapshot') && name !== snapshot);
       const survey = await surveyServer({ data, logs: data }, { id: 1 });
-      if (survey.kind === 'server' && String(survey.warnings).includes('`multi`')) warned.push(snapshot);
+      if (survey.kind === 'server' && survey.damage.some(({ what }) => String(what).includes('`multi`')))
+        damaged.push(snapshot);
     }
-  expect(warned.map(zxidOfFile)).toEqual([multiZxid]);
+  expect(damaged.map(zxidOfFile)).toEqual([multiZxid]);
 });
 
 it('a recovery warns if the log with the multi was deleted', async () => {
@@ -52,4 +53,13 @@ it('a recovery warns if the log with the multi was deleted', async () => {
 it('a recovery loses only the rest of the multi if its one record is corrupt', async () => {
   const seed = 245_826_450;
   expect(await checkSeeds(recording, seed, 1)).toMatchObject({ diverged: [seed] });
+});
+
+it('the copy is damaged although its recovery is complete', async () => {
+  const data = directoryWith(intact);
+  expect(await surveyServer({ data, logs: data }, { id: 1 })).toMatchObject({
+    start: { isConsistent: false },
+  });
+  const { view } = await compareCopies(await scanPaths([data], { temporaryFolder: data }), latestState);
+  expect(view).toMatchObject({ copies: [{ state: 'damaged' }], plan: { isComplete: true } });
 });

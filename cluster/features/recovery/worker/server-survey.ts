@@ -119,6 +119,8 @@ async function describeFiles(
   if (snapshots.length + layout.damage.length === 0) inFolder(messages.noSnapshot);
   if (damage.length === 0 && 'what' in loaded) damage.push(loaded);
   if (tree?.digest === 'differs') inFolder(messages.digestDiffers);
+  if (tree?.hasPartialMulti)
+    damage.push({ file: basename(tree.snapshot), offset: null, what: messages.partialMulti });
   const readable = snapshots.filter((snapshot) => snapshot.damage === null).map(({ zxid }) => zxid);
   const last = Math.max(tree?.zxid ?? -1, ...readable, ...logs.map(lastReadableZxid));
   if (damage.length === 0 && start.zxid < last)
@@ -154,7 +156,6 @@ async function describeFiles(
     isOutdated,
     warnings: [
       ...(isOutdated ? [messages.olderThanSeen({ zxid: hex(last), seen: hex(seenZxid) })] : []),
-      ...(tree?.hasPartialMulti ? [messages.partialMulti({ file: basename(tree.snapshot) })] : []),
       ...(lacksLogs ? [messages.noLogs] : []),
       ...(server.settings === undefined && isBeforeFirstSnapshot({ place: data, logs: logFolder })
         ? [messages.beforeFirstSnapshot]
@@ -167,7 +168,12 @@ async function describeFiles(
       zxid: String(start.zxid),
       ...(start.oversized && { oversized: start.oversized }),
       // A running server may have logged more since the tree was read.
-      isConsistent: start.isInOrder && tree !== null && tree.zxid <= start.zxid && tree.digest !== 'differs',
+      isConsistent:
+        start.isInOrder &&
+        tree !== null &&
+        tree.zxid <= start.zxid &&
+        tree.digest !== 'differs' &&
+        !tree.hasPartialMulti,
     },
   };
 }

@@ -49,8 +49,9 @@ export async function compareCopies(
   finishReplay(tree.imported, zxid(target));
   const compared = { scan, histories, main, tree, target };
   const isDecided = chosen !== null || histories.filter(({ isCandidate }) => isCandidate).length === 1;
+  const wrong = tree.hasPartialMulti ? [...tree.wrong, tree.base] : tree.wrong;
   const view = {
-    copies: scan.copies.map((copy) => describeCopy(copy, compared, tree.wrong)),
+    copies: scan.copies.map((copy) => describeCopy(copy, compared, wrong)),
     histories: describeHistories(compared),
     plan: isDecided ? planRecovery(compared, seen) : null,
   };

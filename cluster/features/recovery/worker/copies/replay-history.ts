@@ -14,6 +14,7 @@ import { isRejected } from '../../../../engine/store/apache-files/txn.ts';
 import { replayTxn } from '../../../../engine/store/apache-files/txn-replay.ts';
 import { recordsBytes } from '../../../../engine/store/image-records.ts';
 import { isSession } from '../../../../engine/store/owner.ts';
+import { canHavePartialMulti, lacksPartOf } from '../../../tree-files/worker/partial-multi.ts';
 import { compareDigest, emptyTree, readBase } from '../../../tree-files/worker/server-tree.ts';
 import { withFileContext } from '../../../tree-files/worker/unusable-file.ts';
 import { copiesLimits, tooLarge } from './collect-files.ts';
@@ -36,6 +37,8 @@ export interface Replay {
   readonly inapplicable: ReadonlyMap<string, ListedTransaction>;
   /** The number of transactions that expected other versions than the tree had. */
   readonly mismatches: number;
+  /** True if the base contained a partially applied `multi`, which was completed from the transaction log. */
+  readonly hasPartialMulti: boolean;
   readonly sources: ReadonlyMap<Copy, number>;
 }
 
@@ -90,8 +93,11 @@ export async function replayHistory(
   const total = countIndexes(clipRanges(history.known, { from: start + 1, to: target }));
   let expected: Txn['digest'] = start === fuzzyEnd ? ownDigest : null;
   let done = 0;
+  let hasPartialMulti = false;
   for (const { scanner, log } of readRuns(history.runs, { from: start, to: target })) {
     const txn = scanner.txn();
+    if (txn.zxid === base?.zxid)
+      hasPartialMulti = canHavePartialMulti(imported, txn.zxid) && lacksPartOf(imported, txn);
     if (txn.zxid > fuzzyEnd) strict.apply(txn);
     // A `multi` at the zxid of the snapshot may be only partially applied (ZOOKEEPER-3127), so it is replayed.
     else if (txn.zxid > start || txn.change.kind === 'multi') replayTxn(imported, txn);
@@ -112,6 +118,7 @@ export async function replayHistory(
     gaps,
     inapplicable,
     mismatches,
+    hasPartialMulti,
     sources,
   };
 }
