@@ -142,18 +142,25 @@ async function checkRecovery(
       .filter((txn) => isHeld(txn) && !isListed(txn) && txn !== partial)
       .map((txn) => String(txn.zxid)),
   ]);
-  for (const [path, { data, mzxid, ephemeralOwner }] of Object.entries(expected)) {
-    const needed = [
-      mzxid,
-      ...[path, ...ancestorsOf(path)].map((ancestor) => expected[ancestor]?.czxid ?? '0'),
-    ];
-    // The remains of another history cannot be told from a later epoch of this one, which a warning says.
-    const isOverwritten = isDiverged && hasWarning && Number(actual[path]?.mzxid) > last;
-    if (!isOverwritten && ephemeralOwner === '0' && needed.every((id) => usable.has(id)) && !isExact)
-      expect(actual[path]?.data, path).toBe(data);
-  }
+  // A fragment of another history can be indistinguishable from a later epoch. The warning must then name a limit
+  // that recovers the committed data.
+  const upTo = Number(/--up-to (0x\w+)/.exec(String(plan.warnings))?.[1]);
+  if (isDiverged && upTo >= last) {
+    const limit = { at: { kind: 'zxid', zxid: String(upTo) }, isInclusive: true } as const;
+    const earlier = await compareCopies(scan, { survivor: plan.history, limit });
+    checkKept(flatten(earlier.tree.imported), replayAll(history.filter((txn) => txn.zxid <= upTo)), usable);
+  } else if (!isExact) checkKept(actual, expected, usable);
   if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';
   return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';
+}
+
+/** Checks the data of each persistent znode whose creation, ancestors and last write are among the `usable` zxids. */
+function checkKept(actual: FlatTree, expected: FlatTree, usable: ReadonlySet<string>): void {
+  for (const [path, { data, mzxid, ephemeralOwner }] of Object.entries(expected)) {
+    const created = [path, ...ancestorsOf(path)].map((ancestor) => expected[ancestor]?.czxid ?? '0');
+    if (ephemeralOwner === '0' && [mzxid, ...created].every((id) => usable.has(id)))
+      expect(actual[path]?.data, path).toBe(data);
+  }
 }
 
 /** Returns each partially applied form of a `multi`, from its first operation to all but its last. */

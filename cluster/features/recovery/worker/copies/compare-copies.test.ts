@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { CopiesSelection } from '../../../../api/data-copies.ts';
 import { Adler32 } from '../../../../base/adler32.ts';
-import { zxid } from '../../../../base/ids.ts';
+import { hex, zxid } from '../../../../base/ids.ts';
 import type { Txn } from '../../../../engine/store/apache-files/txn.ts';
 import { replayTxn } from '../../../../engine/store/apache-files/txn-replay.ts';
 import { exportSnapshot } from '../../../../engine/store/snapshot-file/export-snapshot.ts';
@@ -137,6 +137,36 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
       }
     },
   );
+
+  describe.each([
+    ['corrupt', (log: Buffer, { end }: LoggedRecord) => log.writeUInt8(log.readUInt8(end - 1) ^ 1, end - 1)],
+    ['incomplete', (log: Buffer, { offset }: LoggedRecord) => log.fill(0, offset + 20)],
+  ])('if the last record before an epoch is %s', (_kind, damage) => {
+    const shared = transactionsOf(stages.early[0]).at(-1) as Txn;
+
+    it('do not apply the writes of a stale server to newer data', async () => {
+      const servers = [edited(withoutSnapshots(stages.staleMajority[0]), shared, damage), stages.crashed[1]];
+      expect(await compare(servers)).toMatchObject({ relations: ['diverged', 'main'], plan: null });
+      const kept = await compare(servers, { survivor: 'zk2' });
+      expect(kept.tree).toEqual(replayAll(transactionsOf(stages.crashed[1])));
+    });
+
+    it('take the rest of the previous epoch from another copy of the same history', async () => {
+      const isLost = (name: string) => zxidOfFile(name) > shared.zxid && zxidOfFile(name) < 2 ** 33;
+      const logs = only(withoutSnapshots(stages.final[0]), (name) => !isLost(name));
+      const truncated = edited(logs, shared, (log, record) => damage(log.fill(0, record.end + 1), record));
+      expect(await compare([truncated, stages.crashed[1]])).toMatchObject({ relations: ['main'], tree });
+    });
+  });
+
+  it('name the zxid that excludes a log fragment of an unknown origin', async () => {
+    const servers = [lastRecords(stages.staleMajority[0], 40), stages.crashed[1]];
+    const committed = transactionsOf(stages.crashed[1]);
+    const last = committed.at(-1)?.zxid ?? 0;
+    expect(String((await compare(servers)).plan?.warnings)).toContain(`--up-to ${hex(last)}`);
+    const limit = { at: { kind: 'zxid', zxid: String(last) }, isInclusive: true } as const;
+    expect((await compare(servers, { limit })).tree).toEqual(replayAll(committed));
+  });
 
   it('do not classify a tail as uncommitted if its first transactions are unreadable', async () => {
     const result = await compare([...stages.staleMajority, lastRecords(stages.crashed[2], 5)]);

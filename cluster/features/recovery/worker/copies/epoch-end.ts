@@ -10,16 +10,19 @@ import type { Scan } from './scan-copies.ts';
 export interface EpochEnd {
   /** The last transaction before the epoch. */
   readonly zxid: number;
-  /** The logs that end with it, of servers whose next record is the first of the epoch. Empty if a snapshot shows it. */
+  /** The logs that end cleanly with it, of servers whose next record is the first of the epoch. May be empty. */
   readonly logs: readonly Log[];
   /** Both records are in one file, or two servers agree, so a deleted file is no explanation. */
   readonly isCertain: boolean;
 }
 
-/** `first` is the oldest known run of the epoch. Returns null if no server shows what preceded it. */
-export function findEpochEnd(scan: Scan, first: Run): EpochEnd | null {
+/**
+ * `first` is the oldest known run of the epoch. Returns null if no server shows what preceded it. A log that ends with
+ * a damaged record counts only if `usesDamagedEnds` is set, because it may have been truncated.
+ */
+export function findEpochEnd(scan: Scan, first: Run, usesDamagedEnds: boolean): EpochEnd | null {
   if (first.first % epochZxids !== 1) return null;
-  const ends = first.copies.flatMap((copy) => ownEnd(scan, copy, first.first) ?? []);
+  const ends = first.copies.flatMap((copy) => ownEnd(scan, copy, first.first, usesDamagedEnds) ?? []);
   const candidates = ends.map(({ zxid }) => {
     const logs = ends.flatMap((end) => (end.zxid === zxid ? (end.log ?? []) : []));
     const isInOneFile = first.places.some(({ log }) => logs.includes(log));
@@ -32,6 +35,7 @@ function ownEnd(
   scan: Scan,
   copy: Copy,
   next: number,
+  usesDamagedEnds: boolean,
 ): { readonly zxid: number; readonly log: Log | null } | null {
   const run = scan.runs.findLast(({ last, copies }) => last < next && copies.includes(copy));
   const last = run?.last ?? 0;
@@ -45,7 +49,7 @@ function ownEnd(
   }
   const log = run?.places.findLast((place) => place.log.copy === copy)?.log;
   if (log === undefined || copy.logs.some(isBetween)) return null;
-  return log.damage.some(({ afterZxid, lostBytes }) => afterZxid === last && lostBytes > 0)
-    ? null
-    : { zxid: last, log };
+  const isDamaged = log.damage.some(({ afterZxid, lostBytes }) => afterZxid === last && lostBytes > 0);
+  if (!isDamaged) return { zxid: last, log };
+  return usesDamagedEnds ? { zxid: last, log: null } : null;
 }

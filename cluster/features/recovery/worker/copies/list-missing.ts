@@ -3,7 +3,7 @@ import type { MissingTransactions } from '../../../../api/data-copies.ts';
 import type { IndexRange } from '../../../../api/log.ts';
 import { clipRanges, epochZxids } from '../../../../api/log-ranges.ts';
 import { hex } from '../../../../base/ids.ts';
-import type { DisplayText } from '../../../../i18n/message.ts';
+import { type DisplayText, joinText } from '../../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
 import { canHavePartialMulti } from '../../../tree-files/worker/partial-multi.ts';
 import { type ComparedScan, toZxidRange } from './describe-copies.ts';
@@ -100,10 +100,7 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   // After a gap, neither the digest nor the versions show whether an epoch continues this history.
   const isUnchecked = tree.digest === 'absent' || (tree.digest === 'differs' && hasGaps);
   for (const epoch of isUnchecked ? epochsAfter(tree.base, main, target) : [])
-    add(
-      (!main.epochEnds.has(epoch) || (tree.mismatches > 0 && !hasGaps)) &&
-        messages.epochEndUnknown({ epoch }),
-    );
+    add((!main.epochEnds.has(epoch) || (tree.mismatches > 0 && !hasGaps)) && epochWarning(main, tree, epoch));
   if (target < main.head.last) return warnings;
   const newest = [...main.parts].filter(({ last }) => last === target);
   // A recovered directory has no logs either, until its server has started.
@@ -121,6 +118,14 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
     : [];
   add(cut && messages.noPadding({ file: cut.file, copy: cut.copy.name }));
   return warnings;
+}
+
+/** If the state before the epoch can be recovered, the warning includes its zxid. */
+function epochWarning({ known }: History, { base }: RebuiltTree, epoch: number): DisplayText {
+  const warning = messages.epochEndUnknown({ epoch });
+  const previous = known.findLast(({ to }) => to < epoch * epochZxids)?.to;
+  if (previous === undefined || previous < (base?.last ?? 0)) return warning;
+  return joinText([warning, messages.compareBeforeEpoch({ zxid: hex(previous) })], ' ');
 }
 
 function partialMultiWarning({ runs }: History, { base, digest, imported }: RebuiltTree): DisplayText | null {

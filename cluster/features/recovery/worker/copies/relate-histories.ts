@@ -102,7 +102,11 @@ export async function relateHistories(
       .map((later, index) => ({ later, index, branch: branchOf(history, later) }))
       .sort((a, b) => b.branch.common - a.branch.common);
     if (closest === undefined) {
-      related.push({ ...history, relation: null, isCandidate: true });
+      related.push({
+        ...(await resolveDamagedEnds(history, scan, trees)),
+        relation: null,
+        isCandidate: true,
+      });
       continue;
     }
     const { later, index, branch } = closest;
@@ -115,7 +119,7 @@ export async function relateHistories(
     const isHeadAltered = branch.isAltered && later.head.last === history.head.last;
     const joined = isHeadAltered
       ? history
-      : traceHistory(scan, later.head, new Set([...kept, ...branch.parts]));
+      : traceHistory(scan, { ...later, adopted: new Set([...kept, ...branch.parts]) });
     const verdict = await testJoin({ history, later, joined, branch }, scan, trees);
     if (verdict === 'joined' && !tried.has(history.head)) {
       tried.add(history.head);
@@ -159,6 +163,18 @@ class TreeCache {
     this.#latest = { history, tree };
     return tree;
   }
+}
+
+/**
+ * A damaged record at the end of an epoch has two explanations: the log was truncated, or a stale server started the
+ * next epoch there. The second is accepted only if the next epoch has fewer conflicts without the transactions that
+ * the log lacks.
+ */
+async function resolveDamagedEnds(history: History, scan: Scan, trees: TreeCache): Promise<History> {
+  const shorter = traceHistory(scan, { ...history, usesDamagedEnds: true });
+  if (shorter.parts.size === history.parts.size) return history;
+  const defects = defectsOf(await trees.get(history));
+  return defects > 0 && defectsOf(await trees.get(shorter)) < defects ? shorter : history;
 }
 
 /** Whether `later` has another transaction at one of the zxids of a branch. */
@@ -210,7 +226,7 @@ async function joinCommittedPart(
   for (const end of [...ends].sort((a, b) => b - a)) {
     const parts = branch.parts.filter(({ last }) => last <= end);
     if (reusesZxids({ parts, runs: branch.runs.filter(({ last }) => last <= end) }, later)) continue;
-    const joined = traceHistory(scan, later.head, new Set([...later.adopted, ...parts]));
+    const joined = traceHistory(scan, { ...later, adopted: new Set([...later.adopted, ...parts]) });
     if ((await trees.get(joined)).digest === 'matches') return joined;
   }
   return null;

@@ -15,10 +15,15 @@ import type { Scan, Snapshot } from './scan-copies.ts';
 
 export type Part = Run | Snapshot;
 
-export interface History {
+interface TraceOptions {
   readonly head: Part;
   /** Parts of other histories that the trees showed to belong to this one. */
-  readonly adopted: ReadonlySet<Part>;
+  readonly adopted?: ReadonlySet<Part>;
+  /** If true, a log that ends with a damaged record is assumed to contain the end of its epoch. */
+  readonly usesDamagedEnds?: boolean;
+}
+
+export interface History extends Required<TraceOptions> {
   readonly parts: ReadonlySet<Part>;
   /** Both are oldest first. */
   readonly runs: readonly Run[];
@@ -48,14 +53,17 @@ export function traceRemaining(scan: Scan, traced: readonly History[]): readonly
   for (const part of newestFirst(scan))
     if (
       !histories.some(({ parts }) => parts.has(part)) &&
-      histories.push(traceHistory(scan, part)) > historiesMax
+      histories.push(traceHistory(scan, { head: part })) > historiesMax
     )
       throw new Refusal(copiesErrors.tooDifferent());
   return histories;
 }
 
-export function traceHistory(scan: Scan, head: Part, adopted: ReadonlySet<Part> = new Set()): History {
-  const trace = new Trace(scan, new Set([head, ...adopted]));
+export function traceHistory(
+  scan: Scan,
+  { head, adopted = new Set(), usesDamagedEnds = false }: TraceOptions,
+): History {
+  const trace = new Trace(scan, new Set([head, ...adopted]), usesDamagedEnds);
   trace.add(head);
   for (const part of newestFirst(scan)) if (part !== head && part.last <= head.last) trace.consider(part);
   const parts = [...trace.parts].reverse();
@@ -63,6 +71,7 @@ export function traceHistory(scan: Scan, head: Part, adopted: ReadonlySet<Part> 
   return {
     head,
     adopted,
+    usesDamagedEnds,
     parts: trace.parts,
     runs: parts.filter((part) => part.kind === 'run'),
     snapshots: parts
@@ -84,6 +93,7 @@ class Trace {
   readonly epochEnds = new Map<number, EpochEnd>();
   readonly #scan: Scan;
   readonly #required: ReadonlySet<Part>;
+  readonly #usesDamagedEnds: boolean;
   /** The runs that end at each zxid. */
   readonly #variants = new Map<number, Run[]>();
   readonly #times = new Map<number, number>();
@@ -97,9 +107,10 @@ class Trace {
   #previousEnd: number | null = null;
   #snapshotStart = -1;
 
-  constructor(scan: Scan, required: ReadonlySet<Part>) {
+  constructor(scan: Scan, required: ReadonlySet<Part>, usesDamagedEnds: boolean) {
     this.#scan = scan;
     this.#required = required;
+    this.#usesDamagedEnds = usesDamagedEnds;
     for (const run of scan.runs) this.#variants.set(run.last, [...(this.#variants.get(run.last) ?? []), run]);
   }
 
@@ -141,7 +152,10 @@ class Trace {
     const zxids = [...this.stamps.map(({ zxid }) => zxid), ...[...this.#required].map(({ last }) => last)];
     const applied = zxids.reduce((highest, zxid) => (zxid < start ? Math.max(highest, zxid) : highest), 0);
     const run = this.#oldestRun;
-    const end = run !== null && epochOf(run.first) === this.#epoch ? findEpochEnd(this.#scan, run) : null;
+    const end =
+      run !== null && epochOf(run.first) === this.#epoch
+        ? findEpochEnd(this.#scan, run, this.#usesDamagedEnds)
+        : null;
     if (end !== null && end.zxid >= applied) {
       this.epochEnds.set(this.#epoch, end);
       return end.zxid;
