@@ -159,14 +159,18 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
     });
   });
 
-  it('name the zxid that excludes a log fragment of an unknown origin', async () => {
-    const servers = [lastRecords(stages.staleMajority[0], 40), stages.crashed[1]];
-    const committed = transactionsOf(stages.crashed[1]);
-    const last = committed.at(-1)?.zxid ?? 0;
-    expect(String((await compare(servers)).plan?.warnings)).toContain(`--up-to ${hex(last)}`);
-    const limit = { at: { kind: 'zxid', zxid: String(last) }, isInclusive: true } as const;
-    expect((await compare(servers, { limit })).tree).toEqual(replayAll(committed));
-  });
+  it.each([0, 100])(
+    'name the zxid that excludes an unconnected epoch without its first %i records',
+    async (lost) => {
+      const epoch = transactionsOf(stages.staleMajority[0]).filter((txn) => txn.zxid > 2 ** 33);
+      const servers = [lastRecords(stages.staleMajority[0], epoch.length - lost), stages.crashed[1]];
+      const committed = transactionsOf(stages.crashed[1]);
+      const last = committed.at(-1)?.zxid ?? 0;
+      expect(String((await compare(servers)).plan?.warnings)).toContain(`--up-to ${hex(last)}`);
+      const limit = { at: { kind: 'zxid', zxid: String(last) }, isInclusive: true } as const;
+      expect((await compare(servers, { limit })).tree).toEqual(replayAll(committed));
+    },
+  );
 
   it('do not classify a tail as uncommitted if its first transactions are unreadable', async () => {
     const result = await compare([...stages.staleMajority, lastRecords(stages.crashed[2], 5)]);
@@ -322,14 +326,20 @@ it('reports a log fragment of another history whose zxids a snapshot covers', as
   expect(await checkSeeds(storedRecording('3.4.14'), seed, 1)).toMatchObject({ diverged: [seed] });
 });
 
-it('takes the end of an epoch from a follower, without the uncommitted proposals of the leader', async () => {
-  const { stages, tree } = storedRecording('3.9.3');
-  const [lost] = filesNamed(stages.final[0], 'log').findLast(([name]) => zxidOfFile(name) < 2 ** 33) ?? [];
-  const servers = [only(stages.final[0], (name) => name !== lost), stages.crashed[1], stages.crashed[2]];
-  const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk1' });
-  expect(result.plan?.digest).toBe('matches');
-  expect(result.tree).toEqual(tree);
-});
+it.each([
+  ['3.5.9', 'absent'],
+  ['3.9.3', 'matches'],
+] as const)(
+  'takes the end of an epoch from a %s follower, without the uncommitted proposals of the leader',
+  async (version, digest) => {
+    const { stages, tree } = storedRecording(version);
+    const [lost] = filesNamed(stages.final[0], 'log').findLast(([name]) => zxidOfFile(name) < 2 ** 33) ?? [];
+    const servers = [only(stages.final[0], (name) => name !== lost), stages.crashed[1], stages.crashed[2]];
+    const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk1' });
+    expect(result.plan?.digest).toBe(digest);
+    expect(result.tree).toEqual(tree);
+  },
+);
 
 it('fills a gap from a copy that diverged only after it', async () => {
   const { stages, tree } = storedRecording('3.9.3');

@@ -97,9 +97,8 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   add(path !== undefined && messages.aclUnknown({ path, count: tree.imported.missingAcls.size }));
   const hasGaps = tree.gaps.length > 0;
   add(tree.digest === 'differs' && !hasGaps && messages.digestDiffers);
-  // After a gap, neither the digest nor the versions show whether an epoch continues this history.
-  const isUnchecked = tree.digest === 'absent' || (tree.digest === 'differs' && hasGaps);
-  for (const epoch of isUnchecked ? epochsAfter(tree.base, main, target) : [])
+  // A gap also causes version mismatches, so they indicate another history only if there is no gap.
+  for (const epoch of tree.digest === 'matches' ? [] : epochsAfter(tree.base, main, target))
     add((!main.epochEnds.has(epoch) || (tree.mismatches > 0 && !hasGaps)) && epochWarning(main, tree, epoch));
   if (target < main.head.last) return warnings;
   const newest = [...main.parts].filter(({ last }) => last === target);

@@ -208,6 +208,7 @@ function isOutOfOrder({ runs, common }: Branch, later: History): boolean {
 /**
  * Joins the longest prefix of a branch that makes the digest of `later` match, or returns null. The rest of the branch
  * may be uncommitted or diverged. A prefix ends at the last transaction of a copy, or at the end of a gap in `later`.
+ * Without digests, the prefix must resolve every version conflict of a history that has no gaps.
  */
 async function joinCommittedPart(
   branch: Branch,
@@ -222,14 +223,19 @@ async function joinCommittedPart(
   const gapEnd = branch.runs.find(({ last }) => last + 1 === resumed);
   if (gapEnd !== undefined) ends.add(gapEnd.last);
   if (ends.size < 2 || branch.isAltered) return null;
-  if ((await trees.get(later)).digest !== 'differs') return null;
+  if (!hasVerifiableDefects(await trees.get(later))) return null;
   for (const end of [...ends].sort((a, b) => b - a)) {
     const parts = branch.parts.filter(({ last }) => last <= end);
     if (reusesZxids({ parts, runs: branch.runs.filter(({ last }) => last <= end) }, later)) continue;
     const joined = traceHistory(scan, { ...later, adopted: new Set([...later.adopted, ...parts]) });
-    if ((await trees.get(joined)).digest === 'matches') return joined;
+    if (defectsOf(await trees.get(joined)) === 0) return joined;
   }
   return null;
+}
+
+/** Transactions of another history can fill a gap without version conflicts, so a gap requires a digest. */
+function hasVerifiableDefects(tree: RebuiltTree): boolean {
+  return tree.digest === 'differs' || (tree.gaps.length === 0 && defectsOf(tree) > 0);
 }
 
 function epochEndAt({ common }: Branch, later: History) {
