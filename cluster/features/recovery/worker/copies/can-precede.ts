@@ -1,8 +1,12 @@
-/** Tests whether one tree can be an earlier state of another, when no log connects the two. */
+/** Tests whether a tree or a log fragment can precede another tree, when no log connects the two. */
 import { childPathOf, rootPath } from '../../../../base/path.ts';
+import { partsOf } from '../../../../control/drivers/zookeeper-files/record-view.ts';
+import { isRejected, type TxnChange } from '../../../../engine/store/apache-files/txn.ts';
 import { compareTrees } from '../../../../engine/store/merge/compare-trees.ts';
 import type { Tree } from '../../../../engine/store/tree.ts';
 import type { Znode } from '../../../../engine/store/znode.ts';
+import type { Run } from './merge-logs.ts';
+import { allZxids, readRuns } from './read-runs.ts';
 
 interface EarlierTree {
   readonly tree: Tree;
@@ -48,4 +52,25 @@ function canBecome(
     after.aversion >= before.aversion &&
     after.childrenCreated >= before.childrenCreated + created.length
   );
+}
+
+/** Returns true if the Stat of a znode in `later` shows that a write of `runs` was never applied to it. */
+export function lacksWritesOf(later: Tree, runs: readonly Run[]): boolean {
+  for (const { scanner } of readRuns(runs, allZxids)) {
+    const txn = scanner.txn();
+    if (!isRejected(txn) && partsOf(txn.change).some((change) => lacksChange(later, change, txn.zxid)))
+      return true;
+  }
+  return false;
+}
+
+function lacksChange(later: Tree, change: TxnChange, zxid: number): boolean {
+  if (change.kind !== 'create' && change.kind !== 'delete' && change.kind !== 'setData') return false;
+  const znode = later.get(change.path);
+  // Only a znode that was created before the change and still exists can be compared with it.
+  if (znode !== undefined && znode.czxid < zxid)
+    return change.kind !== 'setData' || znode.mzxid < zxid || znode.version < change.version;
+  if (change.kind !== 'create') return false;
+  const parent = later.parentOf(change.path);
+  return parent !== undefined && parent.czxid < zxid && parent.childrenCreated < change.childrenCreated;
 }

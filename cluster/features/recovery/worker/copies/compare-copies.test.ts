@@ -172,6 +172,14 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
     },
   );
 
+  it('report a log fragment only if a later snapshot lacks its writes', async () => {
+    const fragment = lastRecords(stages.crashed[1], 5);
+    const stale = await compare([purged(stages.staleMajority[0]), fragment]);
+    expect(stale).toMatchObject({ relations: ['main', 'unknown'], plan: null });
+    const current = await compare([purged(stages.final[0]), fragment]);
+    expect(current).toMatchObject({ relations: ['main'], tree });
+  });
+
   it('do not classify a tail as uncommitted if its first transactions are unreadable', async () => {
     const result = await compare([...stages.staleMajority, lastRecords(stages.crashed[2], 5)]);
     expect(result).toMatchObject({ relations: ['main', 'unknown'], plan: null });

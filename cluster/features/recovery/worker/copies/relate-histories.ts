@@ -8,7 +8,7 @@ import { decodeUtf8 } from '../../../../base/utf8.ts';
 import type { Tree } from '../../../../engine/store/tree.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
-import { canPrecede } from './can-precede.ts';
+import { canPrecede, lacksWritesOf } from './can-precede.ts';
 import type { Copy } from './group-copies.ts';
 import { isWrite, type Run } from './merge-logs.ts';
 import { readRuns } from './read-runs.ts';
@@ -282,9 +282,10 @@ async function testJoin(
   const zxid = history.head.last;
   const earlier = await replayHistory(scan, history, usableBases(history, zxid)[0] ?? null, zxid);
   const isComplete = earlier.gaps.length === 0;
-  // An incomplete tree may contain too few znodes to reveal a conflict, so the timestamps are also checked.
-  if (!isComplete && isOutOfOrder(branch, later)) return 'separate';
   const { imported } = await trees.get(later);
+  // An incomplete tree may contain too few znodes to reveal a conflict, so the log records are also checked.
+  if (!isComplete && (isOutOfOrder(branch, later) || lacksWritesOf(imported.tree, branch.runs)))
+    return 'separate';
   return canPrecede({ tree: earlier.imported.tree, zxid, isComplete }, imported.tree) ? 'joined' : 'separate';
 }
 
