@@ -48,7 +48,7 @@ export const copiesMessages = defineMessages('copies', {
   epochEndUnknown:
     'The files do not show which transaction was the last before epoch {epoch}, and no digest confirms the result. A log may be missing, or that epoch may belong to another history.',
   compareBeforeEpoch:
-    'Another history would overwrite or delete committed data, so compare the result with the state before that epoch: `--up-to {zxid}`.',
+    'Another history would overwrite or delete committed data. Compare this result with one that stops before {zxid} (`--before` on the command line).',
   partialMulti:
     'No log has a readable record of transaction {zxid}, and no digest confirms the result. If that transaction was a `multi`, {file} may contain only some of its operations.',
   noLogs:

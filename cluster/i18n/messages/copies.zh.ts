@@ -40,7 +40,7 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   epochEndUnknown:
     '文件无法表明 epoch {epoch} 之前的最后一个事务是哪一个，也没有摘要可以确认结果。可能缺少某个日志，或者该 epoch 属于另一段历史。',
   compareBeforeEpoch:
-    '另一段历史会覆盖或删除已提交的数据，因此请将结果与该 epoch 之前的状态进行比较：`--up-to {zxid}`。',
+    '另一段历史会覆盖或删除已提交的数据。请将此结果与在 {zxid} 之前停止的结果进行比较（命令行中使用 `--before`）。',
   partialMulti:
     '所有日志中都没有事务 {zxid} 的可读记录，也没有摘要可以确认结果。如果该事务是 `multi`，{file} 可能只包含其中的部分操作。',
   noLogs:

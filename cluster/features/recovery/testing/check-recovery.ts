@@ -144,11 +144,16 @@ async function checkRecovery(
   ]);
   // A fragment of another history can be indistinguishable from a later epoch. The warning must then name a limit
   // that recovers the committed data.
-  const upTo = Number(/--up-to (0x\w+)/.exec(String(plan.warnings))?.[1]);
-  if (isDiverged && upTo >= last) {
-    const limit = { at: { kind: 'zxid', zxid: String(upTo) }, isInclusive: true } as const;
+  const before = Number(/stops before (0x\w+)/.exec(String(plan.warnings))?.[1]);
+  if (isDiverged && before > last) {
+    const limit = { at: { kind: 'zxid', zxid: String(before) }, isInclusive: false } as const;
     const earlier = await compareCopies(scan, { survivor: plan.history, limit });
-    checkKept(flatten(earlier.tree.imported), replayAll(history.filter((txn) => txn.zxid <= upTo)), usable);
+    expect(earlier.target, 'the last transaction before the limit').toBeGreaterThanOrEqual(last);
+    checkKept(
+      flatten(earlier.tree.imported),
+      replayAll(history.filter((txn) => txn.zxid <= earlier.target)),
+      usable,
+    );
   } else if (!isExact) checkKept(actual, expected, usable);
   if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';
   return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';

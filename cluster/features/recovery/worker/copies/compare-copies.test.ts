@@ -165,9 +165,9 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', (version
       const epoch = transactionsOf(stages.staleMajority[0]).filter((txn) => txn.zxid > 2 ** 33);
       const servers = [lastRecords(stages.staleMajority[0], epoch.length - lost), stages.crashed[1]];
       const committed = transactionsOf(stages.crashed[1]);
-      const last = committed.at(-1)?.zxid ?? 0;
-      expect(String((await compare(servers)).plan?.warnings)).toContain(`--up-to ${hex(last)}`);
-      const limit = { at: { kind: 'zxid', zxid: String(last) }, isInclusive: true } as const;
+      const first = epoch[0]?.zxid ?? 0;
+      expect(String((await compare(servers)).plan?.warnings)).toContain(`stops before ${hex(first)}`);
+      const limit = { at: { kind: 'zxid', zxid: String(first) }, isInclusive: false } as const;
       expect((await compare(servers, { limit })).tree).toEqual(replayAll(committed));
     },
   );

@@ -119,12 +119,12 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   return warnings;
 }
 
-/** If the state before the epoch can be recovered, the warning includes its zxid. */
+/** If the state before the epoch can be recovered, the warning explains how to select it. */
 function epochWarning({ known }: History, { base }: RebuiltTree, epoch: number): DisplayText {
   const warning = messages.epochEndUnknown({ epoch });
   const previous = known.findLast(({ to }) => to < epoch * epochZxids)?.to;
   if (previous === undefined || previous < (base?.last ?? 0)) return warning;
-  return joinText([warning, messages.compareBeforeEpoch({ zxid: hex(previous) })], ' ');
+  return joinText([warning, messages.compareBeforeEpoch({ zxid: hex(epoch * epochZxids + 1) })], ' ');
 }
 
 function partialMultiWarning({ runs }: History, { base, digest, imported }: RebuiltTree): DisplayText | null {
