@@ -142,8 +142,8 @@ async function checkRecovery(
       .filter((txn) => isHeld(txn) && !isListed(txn) && txn !== partial)
       .map((txn) => String(txn.zxid)),
   ]);
-  // A fragment of another history can be indistinguishable from a later epoch. The warning must then name a limit
-  // that recovers the committed data.
+  // A fragment of another history can be indistinguishable from a later epoch. In that case, a recovery that stops
+  // before the zxid in the warning must contain the committed data.
   const before = Number(/stops before (0x\w+)/.exec(String(plan.warnings))?.[1]);
   if (isDiverged && before > last) {
     const limit = { at: { kind: 'zxid', zxid: String(before) }, isInclusive: false } as const;

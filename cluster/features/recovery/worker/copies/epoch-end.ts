@@ -10,7 +10,10 @@ import type { Scan } from './scan-copies.ts';
 export interface EpochEnd {
   /** The last transaction before the epoch. */
   readonly zxid: number;
-  /** The logs that end cleanly with it, of servers whose next record is the first of the epoch. May be empty. */
+  /**
+   * The transaction logs in which `zxid` is the server's last record before the epoch. The list is empty if `zxid` was
+   * determined from a snapshot or from a log that ends with a damaged record.
+   */
   readonly logs: readonly Log[];
   /** Both records are in one file, or two servers agree, so a deleted file is no explanation. */
   readonly isCertain: boolean;

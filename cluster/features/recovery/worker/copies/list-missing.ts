@@ -119,7 +119,7 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   return warnings;
 }
 
-/** If the state before the epoch can be recovered, the warning explains how to select it. */
+/** Warns that an epoch may belong to another history. Includes the zxid for `--before` if the earlier state is recoverable. */
 function epochWarning({ known }: History, { base }: RebuiltTree, epoch: number): DisplayText {
   const warning = messages.epochEndUnknown({ epoch });
   const previous = known.findLast(({ to }) => to < epoch * epochZxids)?.to;
