@@ -1,7 +1,8 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Fault, type FaultRecord, faultRequest, safeguards } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { fail } from '../../base/result.ts';
@@ -91,13 +92,29 @@ describe('healing all faults', () => {
     expect([2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'stopped']);
   });
 
-  it('ignores crashes that occur after healing', async () => {
+  it('ignores a crash after healing, even in the millisecond in which the next heal starts', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'kill' }, { target: '2' });
     expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], failedProbes: [] });
+    vi.setSystemTime(Date.now() + 1);
+    onTestFinished(() => void vi.useRealTimers());
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
     await eventually('member 2 has crashed', () => kindOf(supervisor, 2) === 'crashed');
-    expect(await healAll(supervisor)).toMatchObject({ healed: [], failedProbes: [] });
+    const healing = healAll(supervisor);
+    // Once verification has started, the clock probes need the real time.
+    await setImmediate();
+    vi.useRealTimers();
+    expect(await healing).toMatchObject({ healed: [], failedProbes: [] });
+  });
+
+  it('reports a member that crashes during verification', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'kill' }, { target: '2' });
+    await supervisor.faults.heal('f1');
+    process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
+    expect(inEnglish(await healAll(supervisor))).toMatchObject({
+      failedProbes: [{ what: 'process of member 2' }],
+    });
   });
 
   it('starts a member that it stopped, even if an undo step fails', async () => {

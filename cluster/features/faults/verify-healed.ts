@@ -17,10 +17,13 @@ const linkIdleMaxMs = 1_000;
 /** Includes connecting. */
 const clientMaxMs = 2_000;
 
-/** The wall-clock time and each member's applied index when verification started. */
+/** The state of the members when verification started. */
 interface Baseline {
   readonly sinceMs: number;
+  /** The applied index of each member. */
   readonly before: ReadonlyMap<number, number>;
+  /** The time of each member's last crash. `sinceMs` cannot order a crash in the same millisecond. */
+  readonly crashes: ReadonlyMap<number, number | null>;
 }
 
 /** Repeats the probes until all pass or the timeout expires. */
@@ -31,8 +34,9 @@ export async function verifyHealed(
   const startedMs = performance.now();
   const sinceMs = Date.now();
   const before = new Map(context.view().members.map(({ id, report }) => [id, report?.applied ?? 0]));
+  const crashes = new Map(context.memberProcesses.members.map(({ id, crashedAtMs }) => [id, crashedAtMs]));
   for (;;) {
-    const probes = await runProbes(context, { journal, sinceMs, before });
+    const probes = await runProbes(context, { journal, sinceMs, before, crashes });
     const isDone = probes.every(({ ok: isOk }) => isOk) || context.isClosing();
     if (isDone || performance.now() - startedMs > context.engine.verifyTimeoutMs) return probes;
     await nextChangeOrPoll(context);
@@ -51,9 +55,9 @@ export function checkHealReport({ stuck, probes }: HealReport): Result<null, Api
 
 async function runProbes(
   { memberProcesses, view, engine }: FaultContext,
-  { journal, sinceMs, before }: Baseline & { readonly journal: FaultJournal },
+  { journal, sinceMs, before, crashes }: Baseline & { readonly journal: FaultJournal },
 ): Promise<readonly HealProbe[]> {
-  const processes = memberProcesses.members.map((member) => processProbe(member, { journal, sinceMs }));
+  const processes = memberProcesses.members.map((member) => processProbe(member, journal, crashes));
   const { members, health } = view();
   const up = members.filter(({ process, standing }) => process.kind === 'up' && standing !== 'lost');
   const diverged = health.reasons.flatMap((reason) => (reason.kind === 'diverged' ? [reason.member] : []));
@@ -81,7 +85,8 @@ async function runProbes(
 /** Passes for members that were down before the fault or were stopped deliberately. */
 function processProbe(
   { id, state, isSuspended, crashedAtMs }: Member,
-  { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
+  journal: FaultJournal,
+  earlierCrashes: Baseline['crashes'],
 ): HealProbe {
   const what = faultsMessages.processProbe({ id });
   if (isSuspended) return { what, ok: false, found: faultsMessages.paused };
@@ -96,7 +101,7 @@ function processProbe(
       ({ record: { members, injectedAtMs, healedAtMs } }) =>
         members.includes(id) &&
         crashedAtMs >= injectedAtMs &&
-        (crashedAtMs <= (healedAtMs ?? crashedAtMs) || crashedAtMs >= sinceMs),
+        (crashedAtMs <= (healedAtMs ?? crashedAtMs) || crashedAtMs !== earlierCrashes.get(id)),
     );
   if (hasStartStep || hasCrashed)
     return { what, ok: false, found: faultsMessages.processDown({ state: termText(state.kind), id }) };
