@@ -197,7 +197,9 @@ public final class WatchClient {
             other.delete("/w/private", -1);
         });
         zk.addAuthInfo("digest", "alice:secret".getBytes());
-        step("created and formatted", () ->
+        // addAuthInfo is asynchronous, so the other client's request could reach the server first.
+        catchUp(zk);
+        step("created after authentication", () ->
             other.create("/w/private", EMPTY, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT));
     }
 

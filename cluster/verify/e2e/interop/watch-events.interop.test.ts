@@ -52,6 +52,10 @@ describe.skipIf(!java.ok)(title, () => {
       ]);
       expect(expected.length).toBeGreaterThan(4);
       expect(actual).toEqual(expected);
+      if (scenario === 'hidden')
+        expect(actual).toContain(
+          'created after authentication: NodeCreated /w/private [persistent, recursive]',
+        );
     },
   );
 
