@@ -154,8 +154,9 @@ class TreeCache {
     this.#scan = scan;
   }
 
+  /** Compares the parts, because adding a relation to a history creates a new object. */
   peek(history: History | undefined): RebuiltTree | null {
-    return this.#latest !== null && this.#latest.history === history ? this.#latest.tree : null;
+    return this.#latest !== null && this.#latest.history.parts === history?.parts ? this.#latest.tree : null;
   }
 
   async get(history: History): Promise<RebuiltTree> {
