@@ -73,10 +73,9 @@ export const copiesMessages = defineMessages('copies', {
   stepStop:
     'Stop every server, including observers, and keep systemd or Kubernetes from restarting it. If a server has served clients since its files were copied, copy them again and repeat the recovery.',
   stepTransfer:
-    "Copy {folder} to every server. In a shell there, set `RECOVERED` to that copy, `DATA_DIR` to the server's `dataDir`, and `DATA_LOG_DIR` to its `dataLogDir`, or to its `dataDir` if it has none.",
-  stepMoveAside:
-    'On every server, move the old files aside. Do the same on a server that is unreachable now before it starts again.',
-  stepInstall: 'On every server, install the recovered files.',
+    "Copy {folder} to every server. In a shell there, set `RECOVERED` to that copy of `version-2`, `DATA_DIR` to the server's `dataDir`, and `DATA_LOG_DIR` to its `dataLogDir`, or to its `dataDir` if it has none. On a blank volume, create these directories with the server's user as their owner.",
+  stepInstall:
+    'On every server, install the recovered files. The command copies them, checks their size and then moves the old files aside. Do not start a server until the command has succeeded there, including a server that is unreachable now.',
   stepMyid:
     'On every server of an ensemble, check that `myid` holds the number of its `server.N` line. Create the file on a blank volume.',
   stepStart:

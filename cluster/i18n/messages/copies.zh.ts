@@ -60,9 +60,9 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   stepStop:
     '停止所有服务器（包括观察者），并防止 systemd 或 Kubernetes 重启它们。如果某台服务器在文件复制之后仍提供过服务，请重新复制并再次恢复。',
   stepTransfer:
-    '将 {folder} 复制到每台服务器。在该服务器的 shell 中，将 `RECOVERED` 设为该副本的路径，`DATA_DIR` 设为 `dataDir`，`DATA_LOG_DIR` 设为 `dataLogDir`（未配置时设为 `dataDir`）。',
-  stepMoveAside: '在每台服务器上移开旧文件。当前无法访问的服务器，也须在再次启动前执行此操作。',
-  stepInstall: '在每台服务器上安装恢复后的文件。',
+    '将 {folder} 复制到每台服务器。在该服务器的 shell 中，将 `RECOVERED` 设为该 `version-2` 副本的路径，`DATA_DIR` 设为 `dataDir`，`DATA_LOG_DIR` 设为 `dataLogDir`（未配置时设为 `dataDir`）。在空白卷上，请先创建这些目录，并将所有者设为运行服务器的用户。',
+  stepInstall:
+    '在每台服务器上安装恢复后的文件。该命令先复制文件并检查大小，再移开旧文件。命令成功之前，请勿启动该服务器；当前无法访问的服务器也是如此。',
   stepMyid: '在集群的每台服务器上，确认 `myid` 与其 `server.N` 行的编号一致。空白卷上需要新建该文件。',
   stepStart:
     '启动服务器。每台服务器的 `srvr` 都应显示不小于 {zxid} 的 zxid 和相同的节点数。在应用恢复正常之前，请保留旧文件。',

@@ -16,7 +16,7 @@ import { isInFolder } from '../../../tree-files/in-folder.ts';
 import { readSnapshotFile } from '../../../tree-files/worker/server-tree.ts';
 import { Refusal, withFileContext } from '../../../tree-files/worker/unusable-file.ts';
 import { snapshotName, writeVersionFolder } from '../../../tree-files/worker/version-folder.ts';
-import { inheritOwnerCommand, moveAsideCommand } from '../../install-commands.ts';
+import { installCommand, requiredVariable } from '../../install-commands.ts';
 import type { Comparison } from './compare-copies.ts';
 
 export const incompleteFolder = (out: string): string => join(out, 'incomplete');
@@ -80,25 +80,13 @@ export async function writeRecovered(
 }
 
 function installSteps({ epoch }: CopiesPlan, folder: string): RecoveredDirectory['steps'] {
-  const required = (name: string) => `"\${${name}:?}"`;
-  const [data, logs, recovered] = [required('DATA_DIR'), required('DATA_LOG_DIR'), required('RECOVERED')];
-  const target = `${data}/${versionFolder}`;
+  const files = readdirSync(folder);
+  const bytes = files.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
   return [
     { text: messages.stepStop, command: null },
     { text: messages.stepTransfer({ folder }), command: null },
-    {
-      text: messages.stepMoveAside,
-      command: moveAsideCommand([data, logs]),
-    },
-    {
-      text: messages.stepInstall,
-      command: [
-        `[ ! -e ${target} ] && mkdir -p ${target}.new && cp ${recovered}/* ${target}.new`,
-        inheritOwnerCommand(data, `${target}.new`),
-        `mv ${target}.new ${target}`,
-      ].join(' && '),
-    },
-    { text: messages.stepMyid, command: `cat ${data}/myid` },
+    { text: messages.stepInstall, command: installCommand(files, bytes) },
+    { text: messages.stepMyid, command: `cat ${requiredVariable('DATA_DIR')}/myid` },
     { text: messages.stepStart({ zxid: hex(epoch * epochZxids) }), command: null },
   ];
 }

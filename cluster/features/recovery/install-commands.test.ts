@@ -1,0 +1,51 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { installCommand } from './install-commands.ts';
+import { writeFiles } from './testing/recording.ts';
+
+const recovered = { 'snapshot.2': Buffer.from('new'), currentEpoch: Buffer.from('2') };
+
+describe('installing recovered files', { tags: ['posix'] }, () => {
+  let root: string;
+
+  beforeEach(() => {
+    root = mkdtempSync(join(tmpdir(), 'muster-install-'));
+    writeFiles(join(root, 'zk data/version-2'), { 'snapshot.1': Buffer.from('old') });
+    writeFiles(join(root, 'zk logs/version-2'), { 'log.1': Buffer.from('old') });
+    writeFiles(join(root, 'out/version-2'), recovered);
+    writeFiles(join(root, 'truncated'), { ...recovered, 'snapshot.2': Buffer.from('n') });
+  });
+  afterEach(() => rmSync(root, { recursive: true }));
+
+  const variables = { RECOVERED: 'out/version-2', DATA_DIR: 'zk data', DATA_LOG_DIR: 'zk logs' };
+  const install = (overrides: Partial<typeof variables> = {}) =>
+    spawnSync('sh', ['-c', installCommand(Object.keys(recovered), 4)], {
+      cwd: root,
+      env: { ...process.env, ...variables, ...overrides },
+      encoding: 'utf8',
+    });
+  const list = (folder: string) => readdirSync(join(root, folder)).sort();
+
+  it.each([
+    [{ RECOVERED: 'out' }, 'out/snapshot.2'],
+    [{ RECOVERED: '' }, 'RECOVERED'],
+    [{ RECOVERED: 'truncated' }, 'wrong size'],
+    [{ DATA_DIR: 'mistyped' }, 'existing directories'],
+    [{ DATA_LOG_DIR: 'mistyped' }, 'existing directories'],
+    [{ DATA_LOG_DIR: '' }, 'DATA_LOG_DIR'],
+  ])('leaves the old files in place with %o, and succeeds after the correction', (mistake, message) => {
+    const failed = install(mistake);
+    expect(failed.status).toBeGreaterThan(0);
+    expect(failed.stderr).toContain(message);
+    expect([list('zk data/version-2'), list('zk logs/version-2')]).toEqual([['snapshot.1'], ['log.1']]);
+
+    expect(install()).toMatchObject({ status: 0, stderr: '' });
+    const movedAside = expect.stringMatching(/^version-2\.before-/);
+    expect([list('zk data'), list('zk logs')]).toEqual([['version-2', movedAside], [movedAside]]);
+    expect(list('zk data/version-2')).toEqual(['currentEpoch', 'snapshot.2']);
+    expect(readFileSync(join(root, 'zk data/version-2/snapshot.2'), 'utf8')).toBe('new');
+  });
+});
