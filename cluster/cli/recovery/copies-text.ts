@@ -147,7 +147,7 @@ export function stepsText({ folder, steps }: RecoveredDirectory): string {
     `Wrote ${folder} and read it back. To install it:`,
     ...steps.flatMap(({ text, command }, index) => [
       fitTerminal(`  ${index + 1}. ${text}`, process.stdout),
-      ...(command === null ? [] : [`       ${command}`]),
+      ...(command?.split('\n') ?? []).map((line) => `       ${line}`),
     ]),
   ].join('\n');
 }

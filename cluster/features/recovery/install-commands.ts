@@ -35,7 +35,8 @@ export function installCommand(files: readonly string[], bytes: number): string 
       `${versionFolder}.new in DATA_DIR has the wrong size. Delete it and transfer the files again.`,
     ),
     inheritOwnerCommand(data, draft),
-    moveAsideCommand([data, logs]),
+    moveAsideCommand([data]),
+    moveAsideCommand([logs]),
     `mv ${draft} ${data}/${versionFolder}`,
-  ].join(' && ');
+  ].join(' &&\n');
 }
