@@ -31,6 +31,8 @@ const causes: Readonly<Record<string, OutageCause | undefined>> = {
   Z19: 'inconsistentEpochs',
   Z20: 'damagedLog',
 };
+/** The server that has a second, independent fault. Once that fault is logged, it may rank above the drill's cause. */
+const secondFaultTargets: Readonly<Record<string, number | undefined>> = { Z10: 3 };
 /** Its result also shows that the fault works for the user that runs the tests. */
 const regularCase = 'Z16';
 
@@ -52,9 +54,13 @@ async function runUntilAlert(id: string): Promise<void> {
   await expect.poll(() => output, { timeout: 180_000 }).toContain(' alert: ');
 }
 
-async function activeCause(folder: string): Promise<OutageCause | undefined> {
+async function activeCause(
+  folder: string,
+  ignoredServer: number | undefined,
+): Promise<OutageCause | undefined> {
   const { stdout } = await home.run(['doctor', '--from', folder, '--json']);
-  const [first] = (JSON.parse(String(stdout)) as OutageDiagnosis).causes;
+  const diagnosis = JSON.parse(String(stdout)) as OutageDiagnosis;
+  const first = diagnosis.causes.find(({ member }) => member !== ignoredServer);
   return first?.state === 'active' ? first.cause : undefined;
 }
 
@@ -70,8 +76,9 @@ describe.skipIf(isZooKeeperMissing)('the doctor on the files of a drill', { time
     }, async () => {
       await runUntilAlert(id);
       const { directory } = await home.json('server', 'files', '1');
+      const folder = dirname(String(directory));
       await expect
-        .poll(() => activeCause(dirname(String(directory))), { timeout: 45_000, interval: 3_000 })
+        .poll(() => activeCause(folder, secondFaultTargets[id]), { timeout: 45_000, interval: 3_000 })
         .toBe(cause);
     });
 });
