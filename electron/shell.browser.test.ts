@@ -66,14 +66,13 @@ it('opens help, About and a native folder dialog', async () => {
 });
 
 it('runs a menu command that was chosen while the page was loading', async () => {
-  await muster.page.route(
-    '**/desktop-integration-*.js',
-    async (route) => {
-      await muster.clickMenu('settings');
-      await route.continue();
-    },
-    { times: 1 },
-  );
+  let isChosen = false;
+  // The route stays installed. If interception ends while the page is loading, other requests can hang.
+  await muster.page.route('**/desktop-integration-*.js', async (route) => {
+    if (!isChosen) await muster.clickMenu('settings');
+    isChosen = true;
+    await route.continue();
+  });
   await muster.page.reload();
   await expect.poll(() => muster.page.url()).toContain('#/settings');
 });
