@@ -113,7 +113,8 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await page.getByRole('menu').waitFor({ state: 'detached' });
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree');
+    // The menu returns the focus from a timer, after it has been removed.
+    await expect.poll(() => page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree');
     await goTo(page, '#/znodes');
   });
 });
