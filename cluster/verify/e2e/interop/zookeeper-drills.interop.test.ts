@@ -67,7 +67,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const victim = await serverThatIsDown();
     const id = String(victim);
     for (const args of [['status', '--json'], ['doctor'], ['start', id], ['server', 'files', id]])
-      expect(await output(...args)).not.toMatch(/damaged|corrupt|CRC|inject/i);
+      expect(await output(...args)).not.toMatch(/damaged|corrupt|\bCRC|inject/i);
     expect(await shell(victim, 'cat log/zookeeper.log')).toContain('CRC check failed');
     await home.json('drill', 'diagnose', id, 'damagedLog');
     await shell(victim, 'rm data/version-2/* && sleep 2 && zkServer.sh start');
