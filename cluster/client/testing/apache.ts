@@ -2,12 +2,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatServer } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { freePorts } from '../../control/supervisor/testing/free-ports.ts';
 
 /** The manifest of Debian's jar lists its dependencies. */
 export const zookeeperJar = '/usr/share/java/zookeeper.jar';
@@ -240,16 +241,4 @@ function isExecutable(file: string): boolean {
     // Missing or not executable.
     return false;
   }
-}
-
-/** Returns distinct free ports without reserving them. */
-export async function freePorts(count: number): Promise<number[]> {
-  const listeners = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(listeners.map((listener) => once(listener, 'listening')));
-  const ports = listeners.map((listener) => {
-    const address = listener.address();
-    return address !== null && typeof address === 'object' ? address.port : 0;
-  });
-  await Promise.all(listeners.map((listener) => once(listener.close(), 'close')));
-  return ports;
 }

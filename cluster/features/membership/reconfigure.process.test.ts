@@ -2,8 +2,8 @@ import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { planPorts } from '../../control/supervisor/ports.ts';
 import { fakeMemberModule } from '../../control/supervisor/testing/fake-member.js';
+import { freePorts } from '../../control/supervisor/testing/free-ports.ts';
 import { TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
 import { reconfigure } from './reconfigure.ts';
 
@@ -13,7 +13,7 @@ afterEach(() => ensembles.cleanUp());
 const emptyPlan = { leaving: [], promoted: [], joining: [] };
 
 async function joiningMember(member: number, role: 'participant' | 'observer') {
-  const [clientPort = 0, peerPort = 0] = (await planPorts([0, 0])) ?? [];
+  const [clientPort = 0, peerPort = 0] = await freePorts(2);
   return { member, clientPort, peerPort, role };
 }
 

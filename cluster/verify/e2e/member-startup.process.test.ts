@@ -8,7 +8,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import { allSafeguards } from '../../api/faults.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { clusterId, memberId } from '../../base/ids.ts';
-import { planPorts } from '../../control/supervisor/ports.ts';
+import { freePorts } from '../../control/supervisor/testing/free-ports.ts';
 import { eventually } from '../../control/supervisor/testing/test-ensemble.ts';
 import { noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import { memberExitCodes } from '../../engine/member/exit-codes.ts';
@@ -113,7 +113,7 @@ function launch(): { readonly child: ChildProcess; readonly messages: MemberMess
 async function configure(directory: MemberConfiguration['directory']): Promise<MemberConfiguration> {
   const folder = mkdtempSync(join(tmpdir(), 'muster-member-'));
   folders.push(folder);
-  const [clientPort = 0, peerPort = 0] = (await planPorts([0, 0])) ?? [];
+  const [clientPort = 0, peerPort = 0] = await freePorts(2);
   return {
     engine: 'raft',
     clusterId: 1,

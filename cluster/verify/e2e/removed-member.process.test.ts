@@ -8,7 +8,7 @@ import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { allSafeguards } from '../../api/faults.ts';
 import { readEnsembleFile } from '../../control/supervisor/ensemble-file.ts';
-import { planPorts } from '../../control/supervisor/ports.ts';
+import { freePorts } from '../../control/supervisor/testing/free-ports.ts';
 import { slowElectionTiming, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
 import { noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import { memberExitCodes } from '../../engine/member/exit-codes.ts';
@@ -42,7 +42,7 @@ it('exits without causing an election when its former peers report that it was r
   expect(removed).toMatchObject({ ok: true, value: { state: 'done' } });
   const { term } = supervisor.view();
 
-  const [clientPort = 0] = (await planPorts([0])) ?? [];
+  const [clientPort = 0] = await freePorts(1);
   const { clusterId, secret, settings, members } = record.value;
   const configuration: MemberConfiguration = {
     engine: 'raft',

@@ -12,10 +12,10 @@ import {
   type ApacheEnsemble,
   findApache,
   fourLetterWord,
-  freePorts,
   startApacheEnsemble,
 } from '../../../client/testing/apache.ts';
 import { selectedRelease } from '../../../client/testing/selected-release.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import { type ConnectionSecrets, openTarget } from '../connection-target.ts';
 import { runAdminCommand } from '../monitoring/admin-server.ts';
 import { openEnsemble } from '../testing/open-ensemble.ts';

@@ -1,4 +1,5 @@
 /** One outage of a real ensemble, in order. */
+
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createZkClient, openAcl } from '../../../client/client.ts';
@@ -6,10 +7,10 @@ import {
   type ApacheEnsemble,
   type ApacheServer,
   findApache,
-  freePorts,
   startApacheEnsemble,
 } from '../../../client/testing/apache.ts';
 import { selectedRelease } from '../../../client/testing/selected-release.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import { RemoteEnsemble } from '../remote-ensemble.ts';
 import { testConnection } from '../testing/word-server.ts';
 

@@ -1,16 +1,18 @@
 /** `wal verify` and backups must agree with what a real ZooKeeper server does with the same files. */
+
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { conditionOf } from '../../../cli/shared/server-files-text.ts';
-import { freePorts, quickStartFlags } from '../../../client/testing/apache.ts';
+import { quickStartFlags } from '../../../client/testing/apache.ts';
 import { hostContext, stateFolder } from '../../../control/console-server/state-folder.ts';
 import { findInstallation } from '../../../control/drivers/zookeeper/installation.ts';
 import {
   listDataFiles,
   type ServerDirectories,
 } from '../../../control/drivers/zookeeper-files/data-files.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { takeBackupJob } from '../../../features/backups/worker/backup-jobs.ts';
 import { recordBytesMax } from '../../../features/recovery/known-server.ts';

@@ -14,7 +14,7 @@ import {
   startApacheEnsemble,
 } from '../../../client/testing/apache.ts';
 import { expectSuccess } from '../../../client/testing/outcomes.ts';
-import { planPorts } from '../../../control/supervisor/ports.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import { TestEnsembles } from '../../../control/supervisor/testing/test-ensemble.ts';
 
 const apache = findApache();
@@ -79,7 +79,7 @@ describe.skipIf(!apache.ok)(title, () => {
   const clients: ZkClient[] = [];
 
   beforeAll(async () => {
-    [apacheAdminPort = 0] = (await planPorts([0])) ?? [];
+    [apacheAdminPort = 0] = await freePorts(1);
     zookeeper = await startApacheEnsemble({
       members: 1,
       tickMs: 2_000,

@@ -9,7 +9,7 @@ import { ensembleView } from '../../../api/ensemble.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { readProperties, withProperty } from '../../../control/drivers/zookeeper/properties.ts';
 import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
-import { planPorts } from '../../../control/supervisor/ports.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 import { MusterHome } from '../testing/muster-process.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';
@@ -79,7 +79,7 @@ describe.skipIf(isZooKeeperMissing)('a server whose zoo.cfg was edited by hand',
   });
 
   it('listens on loopback at the client port in its server line, and can run the AdminServer', async () => {
-    const [port] = (await planPorts([0])) ?? [];
+    const [port] = await freePorts(1);
     assert(port !== undefined);
     const line = `${directory.readConfiguration().get('server.1')};${port}`;
     const edits = {

@@ -9,8 +9,8 @@ import { repositoryRoot } from '../../../../../build/make.js';
 import { cutLinks, noMemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
 import { childProcessSpawn } from '../../../supervisor/child-process-spawn.ts';
 import { proxyFiles } from '../../../supervisor/data-folder.ts';
-import { planPorts } from '../../../supervisor/ports.ts';
 import { runningProcess } from '../../../supervisor/process-record.ts';
+import { freePorts } from '../../../supervisor/testing/free-ports.ts';
 import { eventually } from '../../../supervisor/testing/test-ensemble.ts';
 import { ProxyProcess } from './proxy-process.ts';
 
@@ -22,7 +22,7 @@ let proxies: ProxyProcess;
 
 beforeEach(async () => {
   dataFolder = mkdtempSync(join(tmpdir(), 'muster-proxies-'));
-  const planned = (await planPorts(names.map(() => 0))) ?? [];
+  const planned = await freePorts(names.length);
   ports = Object.fromEntries(names.map((name, index) => [name, planned[index] ?? 0]));
   proxies = createProxies(join(repositoryRoot, 'dist/node/member.js'));
 });

@@ -3,7 +3,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { fault } from '../../../../api/faults.ts';
 import { effectiveFaults } from '../../../../engine/fault-injection/effective-faults.ts';
-import { planPorts } from '../../../supervisor/ports.ts';
+import { freePorts } from '../../../supervisor/testing/free-ports.ts';
 import { eventually } from '../../../supervisor/testing/test-ensemble.ts';
 import { ServerPorts } from '../server-ports.ts';
 import { ServerNetwork } from './server-network.ts';
@@ -35,7 +35,7 @@ class End {
 }
 
 beforeEach(async () => {
-  const planned = (await planPorts(names.map(() => 0))) ?? [];
+  const planned = await freePorts(names.length);
   ports = Object.fromEntries(names.map((name, index) => [name, planned[index] ?? 0]));
   [accepted, opened] = [[], []];
   servers = ['2 quorum', '2 election', '2 client'].map((name) =>

@@ -1,11 +1,12 @@
 /** A real sshd on loopback with generated keys. No file in `~/.ssh` or `/etc/ssh` is read. */
+
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { vi } from 'vitest';
-import { freePorts } from '../../../../client/testing/apache.ts';
+import { freePorts } from '../../../../control/supervisor/testing/free-ports.ts';
 
 const sshd = '/usr/sbin/sshd';
 const ssh = '/usr/bin/ssh';
