@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { clusterId, incarnation, type MemberId, memberId } from '../../../base/ids.ts';
 import { Scope } from '../../../base/scope.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../base/utf8.ts';
+import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import type { Network } from '../../ports/network.ts';
 import { FixedReader } from '../fixed-reader.ts';
 import {
@@ -80,10 +81,7 @@ export async function startPair(identity: Partial<PeerCredentials> = {}): Promis
 }
 
 export async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
+  const [port = 0] = await freePorts(1);
   return port;
 }
 
