@@ -172,3 +172,19 @@ it('warns that the value may be stale without quorum', async () => {
   );
   screen.getByText(/This znode may be out of date/);
 });
+
+it('compares different znodes when one is open in two panes', async () => {
+  for (const name of ['blue', 'green']) scripted.server.znodes.write(`/app/${name}`, name);
+  await open('#/znodes/app/blue?beside=/app/blue&beside=/app/green');
+  const paneTitles = within(screen.getByRole('list', { name: 'Open panes' })).getAllByTitle(/^\/app/);
+  const comparisons = ['blue to /app/green', 'blue to /app/green', 'green to /app/blue'];
+  for (const [index, title] of paneTitles.entries()) {
+    fireEvent.click(title);
+    const pane = within(screen.getByRole('region', { name: `Pane ${index + 1}: ${title.title}` }));
+    fireEvent.mouseDown(await pane.findByRole('tab', { name: 'Diff' }));
+    const difference = await pane.findByRole('region', { name: /^Diff from/ });
+    expect(difference.getAttribute('aria-label')).toBe(`Diff from /app/${comparisons[index]}`);
+    expect(pane.queryByRole('combobox', { name: 'Compare with' })).toBeNull();
+  }
+  expect(paneTitles).toHaveLength(3);
+});

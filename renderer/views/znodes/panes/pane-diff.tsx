@@ -13,14 +13,15 @@ import { Message } from '../../../ui/message.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { useDecodedValue } from '../value/use-decoded-value.ts';
-import { usePane } from './pane-context.tsx';
 
 export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
-  const { index } = usePane();
   const panes = useSelect((state) => state.selection.panes);
   const [selected, setSelected] = useState<string | null>(null);
-  const others = panes.filter((_, otherIndex) => otherIndex !== index).map(({ znode }) => znode);
+  // A pinned znode is open in two panes. It is compared with itself only if no other znode is open.
+  const znodes = new Map(panes.map(({ znode }) => [pathOf(znode), znode]));
+  if (znodes.size > 1) znodes.delete(value.path);
+  const others = [...znodes.values()];
   const other = others.find((znode) => pathOf(znode) === selected) ?? others[0];
   if (other === undefined) return null;
   const path = pathOf(other) ?? '/';
