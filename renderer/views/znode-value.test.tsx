@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, render, screen, within } from '@testing-librar
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { ZnodeHistory } from '../../cluster/api/commands/znode-commands.ts';
 import { decodeBytes, encodeBytes, utf8Bytes } from '../format/bytes.ts';
-import { noon } from '../store/testing/samples.ts';
+import { noon, sampleStat } from '../store/testing/samples.ts';
 import { typeIntoEditor } from '../ui/testing/type-into-editor.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 
@@ -187,4 +187,24 @@ it('compares different znodes when one is open in two panes', async () => {
     expect(pane.queryByRole('combobox', { name: 'Compare with' })).toBeNull();
   }
   expect(paneTitles).toHaveLength(3);
+});
+
+it('removes identical ACL entries from the table when the ACL changes', async () => {
+  const showAcl = (...ids: readonly string[]) =>
+    scripted.server.responses.set('znode.acl', {
+      path: '/app',
+      stat: sampleStat(),
+      acl: ids.map((id) => ({ scheme: 'digest', id, permissions: 1 })),
+    });
+  const identities = () => screen.getAllByRole('cell', { name: /^digest:/ }).map((cell) => cell.textContent);
+  // The server masks the hashes, so two passwords of one user give the same entry.
+  showAcl('app:x', 'app:x');
+  await open('#/znodes/app');
+  await click('ACL', 'tab');
+  await expect.poll(identities).toEqual(['digest:app:x', 'digest:app:x']);
+  showAcl('backup:x');
+  // A reconnect reads the ACL again without waiting for the next poll.
+  await scripted.updateServer((server) => server.disconnectAll(1006));
+  await scripted.advance(5_000);
+  expect(identities()).toEqual(['digest:backup:x']);
 });

@@ -249,7 +249,9 @@ export class ScriptedServer {
       case 'znode.get':
         return this.znodes.get(commands[name].input.parse(input).path);
       case 'znode.acl':
-        return this.znodes.acl(commands[name].input.parse(input).path);
+        return this.responses.has(name)
+          ? ok(this.responses.get(name))
+          : this.znodes.acl(commands[name].input.parse(input).path);
       case 'znode.children':
         return this.znodes.children(commands[name].input.parse(input));
       case 'tree.children':

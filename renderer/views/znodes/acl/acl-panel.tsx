@@ -90,8 +90,9 @@ function AclTable({ acl }: { readonly acl: readonly ZnodeAcl[] }) {
         </tr>
       </thead>
       <tbody>
-        {acl.map(({ scheme, id, permissions }) => (
-          <tr key={`${scheme}:${id} ${permissions}`} className="border-b border-line align-top">
+        {acl.map(({ scheme, id, permissions }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: entries can be identical, as masked digests are.
+          <tr key={index} className="border-b border-line align-top">
             <td className="py-1.5 pr-3 font-mono text-xs break-all">{`${scheme}:${id}`}</td>
             <td className="py-1.5">
               <span className="flex flex-wrap gap-1">
