@@ -4,7 +4,7 @@ import type { CommandName } from '../../cluster/api/commands.ts';
 import { isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Store } from '../store/store.ts';
 
-/** How long a remembered approval remember. */
+/** How long a remembered approval lasts. */
 const approvalDurationMs = 5 * 60_000;
 
 export class WriteGuard {

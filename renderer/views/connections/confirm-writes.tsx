@@ -43,8 +43,9 @@ function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] })
       <div className="flex flex-col items-start gap-3">
         {connection !== null && <EnvironmentTag environment={connection.environment} />}
         <ul className="w-full font-medium break-all">
-          {writes.slice(0, listedMax).map((write) => (
-            <li key={`${write.command} ${write.path}`}>{describeWrite(t, write)}</li>
+          {writes.slice(0, listedMax).map((write, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: writes can be identical, and are only appended.
+            <li key={index}>{describeWrite(t, write)}</li>
           ))}
           {more > 0 && <li className="font-normal text-ink-3">{t('delete.andMore', { count: more })}</li>}
         </ul>
