@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { textIn } from '../../api/drills.ts';
 import { fail, ok } from '../../base/result.ts';
-import { doctorText } from '../ensemble/doctor.ts';
+import { doctorText } from '../ensemble/doctor-findings.ts';
 import { type InstanceOptions, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { addDiagnoseCommand } from './diagnose.ts';
