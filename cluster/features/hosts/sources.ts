@@ -74,7 +74,9 @@ export function formatSource(source: Source): string {
   return `${scheme}://${address.join('')}${query && `?${query}`}`;
 }
 
-const serverOf = (source: string) => source.replace(/^ssh:\/\/[^/]*@/, 'ssh://').replace(/\/?(?:\?.*)?$/, '');
+export const withoutLogin = (source: string): string => source.replace(/^ssh:\/\/[^/]*@/, 'ssh://');
+
+const serverOf = (source: string) => withoutLogin(source).replace(/\/?(?:\?.*)?$/, '');
 
 /** Another login or other parameters can reach the same server. */
 export const mayShareServer = (sources: readonly string[], others: readonly string[] = []): boolean =>

@@ -1,4 +1,5 @@
 /** The folders that hold backups of remote clusters, and an index of them in Muster's home. All functions throw system errors. */
+
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
@@ -8,6 +9,7 @@ import { readJson } from '../../control/supervisor/read-json.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';
 import { syncFolder } from '../../engine/runtime/durable-file.ts';
 import { errorText } from '../../i18n/error.ts';
+import { withoutLogin } from '../hosts/sources.ts';
 import { shortId } from '../repair/losses.ts';
 import { readBackupHeader } from '../tree-files/backup-format.ts';
 import { incompleteText } from '../tree-files/incomplete-tree.ts';
@@ -22,7 +24,6 @@ const indexEntry = z.object({
 type IndexEntry = z.infer<typeof indexEntry>;
 
 const indexFolder = (home: string) => join(home, 'backups', 'index');
-const withoutLogin = (key: string) => key.replace(/^ssh:\/\/[^/]*@/, 'ssh://');
 
 export const clusterIdOf = (keys: readonly string[]): string => shortId(...keys.map(withoutLogin).sort());
 
