@@ -5,10 +5,14 @@ import { wrap } from './shared/wrap.ts';
 
 export const helpWidthMax = 100;
 
+/** Each description has its own line, because `muster` is replaced by a longer command in a source checkout. */
 const examples = `Examples:
-  $ muster drill run D01                                Practise: take the first drill
-  $ muster connect zk-1:2181,zk-2:2181,zk-3:2181        Inspect: open your cluster in the console
-  $ muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3     Recover: repair it, one phase at a time
+  Practise: take the first drill
+    $ muster drill run D01
+  Inspect: open your cluster in the console
+    $ muster connect zk-1:2181,zk-2:2181,zk-3:2181
+  Recover: repair it, one phase at a time
+    $ muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3
 `;
 
 /** `heal` and `repair` are listed under `fault`. */
