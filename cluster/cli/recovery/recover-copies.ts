@@ -39,7 +39,9 @@ export function recoverCopies(options: CopiesOptions): Promise<void> {
   return withScanner(options, async (reading) => {
     if (out !== undefined) checkOutput(out, paths);
     if (file !== undefined) checkOutside(file, paths);
-    const comparison = await compareCopies(await scanPaths(paths, reading), selectionOf(options));
+    const selection = selectionOf(options);
+    const scan = await scanPaths(paths, { ...reading, needsLatestTree: selection.limit === null });
+    const comparison = await compareCopies(scan, selection);
     const { view } = comparison;
     const plan =
       out !== undefined && (confirm !== null || view.plan?.isComplete)

@@ -82,6 +82,13 @@ async function runTask(
 
 export function compareIncidentJob({ paths, survivor, ...options }: JobInput<Compare>): JobOutcome<Compare> {
   return catchFileErrors(async () =>
-    ok((await compareCopies(await scanPaths(paths, options), { survivor, limit: null })).view),
+    ok(
+      (
+        await compareCopies(await scanPaths(paths, { ...options, needsLatestTree: true }), {
+          survivor,
+          limit: null,
+        })
+      ).view,
+    ),
   );
 }

@@ -84,7 +84,7 @@ async function checkRecovery(
     : 0;
   if (last <= shared) return 'otherHistory';
 
-  const scan = await scanPaths([folder], { temporaryFolder: folder });
+  const scan = await scanPaths([folder], { temporaryFolder: folder, needsLatestTree: true });
   const first = await compareCopies(scan, latestState);
   if (isDiverged) expect(first.view.plan?.isComplete, 'a divergence is reported').not.toBe(true);
   const newest = first.view.copies.filter((_, index) => own.includes(copies[index] as DamagedCopy));

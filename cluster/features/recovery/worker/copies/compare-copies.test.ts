@@ -103,6 +103,15 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', { tags: 
     });
   });
 
+  it('use a preloaded tree for one replay only', async () => {
+    const folder = writeServers(temporaryFolder(), [stages.final[0], stages.final[0]]);
+    const scan = await scanPaths([folder], { temporaryFolder: temporaryFolder(), needsLatestTree: true });
+    const [preloaded] = await Promise.all(scan.preloaded.values());
+    const [first, second] = [await compareCopies(scan, latestState), await compareCopies(scan, latestState)];
+    expect([first, second].map((it) => flatten(it.tree.imported))).toEqual([tree, tree]);
+    expect([first, second].map((it) => it.tree.imported === preloaded)).toEqual([true, false]);
+  });
+
   it.each(['currentEpoch', 'acceptedEpoch'])('are damaged if a low %s prevents the start', async (file) => {
     const [one, ...others] = stages.final;
     expect(await compare([{ ...one, [file]: Buffer.from('0') }, ...others])).toMatchObject({

@@ -7,17 +7,15 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { CopiesPlan } from '../../../../api/data-copies.ts';
 import type { IndexRange } from '../../../../api/log.ts';
 import { clipRanges, countIndexes, epochOf, subtractRanges } from '../../../../api/log-ranges.ts';
-import { withFileContext } from '../../../../control/jobs/unusable-file.ts';
-import { ImportedTree } from '../../../../zookeeper-files/format/imported-tree.ts';
+import type { ImportedTree } from '../../../../zookeeper-files/format/imported-tree.ts';
 import { PartialTree } from '../../../../zookeeper-files/format/partial-tree.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
-import { checkTreeBytes, memoryCheck } from '../../../../zookeeper-files/tree/memory-limit.ts';
-import { emptyTree, readBase } from '../../../../zookeeper-files/tree/server-tree.ts';
+import { memoryCheck } from '../../../../zookeeper-files/tree/memory-limit.ts';
+import { emptyTree } from '../../../../zookeeper-files/tree/server-tree.ts';
 import { compareDigest, TreeReplay } from '../../../../zookeeper-files/tree/tree-replay.ts';
 import { transactionsPerTurn } from './merge-logs.ts';
 import { readRuns } from './read-runs.ts';
-import type { Scan, Snapshot } from './scan-copies.ts';
-import { originalPath } from './scan-copies.ts';
+import { loadSnapshot, originalPath, type Scan, type Snapshot } from './scan-copies.ts';
 import { type History, rangesOfRuns } from './trace-history.ts';
 
 /** Null stands for the empty tree. */
@@ -62,26 +60,23 @@ interface ReplayScope {
 }
 
 async function loadBase(
-  { onProgress }: Scan,
+  { onProgress, preloaded }: Scan,
   { runs }: History,
-  base: Snapshot,
+  base: Base,
   { target, only }: ReplayScope,
 ): Promise<ImportedTree> {
-  const file = originalPath(base);
-  const imported = new (only === undefined ? ImportedTree : PartialTree)(memoryCheck(file));
-  if (imported instanceof PartialTree) {
-    for (const path of only ?? []) imported.keepWithChildren(path);
-    for (const { scanner } of readRuns(runs, { from: base.start, to: target })) {
-      imported.keepFor(scanner.txn().change);
-      if (scanner.zxid % transactionsPerTurn === 0) await nextTurn();
-    }
-  } else {
-    checkTreeBytes(file, base.treeBytes);
-    imported.tree.reserve(base.znodes);
+  const loaded = base === null ? undefined : preloaded.get(base.path);
+  // A replay modifies its tree, and an unused tree would occupy memory.
+  preloaded.clear();
+  if (base === null) return emptyTree();
+  if (only === undefined) return loaded ?? loadSnapshot(base, onProgress);
+  const partial = new PartialTree(memoryCheck(originalPath(base)));
+  for (const path of only) partial.keepWithChildren(path);
+  for (const { scanner } of readRuns(runs, { from: base.start, to: target })) {
+    partial.keepFor(scanner.txn().change);
+    if (scanner.zxid % transactionsPerTurn === 0) await nextTurn();
   }
-  const onRead = (bytes: number) => onProgress({ step: 'loading', fraction: bytes / base.sizeBytes });
-  await withFileContext(base.path, () => readBase(base.path, imported, onRead));
-  return imported;
+  return loadSnapshot(base, onProgress, partial);
 }
 
 export const replayHistory = (scan: Scan, history: History, base: Base, target: number): Promise<Replay> =>
@@ -94,7 +89,7 @@ export async function replayInScope(
   scope: ReplayScope,
 ): Promise<Replay> {
   const { target } = scope;
-  const imported = base === null ? emptyTree() : await loadBase(scan, history, base, scope);
+  const imported = await loadBase(scan, history, base, scope);
   scan.onProgress({ step: 'replaying', fraction: null });
   const fuzzyEnd = base?.last ?? 0;
   let start = base?.start ?? 0;

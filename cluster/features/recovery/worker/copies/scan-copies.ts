@@ -6,11 +6,14 @@ import { Refusal, UnusableFile, withFileContext } from '../../../../control/jobs
 import type { SnapshotDigest } from '../../../../engine/store/snapshot-file/file-reader.ts';
 import { type DisplayText, joinText } from '../../../../i18n/message.ts';
 import { copiesErrors, copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { ImportedTree } from '../../../../zookeeper-files/format/imported-tree.ts';
+import type { PartialTree } from '../../../../zookeeper-files/format/partial-tree.ts';
 import type { CollectOptions } from '../../../../zookeeper-files/input/collect-files.ts';
 import { type Copy, type CopyFile, listUnread } from '../../../../zookeeper-files/input/group-copies.ts';
 import { resolveCopies } from '../../../../zookeeper-files/input/resolve-paths.ts';
 import { checkFile, prefetch } from '../../../../zookeeper-files/tree/file-checks.ts';
-import { checkTreeBytes } from '../../../../zookeeper-files/tree/memory-limit.ts';
+import { checkTreeBytes, memoryCheck } from '../../../../zookeeper-files/tree/memory-limit.ts';
+import { readBase } from '../../../../zookeeper-files/tree/server-tree.ts';
 import type { SnapshotSummary, Stamp } from '../../../../zookeeper-files/tree/snapshot-summary.ts';
 import { readBackupHeader } from '../../../tree-files/backup-format.ts';
 import { incompleteText } from '../../../tree-files/incomplete-tree.ts';
@@ -43,21 +46,35 @@ export interface Scan {
   readonly snapshots: readonly Snapshot[];
   readonly invalidSnapshots: readonly InvalidSnapshot[];
   readonly onProgress: NonNullable<CollectOptions['onProgress']>;
+  /** By path: the tree of at most one snapshot, or the failure to load it. The first replay removes it. */
+  readonly preloaded: Map<string, Promise<ImportedTree>>;
+}
+
+interface ScanOptions extends Pick<CollectOptions, 'onProgress'> {
+  /** The newest snapshot is then loaded while other threads check the rest. */
+  readonly needsLatestTree?: boolean;
 }
 
 /** For a command that needs the whole tree. Throws `Refusal`, `UnusableFile` and system errors. */
-export async function scanPaths(paths: readonly string[], options: CollectOptions): Promise<Scan> {
+export async function scanPaths(
+  paths: readonly string[],
+  options: CollectOptions & ScanOptions,
+): Promise<Scan> {
   return scanCopies(checkMemory(await resolveCopies(paths, options)), options);
 }
 
 /** Refuses before any file is read, because a tree needs about as much memory as its snapshot has bytes, or more. */
 export function checkMemory(copies: readonly Copy[]): readonly Copy[] {
-  const [newest] = copies
-    .flatMap((copy) => copy.snapshots.map((file) => ({ ...file, copy })))
-    .sort((a, b) => b.zxid - a.zxid);
+  const newest = newestSnapshot(copies);
   if (newest !== undefined) checkTreeBytes(originalPath(newest), statSync(newest.path).size);
   return copies;
 }
+
+const newestSnapshot = (copies: readonly Copy[]) =>
+  copies
+    .flatMap((copy) => copy.snapshots.map((file) => ({ ...file, copy })))
+    .sort((a, b) => b.zxid - a.zxid)
+    .at(0);
 
 /** The path of an extracted file is temporary. */
 export const originalPath = ({ copy, file, path }: CopyFile & { readonly copy: Copy }): string =>
@@ -65,7 +82,7 @@ export const originalPath = ({ copy, file, path }: CopyFile & { readonly copy: C
 
 export async function scanCopies(
   copies: readonly Copy[],
-  { onProgress = () => undefined }: Pick<CollectOptions, 'onProgress'>,
+  { onProgress = () => undefined, needsLatestTree = false }: ScanOptions,
 ): Promise<Scan> {
   const sizeOf = ({ path }: CopyFile) => statSync(path).size;
   const total = copies
@@ -74,8 +91,17 @@ export async function scanCopies(
   const snapshots: Snapshot[] = [];
   const invalidSnapshots: InvalidSnapshot[] = [];
   let done = 0;
-  // The first one is not worth the start of a thread.
-  prefetch(copies.flatMap((copy) => copy.snapshots.map(({ path }) => ['snapshot', path] as const)).slice(1));
+  const paths = copies.flatMap((copy) => copy.snapshots.map(({ path }) => path));
+  const newest = needsLatestTree ? newestSnapshot(copies) : undefined;
+  // This thread starts with one of them at once.
+  prefetch(paths.filter((path) => path !== (newest?.path ?? paths[0])).map((path) => ['snapshot', path]));
+  const preloaded: Scan['preloaded'] = new Map();
+  if (newest !== undefined) {
+    const loading = scanSnapshot(newest.copy, newest).then((snapshot) => loadSnapshot(snapshot, onProgress));
+    preloaded.set(newest.path, loading);
+    // A failure matters only if this snapshot becomes the base of a replay, which then throws it.
+    await Promise.allSettled([loading]);
+  }
   for (const copy of copies)
     for (const file of copy.snapshots) {
       onProgress({ step: 'reading', fraction: done / total });
@@ -106,7 +132,24 @@ export async function scanCopies(
     ];
     throw new Refusal({ ...copiesErrors.noData(), meaning: joinText(problems, '\n') });
   }
-  return { copies, logs, runs, snapshots, invalidSnapshots, onProgress };
+  return { copies, logs, runs, snapshots, invalidSnapshots, onProgress, preloaded };
+}
+
+/** Loads the whole tree, unless `partial` is given. Throws `Refusal` and `UnusableFile`. */
+export async function loadSnapshot(
+  snapshot: Snapshot,
+  onProgress: Scan['onProgress'],
+  partial?: PartialTree,
+): Promise<ImportedTree> {
+  const file = originalPath(snapshot);
+  const imported = partial ?? new ImportedTree(memoryCheck(file));
+  if (partial === undefined) {
+    checkTreeBytes(file, snapshot.treeBytes);
+    imported.tree.reserve(snapshot.znodes);
+  }
+  const onRead = (bytes: number) => onProgress({ step: 'loading', fraction: bytes / snapshot.sizeBytes });
+  await withFileContext(snapshot.path, () => readBase(snapshot.path, imported, onRead));
+  return imported;
 }
 
 async function scanSnapshot(copy: Copy, file: CopyFile): Promise<Snapshot> {
