@@ -70,8 +70,8 @@ export async function startWorkload(drill: Drill, context: StartupContext): Prom
     if (!elected.ok) return apiErrorText(elected.error);
     await until(isHealthy);
   }
-  // A ZooKeeper follower that rejoins under load can log transactions twice, and then reports `highestZxid`
-  // errors at its next start. A distraction therefore precedes all writes.
+  // A follower that rejoins under load can fail to synchronize (ZOOKEEPER-4394) and log the same transactions again.
+  // It reports `highestZxid` errors at its next start. A distraction therefore precedes all writes.
   const distractionProblem = await runCommands(context.distraction);
   if (distractionProblem !== null) return distractionProblem;
   if (context.treeFile !== null && !isOver()) {
