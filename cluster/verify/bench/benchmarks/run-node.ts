@@ -5,6 +5,8 @@ import { reportUsage } from '../usage.ts';
 export function runNode(args: readonly string[]) {
   const startedMs = performance.now();
   const { stdout, stderr, error } = spawnSync(process.execPath, ['--import', reportUsage, ...args], {
+    // Node reads these certificates at every start, and most users have none.
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: '' },
     encoding: 'utf8',
     maxBuffer: 2 ** 28,
     timeout: 3_600_000,
