@@ -82,25 +82,28 @@ function planId(facts: Iterable<string>): string {
 
 export class DifferenceCounter {
   readonly #counts = { added: 0, changed: 0, removed: 0, unchanged: 0, kept: 0, skipped: 0 };
-  readonly #listed: TreeDifference['listed'] = [];
-  readonly #listedFirst: TreeDifference['listed'] = [];
+  readonly #listed: Record<'first' | 'other' | 'skipped', TreeDifference['listed']> = {
+    first: [],
+    other: [],
+    skipped: [],
+  };
   readonly #first: MergeStep['what'] | null;
 
-  /** The differences of the kind `first` precede the others, so that the limit does not hide them. */
+  /** The differences of the kind `first` precede the others, and skipped znodes follow, so that the limit hides the least important. */
   constructor(first: MergeStep['what'] | null = null) {
     this.#first = first;
   }
 
   add(path: string, what: MergeStep['what']): void {
     this.#counts[what] += 1;
-    const list = what === this.#first ? this.#listedFirst : this.#listed;
+    const list = this.#listed[what === this.#first ? 'first' : what === 'skipped' ? what : 'other'];
     if (what !== 'unchanged' && list.length < differencesListedMax) list.push({ path, what });
   }
 
   get difference(): TreeDifference {
     return {
       ...this.#counts,
-      listed: [...this.#listedFirst, ...this.#listed].slice(0, differencesListedMax),
+      listed: Object.values(this.#listed).flat().slice(0, differencesListedMax),
     };
   }
 }
