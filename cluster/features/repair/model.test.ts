@@ -19,6 +19,9 @@ it('repairs 100,000 states of the model', { tags: ['exhaustive'], timeout: 1_800
 
 it('does not stop and start the same quorum forever', () => checkStates(1, 72_064_887));
 
+it('does not replace a damaged log that was restored after the collection', () =>
+  checkStates(1, 163_998_263));
+
 it.each(flaws)('finds a lost write with the flaw %s', { tags: ['slow'] }, async (flaw) => {
   let outcome = '';
   for (let seed = 0; seed < 20_000 && outcome !== 'lost'; seed += 1)

@@ -14,6 +14,7 @@ import {
   writeEvidence,
 } from '../diagnosis/testing/outages.ts';
 import type { DiagnosisOptions } from '../diagnosis/worker/diagnose.ts';
+import { filesNamed } from '../recovery/testing/damage-copies.ts';
 import { type Files as DataFiles, storedRecording } from '../recovery/testing/recording.ts';
 
 const { stages } = storedRecording('3.9.3');
@@ -135,6 +136,18 @@ describe('the smallest safe repair', () => {
     expect(first.plan?.steps.map(({ command }) => command).join()).not.toContain('--confirm');
     const confirmed = id && (await diagnoseFiles(collected(servers), { ...options, confirm: [id] }));
     expect(confirmed ? `confirmed ${outline(confirmed)}` : outline(first)).toBe(expected);
+  });
+
+  it('checks the content of an older log before it clears a server, if that log is damaged', async () => {
+    const [[name = '', intact = Buffer.alloc(0)] = []] = filesNamed(complete, 'log');
+    const corrupt = Buffer.from(intact).fill('X', 100, 110);
+    const clearing = async (log: Buffer) =>
+      commandOf(
+        await diagnoseFiles(collected([...serving(complete), { files: { ...damaged, [name]: log } }])),
+        'clear',
+      );
+    expect(await clearing(corrupt)).toContain(name);
+    expect(await clearing(intact)).not.toContain(name);
   });
 
   it('raises currentEpoch only to that of the server’s own data, and keeps acceptedEpoch', async () => {

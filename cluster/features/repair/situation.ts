@@ -23,7 +23,7 @@ export interface Difference {
 export interface Listing {
   /** The snapshots and logs. */
   readonly names: readonly string[];
-  /** The SHA-256 of the files that ZooKeeper changes in place: the epoch files and the newest logs. */
+  /** The SHA-256 of the files that may change in place: the epoch files, and the newest and the damaged logs. */
   readonly checksums: Readonly<Record<string, string>>;
 }
 

@@ -89,7 +89,7 @@ export async function describeData(
     misplaced: misplacedIn(found),
     listing: {
       names: [...copy.snapshots, ...copy.logs].map((it) => it.file),
-      checksums: server === undefined ? {} : await checksumsOf(copy),
+      checksums: server === undefined ? {} : await checksumsOf(copy, compared),
     },
     isLoadable:
       survey === null
@@ -202,14 +202,19 @@ const hasStrayFiles = (found: FoundCopy, evidence: Evidence): boolean =>
   unreadFiles(found, evidence).some(({ file }) => isPatchedLog(file)) ||
   strayFiles(found, 'log').length + strayFiles(found, 'snapshot').length > 0;
 
-/** A server appends to its newest log, and truncates the one before it if the newest holds nothing that is committed. */
-function changeableFiles({ logs, files }: Copy) {
+/**
+ * A server appends to its newest log, and truncates the one before it if the newest holds nothing that is committed.
+ * An operator may replace a damaged log with an intact one.
+ */
+function changeableFiles({ logs, files }: Copy, compared?: Compared) {
   const epochs = files
     .filter(({ file }) => file.endsWith('Epoch'))
     .sort(
       (a, b) => Number(a.folder.endsWith('/data/version-2')) - Number(b.folder.endsWith('/data/version-2')),
     );
-  return [...epochs, ...logs.filter(({ file: name }) => /^log\.\w+$/.test(name)).slice(-2)];
+  const plain = logs.filter(({ file }) => /^log\.\w+$/.test(file));
+  const damaged = plain.slice(0, -2).filter(({ file }) => compared?.damage.some((it) => it.file === file));
+  return [...epochs, ...damaged, ...plain.slice(-2)];
 }
 
 /** What `describeData` will ask for, in its order. */
@@ -219,9 +224,9 @@ export function plannedChecks(found: FoundCopy): readonly FileCheck[] {
   return directories === null ? [] : [...surveyChecks(directories), ...checksums];
 }
 
-async function checksumsOf(copy: Copy): Promise<Record<string, string>> {
+async function checksumsOf(copy: Copy, compared: Compared): Promise<Record<string, string>> {
   const checksums: Record<string, string> = {};
-  for (const { file, path } of changeableFiles(copy))
+  for (const { file, path } of changeableFiles(copy, compared))
     checksums[file] = (await checkFile(['checksum', path])).sha256.slice(0, checksumLength);
   return checksums;
 }

@@ -225,12 +225,13 @@ class ModelRun {
     };
     const isChecked =
       assumes.hasFinalFiles || assumes.changes?.length || assumes.after.some((it) => it.kind === 'copy');
-    const was = expected.get(server);
+    const isUnchanged = (['head', 'corrupt', 'epoch', 'acceptedEpoch'] as const).every(
+      (field) => expected.get(server)?.[field] === disk[field],
+    );
     return (
       assumes.process.every((condition) => conditions[condition]) &&
       [...assumes.after, ...(assumes.changes ?? [])].every((it) => done.has(it)) &&
-      (!isChecked ||
-        (was?.head === disk.head && was.epoch === disk.epoch && was.acceptedEpoch === disk.acceptedEpoch)) &&
+      (!isChecked || isUnchanged) &&
       assumes.peers.every((condition) => this.#answers(condition))
     );
   }
