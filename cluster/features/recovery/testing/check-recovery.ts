@@ -11,7 +11,7 @@ import { ancestorsOf } from '../../../base/path.ts';
 import { isRejected, type Txn } from '../../../zookeeper-files/format/txn.ts';
 import { finishReplay, replayTxn } from '../../../zookeeper-files/format/txn-replay.ts';
 import { partsOf } from '../../../zookeeper-files/log/record-view.ts';
-import { emptyTree } from '../../../zookeeper-files/tree/server-tree.ts';
+import { emptyTree, readBase } from '../../../zookeeper-files/tree/server-tree.ts';
 import { compareCopies, latestState } from '../worker/copies/compare-copies.ts';
 import { scanPaths } from '../worker/copies/scan-copies.ts';
 import { type DamagedCopy, damageCopies, transactionsOf } from './damage-copies.ts';
@@ -137,8 +137,9 @@ async function checkRecovery(
     expect(isExact || (lacksOnlyPart && !plan.isComplete), 'the tree is the committed one').toBe(true);
   // The snapshots of a stale majority also hold the transactions before the divergence.
   const inSnapshot = Math.min(shared, Math.max(0, ...copies.flatMap(({ snapshots }) => snapshots)));
+  const inBase = isExact ? 0 : await lastCommittedIn(tree.base, history);
   const unreported = absent.filter(
-    (txn) => txn.zxid > inSnapshot && !isListed(txn) && !isWarned(txn, ...epochKinds),
+    (txn) => txn.zxid > Math.max(inSnapshot, inBase) && !isListed(txn) && !isWarned(txn, ...epochKinds),
   );
   if (!isExact)
     expect(
@@ -168,6 +169,18 @@ async function checkRecovery(
   } else if (!isExact) checkKept(actual, expected, usable);
   if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';
   return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';
+}
+
+/** A snapshot can hold transactions after the one that it is named after. Returns 0 unless it has the exact committed tree. */
+async function lastCommittedIn(
+  snapshot: { readonly path: string } | null,
+  history: readonly Txn[],
+): Promise<number> {
+  if (snapshot === null) return 0;
+  const { imported, endZxid } = await readBase(snapshot.path);
+  finishReplay(imported, zxid(0));
+  const committed = replayAll(history.filter((txn) => txn.zxid <= endZxid));
+  return isDeepStrictEqual(flatten(imported), committed) ? endZxid : 0;
 }
 
 /** Checks the data of each persistent znode whose creation, ancestors and last write are among the `usable` zxids. */
