@@ -122,10 +122,11 @@ export function listWarnings(
   );
   const hasGaps = tree.gaps.length > 0;
   add('digestDiffers', tree.digest === 'differs' && !hasGaps && digestWarning(tree), 0, target);
-  // A gap also causes version mismatches, so they indicate another history only if there is no gap.
   for (const epoch of tree.digest === 'matches' ? [] : epochsAfter(tree.base, main, target)) {
     const previous = main.known.findLast(({ to }) => to < epoch * epochZxids)?.to;
-    if (main.epochEnds.has(epoch) && (tree.mismatches === 0 || hasGaps)) continue;
+    const end = main.epochEnds.get(epoch);
+    // A gap also causes version mismatches, but so does the deletion of an epoch's last log.
+    if (end !== undefined && (tree.mismatches === 0 || (hasGaps && end.isCertain))) continue;
     const what = epochWarning(tree, epoch, previous);
     if (isConnected(main, epoch)) add('epochEndUnknown', what, (previous ?? 0) + 1, epoch * epochZxids);
     else add('unconnectedEpoch', what, 0, epoch * epochZxids);
