@@ -22,6 +22,9 @@ it('does not stop and start the same quorum forever', () => checkStates(1, 72_06
 it('does not replace a damaged log that was restored after the collection', () =>
   checkStates(1, 163_998_263));
 
+it('does not stop a server whose memory has gained writes since the collection', () =>
+  checkStates(1, 164_075_423));
+
 it.each(flaws)('finds a lost write with the flaw %s', { tags: ['slow'] }, async (flaw) => {
   let outcome = '';
   for (let seed = 0; seed < 20_000 && outcome !== 'lost'; seed += 1)

@@ -13,6 +13,8 @@ export type PeerCondition = { readonly member: Member } & (
 export interface Preconditions {
   /** `saved`: the process does not write to a deleted log. */
   readonly process: readonly ('stopped' | 'notServing' | 'saved')[];
+  /** A higher `currentEpoch` shows that the process was in a quorum since, so its memory may hold further writes. */
+  readonly epochMax?: number | undefined;
   /** The earlier actions that have changed this server. Null if its files do not matter. */
   readonly changes: readonly Action[] | null;
   /** Whether its files must be those of the evidence, apart from `changes`. A serving server keeps writing. */
@@ -60,6 +62,7 @@ function preconditionsOf(action: Action, before: readonly Action[], situation: S
         ...(isDown(member) ? (['notServing'] as const) : []),
         ...(member.hasUnsavedTree ? [] : (['saved'] as const)),
       ],
+      epochMax: member.hasUnsavedTree && isDown(member) ? member.data.files?.epochs.current : undefined,
       peers: isServing(member) ? (quorumWithout(member, before, situation) ?? []) : [],
     };
   if (kind !== 'start' && !changesServer(action)) return none;

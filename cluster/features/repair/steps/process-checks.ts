@@ -63,10 +63,16 @@ export const hasDeletedLogCommand = (dataLogDir: string): string =>
 
 export function processChecks(
   site: Site,
-  { process, peers }: Pick<Preconditions, 'process' | 'peers'>,
+  { process, peers, epochMax }: Pick<Preconditions, 'process' | 'peers' | 'epochMax'>,
 ): readonly string[] {
   const { isRunning, isStopped = `! ${isRunning}`, inServer } = supervisorFor(site);
   const deleted = site.dataLogDir && hasDeletedLogCommand(site.dataLogDir);
+  const fails = (test: string) =>
+    `! ${isContainer(site) ? `${inServer(`sh -c ${quote(test)}`).command} 2>/dev/null` : test}`;
+  const hasLaterEpoch =
+    epochMax !== undefined &&
+    site.dataDir &&
+    `[ "$(cat ${quote(`${site.dataDir}/version-2/currentEpoch`)} 2>/dev/null)" -gt ${epochMax} ] 2>/dev/null`;
   const own = {
     stopped: refuseUnless(isStopped, 'The server is not stopped.'),
     notServing: refuseUnless(
@@ -75,10 +81,7 @@ export function processChecks(
     ),
     saved:
       deleted &&
-      refuseUnless(
-        `! ${isContainer(site) ? `${inServer(`sh -c ${quote(deleted)}`).command} 2>/dev/null` : deleted}`,
-        'Its log was deleted, so a stop would lose writes. Do not stop it.',
-      ),
+      refuseUnless(fails(deleted), 'Its log was deleted, so a stop would lose writes. Do not stop it.'),
   };
   const others = peers.flatMap((condition) => {
     const answer = ask(site, condition.member.site);
@@ -87,6 +90,14 @@ export function processChecks(
   // A firewall can keep servers from each other's client port. The operator then checks them and sets the variable.
   const checks = [
     ...process.flatMap((condition) => own[condition] || []),
+    ...(hasLaterEpoch
+      ? [
+          refuseUnless(
+            fails(hasLaterEpoch),
+            'The server has been in a quorum since the collection. Do not stop it.',
+          ),
+        ]
+      : []),
     ...(others.length === 0 ? [] : [`[ -n "\${PEERS_CHECKED-}" ] || { ${others.join('; ')}; }`]),
   ];
   const query = `Q=${quote(askCommand('srvr', { host: '$0', port: '$1' }))}`;

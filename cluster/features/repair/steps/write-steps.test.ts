@@ -155,6 +155,24 @@ describe('a step on a server', { tags: ['posix'] }, () => {
     ]);
   });
 
+  it('stops a server with an unsaved tree only if it has entered no later epoch', {
+    tags: ['linux'],
+  }, async () => {
+    const epochs = { current: 3, accepted: 3, needRepair: false };
+    const sketch = { state: 'running', hasUnsavedTree: true, files: { epochs } } as const;
+    const { at, run } = host('stop', sketch, { client: await answering('not currently serving requests\n') });
+    const child = spawn('sh', ['-c', 'read line', 'QuorumPeerMain', at('zoo.cfg')]);
+    onTestFinished(() => void child.kill());
+    writeFileSync(at(`${data}/version-2/currentEpoch`), '4');
+    expect([await run('stop'), existsSync(at('stop'))]).toEqual([
+      expect.stringMatching(/^3 .*in a quorum since/),
+      false,
+    ]);
+    writeFileSync(at(`${data}/version-2/currentEpoch`), '3');
+    await run('stop');
+    expect(existsSync(at('stop'))).toBe(true);
+  });
+
   it.each<[Member['state'], string, string]>([
     ['serving', 'Zxid: 0x100000009\nMode: leader\n', '0'],
     ['serving', 'Zxid: 0x100000001\nMode: leader\n', '3'],

@@ -230,6 +230,7 @@ class ModelRun {
     );
     return (
       assumes.process.every((condition) => conditions[condition]) &&
+      disk.epoch <= (assumes.epochMax ?? disk.epoch) &&
       [...assumes.after, ...(assumes.changes ?? [])].every((it) => done.has(it)) &&
       (!isChecked || isUnchanged) &&
       assumes.peers.every((condition) => this.#answers(condition))
