@@ -122,4 +122,16 @@ export const bugs = [
     ],
     tests: ['cluster/features/recovery/worker/partial-multi.test.ts'],
   },
+  {
+    name: 'recovery-attributes-mismatches-to-gap',
+    breaks: 'the loss of the end of an epoch is reported beside other losses',
+    edits: [
+      {
+        file: 'cluster/features/recovery/worker/copies/list-missing.ts',
+        original: 'hasGaps && end.isCertain',
+        replacement: 'hasGaps',
+      },
+    ],
+    tests: ['cluster/features/recovery/worker/copies/compare-copies.test.ts'],
+  },
 ];

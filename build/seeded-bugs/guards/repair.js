@@ -134,4 +134,28 @@ export const bugs = [
     ],
     tests: ['cluster/features/repair/decision-table.test.ts'],
   },
+  {
+    name: 'step-ignores-restored-log',
+    breaks: 'a step notices that a damaged log was replaced',
+    edits: [
+      {
+        file: 'cluster/features/diagnosis/worker/describe-data.ts',
+        original: '...epochs, ...damaged,',
+        replacement: '...epochs,',
+      },
+    ],
+    tests: ['cluster/features/repair/plan.test.ts'],
+  },
+  {
+    name: 'stop-ignores-later-epoch',
+    breaks: 'an accepted loss covers only the memory at the collection',
+    edits: [
+      {
+        file: 'cluster/features/repair/preconditions.ts',
+        original: 'member.hasUnsavedTree && isDown(member) ?',
+        replacement: 'false ?',
+      },
+    ],
+    tests: ['cluster/features/repair/steps/write-steps.test.ts'],
+  },
 ];

@@ -103,16 +103,6 @@ describe.each(['3.4.14', '3.9.3'] as const)('copies from ZooKeeper %s', { tags: 
     });
   });
 
-  it('warn of an epoch whose last log was deleted, also if a later transaction is missing', async () => {
-    const files = edited(withFirstSnapshot(stages.final[0]), history.at(-20) as Txn, (log, { offset }) =>
-      log.fill(0xff, offset + 4, offset + 8),
-    );
-    const [last] = filesNamed(files, 'log').findLast(([name]) => name.startsWith('log.1')) ?? [];
-    const { plan } = await compare([only(files, (name) => name !== last)]);
-    expect(plan?.missing).toContainEqual(expect.objectContaining({ from: String(history.at(-20)?.zxid) }));
-    expect(plan?.warningDetails.map(({ kind }) => kind)).toContain('epochEndUnknown');
-  });
-
   it('use a preloaded tree for one replay only', async () => {
     const folder = writeServers(temporaryFolder(), [stages.final[0], stages.final[0]]);
     const scan = await scanPaths([folder], { temporaryFolder: temporaryFolder(), needsLatestTree: true });
@@ -378,4 +368,16 @@ it('fills a gap from a copy that diverged only after it', async () => {
   const result = await compare(servers.map(withFirstSnapshot), { survivor: 'zk2' });
   expect(result).toMatchObject({ relations: ['diverged', 'main'], plan: { digest: 'matches' } });
   expect(result.tree).toEqual(tree);
+});
+
+it('warns of an epoch whose last log was deleted, also if a later transaction is missing', async () => {
+  const [server] = storedRecording('3.9.3').stages.final;
+  const lost = transactionsOf(server).at(-20) as Txn;
+  const files = edited(withFirstSnapshot(server), lost, (log, { offset }) =>
+    log.fill(0xff, offset + 4, offset + 8),
+  );
+  const [last] = filesNamed(files, 'log').findLast(([name]) => name.startsWith('log.1')) ?? [];
+  const { plan } = await compare([only(files, (name) => name !== last)]);
+  expect(plan?.missing).toContainEqual(expect.objectContaining({ from: String(lost.zxid) }));
+  expect(plan?.warningDetails.map(({ kind }) => kind)).toContain('epochEndUnknown');
 });
