@@ -41,7 +41,7 @@ export interface Container {
 }
 
 /** A template, or an example with placeholders. */
-export const placeholder = /[$<{%*`…]|\.\.\./;
+export const placeholder = /[$<{%*`…]|\.\.\.|\b__\w+__\b/;
 
 /** Returns null for an empty or unresolved value, and for one that would change a terminal. */
 export const resolved = (value: unknown): string | null =>

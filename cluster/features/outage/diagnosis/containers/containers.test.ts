@@ -79,6 +79,8 @@ it.each([
   ['invalidConfiguration', 'value of `ZOO_MY_ID`', compose((id) => official(`zk-${id}`))],
   ['invalidConfiguration', 'Set `ZOOKEEPER_CLIENT_PORT`', 'docker run -d confluentinc/cp-zookeeper'],
   ['invalidConfiguration', 'ALLOW_ANONYMOUS_LOGIN', 'docker run --rm bitnami/zookeeper'],
+  ['invalidConfiguration', 'ALLOW_ANONYMOUS_LOGIN', 'ash:\n  image: bitnami/zookeeper\n  restart: always\n'],
+  ['invalidConfiguration', 'ALLOW_ANONYMOUS_LOGIN', '- name: ash\n  image: bitnami/zookeeper\n'],
   ['invalidConfiguration', 'the client port', compose((id) => official(id, list.replaceAll('2888', '2181')))],
   ['invalidConfiguration', 'loopback', compose((id) => official(id, list.replace('ash', '0.0.0.0')))],
   ['invalidConfiguration', 'with another `ZOO_MY_ID`', compose((id) => official(4 - id))],
@@ -127,6 +129,7 @@ it.each([
   ],
   ['Confluent’s image', compose(confluent)],
   ['an unresolved id', compose(() => official('$ID'))],
+  ['an id that a script replaces', compose(() => official('__ID__'))],
   ['an unresolved list', compose((id) => official(id, '{{ servers }}'))],
   ['variables from a file', compose(() => ({ image: 'bitnami/zookeeper', env_file: '.env' }))],
   ['an id from a command', stringify(statefulSet(official(1), { command: ['export ZOO_MY_ID=$N'] }))],
@@ -135,6 +138,12 @@ it.each([
   ['two ensembles', compose(official, { fir: official(1, list.replace(/=\w+/g, '$&.example')) })],
   ['the environment of two starts', `ZOO_MY_ID=1\nZOO_SERVERS=${list}\n`.repeat(2)],
   ['the output of printenv', list],
+  ['the values of a chart', 'zookeeper:\n  servers: 3\n  image: confluentinc/cp-zookeeper\n'],
+  ['the values of a chart with ports', 'image: bitnami/zookeeper\nimageTag: 3.9\nports:\n- 2181\n'],
+  [
+    'a rendered chart with a hook',
+    `kind: Role\nmetadata:\n  annotations:\n    policy: hook-failed\n---\n${stringify(statefulSet(official('$ID')))}`,
+  ],
 ])('finds no cause in %s', async (_, paste) => {
   expect(await diagnose(paste)).toMatchObject({
     causes: [],
@@ -202,6 +211,64 @@ describe('one mistake in every form', () => {
       /ZOO_MY_ID|docker run/,
     );
     expect(JSON.stringify(diagnosis)).not.toContain('hunter');
+  });
+});
+
+describe('a ConfigMap', () => {
+  const configMap = (data: object) => ({
+    apiVersion: 'v1',
+    data,
+    kind: 'ConfigMap',
+    metadata: { name: 'zookeeper', annotations: { applied: `${JSON.stringify({ data })}\n` } },
+  });
+  const pods = statefulSet(official('$ID'), { volumeMounts: [{ name: 'files', mountPath: '/conf' }] });
+  const script = 'clientPort="2181"\ntest -f /data/myid || echo "/data/myid file is missing"\n';
+  const settings = 'dataDir=/data\nclientPort=2181\nautopurge.purgeInterval=1\n';
+  const others = {
+    'start.sh': script,
+    'write-config': `#!/bin/sh\n${script}`,
+    'log4j.properties': 'log4j.logger.org.apache.zookeeper=WARN\n',
+    initLimit: '10',
+  };
+
+  describe.each<[string, (map: object) => string]>([
+    ['alone', (map) => stringify(map)],
+    ['in a manifest', (map) => `${stringify(pods)}---\n${stringify(map)}`],
+    ['in a list', (map) => stringify({ items: [map, pods], kind: 'List' })],
+    ['with quoted values', (map) => stringify(map, { blockQuote: false })],
+    ['from Windows', (map) => `\ufeff${stringify(map).replaceAll('\n', '\r\n')}`],
+    ['as JSON', (map) => JSON.stringify(map, null, 2)],
+  ])('%s', (_, format) => {
+    it('has no problem in its scripts and other entries', async () => {
+      const diagnosis = await diagnose(format(configMap({ ...others, 'zoo.cfg': settings })));
+      expect(diagnosis).toMatchObject({ causes: [], notes: [], risks: [], unrecognized: [] });
+    });
+
+    it('has its zoo.cfg checked', async () => {
+      const paste = format(configMap({ ...others, 'zoo.cfg': `tickTime=2s\n${settings}` }));
+      const line = paste.split('\n').findIndex((text) => text.includes('tickTime')) + 1;
+      expect((await diagnose(paste)).causes).toMatchObject([
+        { cause: 'invalidConfiguration', evidence: [{ text: 'tickTime=2s', line }] },
+      ]);
+    });
+  });
+
+  it('has its variables checked', async () => {
+    const { fix } = await diagnose(stringify(configMap({ ...others, ...official('7').environment })));
+    expect(String(fix)).toContain('Set `ZOO_MY_ID`');
+  });
+
+  it('does not hide the log that follows it', async () => {
+    const log = failure('java.io.IOException: No space left on device');
+    expect((await diagnose(stringify(configMap(others)) + log)).causes).toMatchObject([
+      { cause: 'diskFull' },
+    ]);
+  });
+
+  it('gets no advice about a variable that its zoo.cfg replaces', async () => {
+    const map = configMap({ 'zoo.cfg': `${settings}skipACL=yes\n` });
+    const { risks } = await diagnose(`${stringify(pods)}---\n${stringify(map)}`);
+    expect(risks.map(({ what }) => String(what))).toEqual([expect.stringMatching(/^(?!.*ZOO_).*skipACL/)]);
   });
 });
 

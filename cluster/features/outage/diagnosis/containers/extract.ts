@@ -1,15 +1,19 @@
 /** Separates the definitions of containers from the logs and other output in the same text. */
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { containerMessages as messages } from '../../../../i18n/messages/container.en.ts';
-import { evidenceLimits } from '../input/evidence.ts';
+import { type Document, evidenceLimits } from '../input/evidence.ts';
+import { extractConfigMaps } from './config-maps.ts';
 import type { Container } from './container.ts';
 import { isZooKeeper } from './images.ts';
 import { readRun, runCommand } from './read-run.ts';
 import { readVariables } from './read-variables.ts';
 import { readYaml } from './read-yaml.ts';
+import { parseYaml, pastedLines, yamlBlockAt } from './yaml-blocks.ts';
 
 export interface Extraction {
   readonly containers: readonly Container[];
+  /** The configuration files in ConfigMaps. */
+  readonly documents: readonly Document[];
   /** The text with empty lines in place of the definitions, whose variables can hold secrets. */
   readonly rest: string;
   readonly problems: readonly DisplayText[];
@@ -17,32 +21,27 @@ export interface Extraction {
 
 const mentionsContainer =
   /\bZOO(?:KEEPER)?_(?!INFO|WARN|ERROR|DEBUG)|image"?:.{0,200}zookeeper|(?:docker|podman|nerdctl) |\d +server\.\d+=/;
-/** A key with at most one word as its value. An error such as `mkdir: cannot create` has more. */
-const yamlKey = /^ *(?:- +)?[a-z][\w.-]*:(?: +\S+)?(?: +#.*)?\s*$/;
+const definitionKey = /^[\s"-]*(?:image"?:|environment:|env"?:|kind: Secret)/;
 
-export function extractContainers(text: string, file: string): Extraction {
-  const unchanged = { containers: [], rest: text, problems: [] };
-  if (!mentionsContainer.test(text)) return unchanged;
-  // A browser copies indentation as no-break spaces.
-  const lines = text
-    .replace(/^\ufeff/, '')
-    .replaceAll('\u00a0', ' ')
-    .split(/\r?\n/);
+export function extractContainers(whole: string, file: string): Extraction {
+  const { documents, rest: text } = extractConfigMaps(whole, file);
+  const withoutContainers = { containers: [], documents, rest: text, problems: [] };
+  if (!mentionsContainer.test(text)) return withoutContainers;
+  const lines = pastedLines(text);
   const containers: Container[] = [];
   const problems: DisplayText[] = [];
   for (let start = 0, end = 0; start < lines.length; start = Math.max(end, start + 1)) {
-    const first = lines[start] ?? '';
-    if (yamlKey.test(first) || first === '{') {
-      end = yamlEnd(lines, start);
-      const block = lines.slice(start, end);
-      if (!block.some((line) => /^[\s"-]*(?:image"?:|environment:|env"?:|kind: Secret)/.test(line))) continue;
+    const block = yamlBlockAt(lines, start);
+    end = start + block.length;
+    if (block.some((line) => definitionKey.test(line))) {
       const found = readYaml(block, file, start + 1);
       if (found === null) problems.push(messages.unreadableYaml({ line: start + 1 }));
       else {
         containers.push(...found);
         for (const index of definitionLines(block)) lines[start + index] = '';
       }
-    } else if (runCommand.test(first)) {
+    } else if (isOtherObject(block)) lines.fill('', start, end);
+    else if (block.length === 0 && runCommand.test(lines[start] ?? '')) {
       for (end = start + 1; continuation.test(lines[end - 1] ?? ''); ) end += 1;
       const command = lines.slice(start, end).map((line) => line.replace(continuation, ''));
       containers.push(readRun(command.join(' '), file, start + 1));
@@ -52,7 +51,7 @@ export function extractContainers(text: string, file: string): Extraction {
   const loose = readVariables(lines, file);
   const all = [...containers, ...loose.containers];
   const hasUnreadServer = problems.length > 0 && /image: *\S{0,200}zookeeper/.test(text);
-  if (!all.some(isZooKeeper) && !hasUnreadServer) return unchanged;
+  if (!all.some(isZooKeeper) && !hasUnreadServer) return withoutContainers;
   const limit = evidenceLimits.participants;
   if (all.length > limit) problems.push(messages.tooMany({ limit }));
   // Confluent's entry point prints its environment, and only this variable shows that the output is ZooKeeper's.
@@ -60,26 +59,16 @@ export function extractContainers(text: string, file: string): Extraction {
   const isKept = (line: string, index: number) =>
     !loose.used.has(index) || (isEntryPoint && /ZOOKEEPER_CLIENT_PORT=\d+$/.test(line));
   const rest = lines.map((line, index) => (isKept(line, index) ? line : '')).join('\n');
-  return { containers: all.slice(0, limit), rest, problems };
+  return { containers: all.slice(0, limit), documents, rest, problems };
 }
 
 const continuation = /(?:\\| [`^])\s*$/;
 
-function yamlEnd(lines: readonly string[], start: number): number {
-  const indent = lines[start]?.search(/\S/) ?? 0;
-  const belongs = (line: string) => {
-    const own = line.search(/\S/);
-    return (
-      own < 0 ||
-      own > indent ||
-      line[own] === '#' ||
-      (own === indent && (yamlKey.test(line) || /^ *(?:- |\}$)/.test(line)))
-    );
-  };
-  let end = start + 1;
-  while (end < lines.length && belongs(lines[end] ?? '')) end += 1;
-  return end;
-}
+/** A Kubernetes object that has neither variables nor a state, such as a Service or a Role in a rendered chart. */
+const isOtherObject = (block: readonly string[]): boolean =>
+  block.some((line) => /^kind: (?!ConfigMap|Event|List)/.test(line)) &&
+  !block.some((line) => line.startsWith('status:')) &&
+  parseYaml(block) !== null;
 
 /** The reason for which a pod has ended or is waiting remains evidence. */
 function definitionLines(block: readonly string[]): readonly number[] {

@@ -8,7 +8,7 @@ import { declaredServers } from './translate.ts';
 
 export function withVariables(advice: DisplayText, ensemble: Ensemble): DisplayText {
   const [image, other] = new Set(
-    declaredServers(ensemble).flatMap((server) => (server.hasMountedConfiguration ? [] : server.image)),
+    declaredServers(ensemble).flatMap((server) => (server.mayKeepConfiguration ? [] : server.image)),
   );
   if (image === undefined || other !== undefined) return advice;
   // The names of settings are the same in every language.

@@ -1,5 +1,5 @@
 /** Reads the containers of a Compose file or a Kubernetes manifest, or of a part of one. */
-import { isMap, isPair, LineCounter, parseDocument, visit, type YAMLMap } from 'yaml';
+import { isMap, isPair, isSeq, visit, type YAMLMap } from 'yaml';
 import { z } from 'zod';
 import {
   type Container,
@@ -10,6 +10,7 @@ import {
   splitAssignment,
   withCommand,
 } from './container.ts';
+import { parseYaml } from './yaml-blocks.ts';
 
 const text = z.string().optional();
 const command = z.union([z.string(), z.array(z.string())]).optional();
@@ -67,6 +68,7 @@ const modeOf = (readOnly: string | undefined) => (readOnly === 'true' ? 'ro' : '
 
 /** With these keys, a container gets variables or files that its definition does not show. */
 const otherSources = ['env_file', 'envFrom', 'extends', 'build', 'configs', 'volumes_from'];
+const composeKeys = ['environment', 'ports', 'volumes', 'container_name', 'hostname', 'restart', 'networks'];
 
 interface Place {
   readonly file: string;
@@ -74,6 +76,7 @@ interface Place {
   /** The key of the definition, and the mappings around it from the outermost. */
   readonly key: string;
   readonly parents: readonly YAMLMap[];
+  readonly isChartValues: boolean;
   readonly machine: string;
   readonly lineOf: (variable: string) => number;
 }
@@ -84,14 +87,9 @@ export function readYaml(
   file: string,
   firstLine: number,
 ): readonly Container[] | null {
-  const lineCounter = new LineCounter();
-  const document = parseDocument(lines.join('\n'), {
-    schema: 'failsafe',
-    merge: true,
-    logLevel: 'error',
-    lineCounter,
-  });
-  if (document.errors.length > 0) return null;
+  const parsed = parseYaml(lines);
+  if (parsed === null) return null;
+  const { document, indexAt } = parsed;
   const containers: Container[] = [];
   try {
     visit(document, {
@@ -100,9 +98,9 @@ export function readYaml(
         if (keys.some((key) => /^(?:x-|status$|initContainers$|metadata$)/.test(key))) return visit.SKIP;
         if (keys.at(-2) !== 'services' && !['image', 'environment', 'env'].some((key) => node.has(key)))
           return undefined;
-        const start = lineCounter.linePos(node.range?.[0] ?? 0).line - 1;
+        const start = indexAt(node.range?.[0]);
         // A variable that is not below the container's first line comes from an anchor above it.
-        const end = lineCounter.linePos(node.range?.[1] ?? 0).line;
+        const end = indexAt(node.range?.[1]) + 1;
         const lineOf = (name: string) => {
           const isNamed = (line: string) =>
             line.includes(name) && !/^\s*#/.test(line) && line.split(/\W/).includes(name);
@@ -114,6 +112,7 @@ export function readYaml(
           line: firstLine + start,
           key: keys.at(-1) ?? file,
           parents: path.filter(isMap),
+          isChartValues: mayBeChartValues(node, keys, isSeq(path.at(-1))),
           machine: `${file}:${firstLine}`,
           lineOf,
         };
@@ -133,9 +132,18 @@ export function readYaml(
   return containers;
 }
 
+/**
+ * The values of a Helm chart also name an image, but the chart's templates add variables and volumes. An excerpt of a
+ * Compose file differs from them in its keys, none of which has a capital letter.
+ */
+function mayBeChartValues(node: YAMLMap, keys: readonly string[], isListItem: boolean): boolean {
+  if (isListItem || keys.at(-2) === 'services') return false;
+  return !composeKeys.some((key) => node.has(key)) || node.items.some(({ key }) => /[A-Z]/.test(String(key)));
+}
+
 function toContainer(
   it: z.infer<typeof definition>,
-  { file, line, key, parents, machine, lineOf }: Place,
+  { file, line, key, parents, isChartValues, machine, lineOf }: Place,
 ): Container {
   const isPod = key === 'containers' || it.env.length > 0;
   const workload = parents.findLast((map) => map.has('kind'));
@@ -157,6 +165,7 @@ function toContainer(
     ),
     isComplete:
       it.image !== undefined &&
+      !isChartValues &&
       !hasAny(otherSources) &&
       !parents.some((map) => map.has('initContainers')) &&
       variables.every(([name]) => resolved(name) !== null),

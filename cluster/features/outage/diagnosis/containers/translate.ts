@@ -17,6 +17,8 @@ export interface DeclaredServer extends Participant {
   /** The image is known and nothing else configures it, so an absent variable has its default. */
   readonly hasDefaults: boolean;
   readonly hasMountedConfiguration: boolean;
+  /** Its configuration file or folder is mounted, and the image does not overwrite an existing file. */
+  readonly mayKeepConfiguration: boolean;
   /** The image is another one, or a mounted folder may hold a configuration. */
   readonly mayIgnoreVariables: boolean;
   /** The entries of its server list that are not settings. */
@@ -73,10 +75,9 @@ function translate(container: Container, image: Image, loggedVersion: string | u
   const isNamed = namedImage(container) !== undefined;
   const hasMountedConfiguration =
     image.keepsConfiguration && mounts.some(({ target }) => configurations.includes(target));
+  const isInMount = configurations.some((path) => mountOf(container, path));
   const mayHaveConfiguration =
-    configurations.some((path) => mountOf(container, path)) ||
-    variables.has('ZOO_CONF_DIR') ||
-    mounts.some(({ target }) => placeholder.test(target));
+    isInMount || variables.has('ZOO_CONF_DIR') || mounts.some(({ target }) => placeholder.test(target));
   const hasDefaults = isNamed && container.isComplete && !mayHaveConfiguration;
   const definition = { container, image, hasDefaults };
   const stated = namedSettings(definition);
@@ -95,6 +96,7 @@ function translate(container: Container, image: Image, loggedVersion: string | u
     ...describeGroup(group, container.name),
     ...definition,
     hasMountedConfiguration,
+    mayKeepConfiguration: image.keepsConfiguration && isInMount,
     mayIgnoreVariables: mayHaveConfiguration || (container.image !== null && !isNamed),
     strayEntries: hasMountedConfiguration ? [] : strayEntries,
   };

@@ -90,10 +90,10 @@ export class TextReader {
   } {
     const text = `${Buffer.concat(this.#collected)}${this.#held ?? ''}${Buffer.concat(this.#unread)}`;
     // A text of more than two blocks is a log, and is not searched for the definitions of containers.
-    const { containers, rest, problems } =
+    const { containers, documents, rest, problems } =
       this.#phase === 'first'
         ? extractContainers(text, this.#file)
-        : { containers: [], rest: text, problems: [] };
+        : { containers: [], documents: [], rest: text, problems: [] };
     if (this.#phase === 'matching')
       for (const [index, line] of rest.split('\n').entries())
         this.#readLine(this.#unwrap(line), this.#lineCount + index + 1);
@@ -103,7 +103,7 @@ export class TextReader {
       containers,
       problems: [...this.#problems, ...problems],
       streams: writers.map(({ log }) => log.finish()),
-      documents: writers.flatMap(({ documents }) => documents.finish()),
+      documents: [...documents, ...writers.flatMap((writer) => writer.documents.finish())],
     };
   }
 
