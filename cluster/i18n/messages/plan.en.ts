@@ -48,8 +48,10 @@ export const planMessages = defineMessages('plan', {
   origin: 'The data on the servers cannot show that {file} belongs to this ensemble. It came from {source}.',
   originUnknown:
     'The data on the servers cannot show that {file} belongs to this ensemble, and it does not record where it came from.',
+  leaderUnresolved:
+    'The host of {server} cannot resolve the name of the leader, {leader}. A restart alone would not help. Correct that name in DNS, in `/etc/hosts` or in the server list.',
   portBlocked:
-    'The host of {server} cannot connect to the leader, {leader}, on these ports: {ports}. A restart would not help. Allow the quorum and election ports in the firewall, and check the route and the host name. The server then joins by itself.',
+    'The host of {server} cannot connect to the leader, {leader}, on these ports: {ports}. A restart would not help. Allow the quorum and election ports in the firewall, and check the route and the address. The server then joins by itself.',
   stopsService: 'This stops the service of {servers} until the repair ends.',
   choice: '{text} For this, add `--confirm {id}`.',
   chooseImport:

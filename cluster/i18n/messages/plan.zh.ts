@@ -43,8 +43,10 @@ export const plan: Translation<typeof planMessages> = {
     '先前的副本 {file} 不属于此集群：它与各服务器没有共同的事务。未做任何改动。请去掉它；如果它来自先前的事故，请新建事故（`muster recover --new`）。',
   origin: '服务器上的数据无法表明 {file} 属于此集群。它来自 {source}。',
   originUnknown: '服务器上的数据无法表明 {file} 属于此集群，它也没有记录自己的来源。',
+  leaderUnresolved:
+    '{server}的主机无法解析领导者{leader}的主机名。仅重启无济于事。请在 DNS、`/etc/hosts` 或服务器列表中更正该名称。',
   portBlocked:
-    '{server}的主机无法连接领导者{leader}的以下端口：{ports}。重启无济于事。请在防火墙中放行法定人数端口和选举端口，并检查路由和主机名。之后该服务器会自行加入。',
+    '{server}的主机无法连接领导者{leader}的以下端口：{ports}。重启无济于事。请在防火墙中放行法定人数端口和选举端口，并检查路由和地址。之后该服务器会自行加入。',
   stopsService: '这会停止{servers}的服务，直到修复结束。',
   choice: '{text}如选此项，请加上 `--confirm {id}`。',
   chooseImport: '将这些更改导入正在提供服务的树。znode 会获得新的版本号和 zxid，临时 znode 不会导入。',

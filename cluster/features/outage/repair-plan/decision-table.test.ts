@@ -122,6 +122,15 @@ it.each(Object.entries(cases))('decides %s', async (name, row) => {
   expect([repair.decision, outline(repair)]).toEqual([name, row[0]]);
 });
 
+it.each([
+  [false, /ports: 2888.*firewall/],
+  [true, /cannot resolve the name of the leader(?!.*firewall)/],
+])('says why the leader is unreachable (unresolved name: %s)', async (isUnresolved, reason) => {
+  const blockedPorts = [{ id: 1, isQuorumPort: true, port: 2888, isUnresolved }];
+  const situation = situationOf(['', [leader, follower, { ...stopped, state: 'running', blockedPorts }]]);
+  expect(String((await chooseRepair(situation)).reasons)).toMatch(reason);
+});
+
 function outline({ kind, actions }: Repair): string {
   const steps = actions.flatMap((it) => (it.kind === 'wait' ? [] : `${it.kind}${it.member?.id ?? ''}`));
   return [`${kind}:`, ...steps].join(' ');

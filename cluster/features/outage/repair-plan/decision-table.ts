@@ -137,13 +137,13 @@ export const decisionTable = {
     repair: ({ isolated, leader }, facts) =>
       blocked(
         facts,
-        ...isolated.map((member) =>
-          messages.portBlocked({
-            server: memberName(member),
-            leader: memberName(leader),
-            ports: member.blockedPorts.flatMap(({ id, port }) => (id === leader.id ? port : [])).join(', '),
-          }),
-        ),
+        ...isolated.map((member) => {
+          const names = { server: memberName(member), leader: memberName(leader) };
+          const ports = member.blockedPorts.filter(({ id }) => id === leader.id);
+          return ports.some(({ isUnresolved }) => isUnresolved)
+            ? messages.leaderUnresolved(names)
+            : messages.portBlocked({ ...names, ports: ports.map(({ port }) => port).join(', ') });
+        }),
       ),
   }),
   irreparableLoss: {

@@ -112,6 +112,8 @@ export interface Member {
     readonly id: number;
     readonly isQuorumPort: boolean;
     readonly port: number;
+    /** The host name of the other server did not resolve. */
+    readonly isUnresolved?: boolean;
   }[];
   /** The name of the site whose log has its last transaction, if that was shown without a copy of the files. */
   readonly behind?: string | undefined;

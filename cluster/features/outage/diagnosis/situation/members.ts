@@ -169,11 +169,14 @@ interface Slot {
 
 function blockedPortsOf(server: Participant | undefined): Member['blockedPorts'] {
   const probes = server?.manifest?.values['peerPorts'] ?? '';
-  return [...probes.matchAll(/(\d+):(quorum|election):(\d+):(?!open)/g)].map(([, id, kind, port]) => ({
-    id: Number(id),
-    isQuorumPort: kind === 'quorum',
-    port: Number(port),
-  }));
+  return [...probes.matchAll(/(\d+):(quorum|election):(\d+):(?!open)(\w*)/g)].map(
+    ([, id, kind, port, state]) => ({
+      id: Number(id),
+      isQuorumPort: kind === 'quorum',
+      port: Number(port),
+      isUnresolved: state === 'unresolved',
+    }),
+  );
 }
 
 /** A server without a `weight` line has the weight 1. */
