@@ -54,6 +54,42 @@ const serverLibraries = [
 /** The messages in which ZooKeeper and systemd report a value of ZooKeeper's `ExitCode`. */
 const exitCode = (code: number) => [`JVM with code ${code}`, `code=exited, status=${code}/`];
 
+/** The messages of these fixes are specific enough to be explained without a cause too. */
+export const loginFixes: readonly Fix[] = [
+  { name: 'clockSkew', on: ['Clock skew too great'] },
+  {
+    name: 'kerberosRealm',
+    on: ['Cannot locate default realm', 'Cannot locate KDC', 'Cannot get kdc for realm'],
+  },
+  { name: 'kerberosRule', on: ['NoMatchingRule', 'name based on Kerberos authentication rules'] },
+  { name: 'keytab', on: ['No password provided', 'Unable to obtain password', 'asked for a password'] },
+  {
+    name: 'outdatedKeytab',
+    on: [
+      'Pre-authentication information was invalid',
+      'Mechanism level: Checksum failed',
+      'LoginException: Checksum failed',
+      'Cannot find key of appropriate type',
+    ],
+  },
+  { name: 'unknownPrincipal', on: ['Client not found in Kerberos'] },
+  {
+    name: 'unreachableKdc',
+    on: [
+      'LoginException: Connection refused',
+      'LoginException: Receive timed out',
+      'LoginException: ICMP Port Unreachable',
+      'Krb5LoginModule…PortUnreachableException',
+    ],
+  },
+  { name: 'fipsMode', on: ['FIPS mode…DIGEST-MD5'] },
+];
+
+export const emptyTrustStoreFix: Fix = {
+  name: 'emptyTrustStore',
+  on: ['trustAnchors parameter must be non-empty'],
+};
+
 /** The first fix that applies is selected. The last of each cause always applies. */
 export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
   deletedFiles: [{ name: 'deletedFiles' }],
@@ -269,6 +305,7 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
       on: ['certificate_expired', 'validity check failed', 'CertificateNotYetValid'],
     },
     { name: 'tlsOnPlainPort' },
+    emptyTrustStoreFix,
     { name: 'certificateName', on: ['Failed to verify', 'subject alternative', 'No name matching'] },
     {
       name: 'plainOnTlsPort',
@@ -279,12 +316,14 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
   ],
   authenticationFailed: [
     { name: 'noCredentials' },
-    { name: 'keytab', on: ['No password provided', 'Unable to obtain password', 'asked for a password'] },
+    ...loginFixes,
     refusal('serverJaas', "section named 'Server' was found", 'this configuration: Server cannot start'),
     { name: 'loginModule', on: ['No LoginModule found', 'unable to find LoginModule'] },
     { name: 'jaasFile', on: ['Configuration Error', 'loading Zookeeper JAAS', 'No such file'] },
     { name: 'jaasSection', on: ['JAAS configuration', 'saslServer'], others: ['orWithoutSasl'] },
+    { name: 'rejectedTicket', on: ['saslToken is null…GSSAPI'], others: ['orKerberosClock'] },
     { name: 'kerberos', on: ['GSS', 'Kerberos', 'Krb'], others: ['orKerberosClock', 'orWithoutSasl'] },
+    { name: 'serverLogin', on: ['authenticate itself properly'] },
     { name: 'authenticationFailed', others: ['orServerSasl', 'orWithoutSasl'] },
   ],
   requestTooLarge: [

@@ -300,6 +300,8 @@ export const fixMessages = defineMessages('fix', {
     'Check the reverse DNS of the peer’s address with `getent hosts {host}`. It must give a name in the certificate. Correct the record, or add that name or address to the certificate.',
   plainOnTlsPort:
     'One side sends plain text to a TLS port. Use the plain port, or give the client `zookeeper.client.secure=true` (Kafka: `zookeeper.ssl.client.enable=true`), the Netty `zookeeper.clientCnxnSocket` and its stores. Servers must agree on `sslQuorum`.',
+  emptyTrustStore:
+    'Java finds no trusted certificate in the trust store. Check its path and password, and import the CA with `keytool -importcert`. Java ignores certificates in a PKCS12 file that OpenSSL wrote.',
   cipherSuites:
     'Check with `keytool -list` that the server’s key store has a `PrivateKeyEntry`. Then make `ssl.enabledProtocols` and `ssl.ciphersuites` overlap on both sides.',
   tlsHandshake:
@@ -317,8 +319,26 @@ export const fixMessages = defineMessages('fix', {
     'Add the missing section to the JAAS file that `-Djava.security.auth.login.config` names: `Server` on servers, `Client` on clients, and `QuorumServer` and `QuorumLearner` between servers.',
   noCredentials:
     'Give the client credentials for the scheme that the server requires. The servers need no change.',
+  clockSkew:
+    'Kerberos rejects clocks that differ by more than five minutes. Synchronize those of the client, the server and the KDC.',
+  kerberosRealm:
+    'Java does not know the Kerberos realm or its KDC. Check `default_realm` and `kdc` in `krb5.conf`, and pass that file with `-Djava.security.krb5.conf`.',
+  kerberosRule:
+    'No rule maps this principal to a user. Add one for its realm with `-Dzookeeper.security.auth_to_local`.',
+  fipsMode:
+    'FIPS mode disables DIGEST-MD5. Use Kerberos, or set `-Dzookeeper.fips-mode=false` on the servers and clients.',
   keytab:
     'Check that the `keyTab` in the JAAS file exists, that the process can read it, and that `klist -kt KEYTAB` lists exactly the configured principal.',
+  outdatedKeytab:
+    'The keytab lacks the principal’s current key: compare `klist -kte KEYTAB` with `kvno PRINCIPAL`. Install the current keytab, and restart the process. A new export with `ktadd` would invalidate all other copies.',
+  unknownPrincipal:
+    'The KDC does not know the `principal` in the JAAS file. Correct its host name and realm, or have the principal created. Test it with `kinit -kt KEYTAB PRINCIPAL`.',
+  unreachableKdc:
+    'The KDC does not respond. Check that it runs, that `kdc` in `krb5.conf` names it, and that its port, usually 88, is open for TCP and UDP.',
+  rejectedTicket:
+    'The server has rejected the client’s Kerberos ticket, and only its log has the reason. Diagnose that log too. The server’s keytab may be out of date.',
+  serverLogin:
+    'The server cannot log in with the JAAS section `Server`. For Kerberos, check that the KDC is reachable: run `kinit -kt KEYTAB PRINCIPAL` as the server’s user, which prints the reason.',
   kerberos:
     'Connect by the full host name in the server’s principal, `zookeeper/HOST`, and check its reverse DNS. Set `zookeeper.sasl.client.username` for another service name. Test each keytab with `kinit -kt KEYTAB PRINCIPAL`.',
   orKerberosClock:

@@ -276,6 +276,8 @@ export const fix: Translation<typeof fixMessages> = {
     '用 `getent hosts {host}` 检查对端地址的反向 DNS，其结果必须是证书中的名称。请更正该记录，或把该名称或地址加入证书。',
   plainOnTlsPort:
     '有一方向 TLS 端口发送明文。请改用明文端口，或为客户端配置 `zookeeper.client.secure=true`（Kafka 为 `zookeeper.ssl.client.enable=true`）、Netty 的 `zookeeper.clientCnxnSocket` 及证书库。各服务器的 `sslQuorum` 必须一致。',
+  emptyTrustStore:
+    'Java 在信任库中找不到受信任的证书。请检查其路径和密码，并用 `keytool -importcert` 导入 CA。Java 会忽略 OpenSSL 写入的 PKCS12 文件中的证书。',
   cipherSuites:
     '用 `keytool -list` 检查服务器的密钥库是否含有 `PrivateKeyEntry`，然后使双方的 `ssl.enabledProtocols` 和 `ssl.ciphersuites` 有交集。',
   tlsHandshake:
@@ -292,8 +294,24 @@ export const fix: Translation<typeof fixMessages> = {
   jaasSection:
     '在 `-Djava.security.auth.login.config` 所指的 JAAS 文件中补上缺少的节：服务器为 `Server`，客户端为 `Client`，服务器之间为 `QuorumServer` 和 `QuorumLearner`。',
   noCredentials: '为客户端提供服务器所要求的认证方案的凭据。服务器无需更改。',
+  clockSkew: 'Kerberos 不接受超过五分钟的时钟偏差。请同步客户端、服务器和 KDC 的时钟。',
+  kerberosRealm:
+    'Java 不知道 Kerberos 的领域或其 KDC。请检查 `krb5.conf` 中的 `default_realm` 和 `kdc`，并用 `-Djava.security.krb5.conf` 指定该文件。',
+  kerberosRule: '没有规则能把该主体映射为用户。请用 `-Dzookeeper.security.auth_to_local` 为其领域添加规则。',
+  fipsMode:
+    'FIPS 模式会禁用 DIGEST-MD5。请改用 Kerberos，或在服务器和客户端上设置 `-Dzookeeper.fips-mode=false`。',
   keytab:
     '检查 JAAS 文件中的 `keyTab` 是否存在、进程是否可读，以及 `klist -kt KEYTAB` 列出的主体是否与配置完全一致。',
+  outdatedKeytab:
+    'keytab 中没有该主体的当前密钥：请比较 `klist -kte KEYTAB` 和 `kvno PRINCIPAL` 的输出。安装当前的 keytab 并重启进程。用 `ktadd` 重新导出会使其他所有副本失效。',
+  unknownPrincipal:
+    'KDC 中没有 JAAS 文件所指定的 `principal`。请更正其主机名和领域，或创建该主体。用 `kinit -kt KEYTAB PRINCIPAL` 进行测试。',
+  unreachableKdc:
+    'KDC 没有响应。请检查它是否在运行、`krb5.conf` 中的 `kdc` 是否指向它，以及其端口（通常为 88）是否对 TCP 和 UDP 开放。',
+  rejectedTicket:
+    '服务器拒绝了客户端的 Kerberos 票据，原因只记录在服务器的日志中。请一并诊断该日志。服务器的 keytab 可能已过时。',
+  serverLogin:
+    '服务器无法使用 JAAS 的 `Server` 节登录。如果使用 Kerberos，请检查 KDC 是否可达：以服务器的用户身份运行 `kinit -kt KEYTAB PRINCIPAL`，它会输出原因。',
   kerberos:
     '使用服务器主体 `zookeeper/HOST` 中的完整主机名连接，并检查其反向 DNS。服务名不同时请设置 `zookeeper.sasl.client.username`。用 `kinit -kt KEYTAB PRINCIPAL` 测试每个 keytab。',
   orKerberosClock: '时钟偏差可能超过五分钟：请比较两台主机和 KDC 上的 `date`。',

@@ -2,18 +2,8 @@
 import { defineMessages } from '../message.ts';
 
 export const logNoteMessages = defineMessages('logNote', {
-  clockSkew:
-    'Kerberos rejects clocks that differ by more than five minutes. Synchronize those of the client, the server and the KDC.',
-  kerberosRealm:
-    'Java does not know the Kerberos realm or its KDC. Check `default_realm` and `kdc` in `krb5.conf`, and pass that file with `-Djava.security.krb5.conf`.',
-  kerberosRule:
-    'No rule maps this principal to a user. Add one for its realm with `-Dzookeeper.security.auth_to_local`.',
   ticketRenewal:
     'The Kerberos ticket cannot be renewed, so logins fail once it expires. Use a keytab instead of the ticket cache in the JAAS file, and restart the process.',
-  fipsMode:
-    'FIPS mode disables DIGEST-MD5. Use Kerberos, or set `-Dzookeeper.fips-mode=false` on the servers and clients.',
-  emptyTrustStore:
-    'Java finds no trusted certificate in the trust store. Check its path and password, and import the CA with `keytool -importcert`. Java ignores certificates in a PKCS12 file that OpenSSL wrote.',
   otherAuthority:
     'The server’s certificate was not signed by any CA in the cluster’s Secret. Put the previous CA back beside the new one, and let the operator issue new certificates.',
   connectString:

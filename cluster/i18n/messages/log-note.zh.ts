@@ -3,16 +3,8 @@ import type { Translation } from '../template.ts';
 import type { logNoteMessages } from './log-note.en.ts';
 
 export const logNote: Translation<typeof logNoteMessages> = {
-  clockSkew: 'Kerberos 不接受超过五分钟的时钟偏差。请同步客户端、服务器和 KDC 的时钟。',
-  kerberosRealm:
-    'Java 不知道 Kerberos 的领域或其 KDC。请检查 `krb5.conf` 中的 `default_realm` 和 `kdc`，并用 `-Djava.security.krb5.conf` 指定该文件。',
-  kerberosRule: '没有规则能把该主体映射为用户。请用 `-Dzookeeper.security.auth_to_local` 为其领域添加规则。',
   ticketRenewal:
     'Kerberos 票据无法续期，过期后登录将失败。请在 JAAS 文件中改用 keytab 而不是票据缓存，并重启进程。',
-  fipsMode:
-    'FIPS 模式会禁用 DIGEST-MD5。请改用 Kerberos，或在服务器和客户端上设置 `-Dzookeeper.fips-mode=false`。',
-  emptyTrustStore:
-    'Java 在信任库中找不到受信任的证书。请检查其路径和密码，并用 `keytool -importcert` 导入 CA。Java 会忽略 OpenSSL 写入的 PKCS12 文件中的证书。',
   otherAuthority:
     '该服务器的证书不是由集群 Secret 中的任何 CA 签发的。请把之前的 CA 放回新 CA 旁边，并让 operator 重新签发证书。',
   connectString:

@@ -6,14 +6,20 @@ import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnos
 import { isError } from '../input/errors.ts';
 import type { Entry, Evidence } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
-import { knownErrors, knownMessageIn, knownMessages, positionOf } from '../rules/known-messages.ts';
+import {
+  independentErrors,
+  knownErrors,
+  knownMessageIn,
+  knownMessages,
+  positionOf,
+} from '../rules/known-messages.ts';
 import type { ErrorSignature, Finding, KnownMessage } from '../rules/rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { evidenceOf, recoveredAt } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import { causeOfSignature } from './findings.ts';
-import { vaguenessOf } from './ranking.ts';
+import { stopsServer, vaguenessOf } from './ranking.ts';
 import { selectFix } from './select-fix.ts';
 
 const explanationsMax = 2;
@@ -32,7 +38,7 @@ export function findNotes(
   const unused = participants.flatMap((it) => unusedEntries(it, findings));
   const entries = [...(hasCause ? [] : otherErrors), ...unused].sort(byTime);
   const explained = hasCause
-    ? explainSymptoms(findings, [...otherErrors, ...unused])
+    ? explainBesideCauses(findings, [...otherErrors, ...unused])
     : explain(entries, knownMessages);
   // Curator and Kafka report a client that continues without SASL as a failed authentication.
   const lacksSasl = entries.some(({ text }) => text.includes('server without SASL'));
@@ -60,13 +66,15 @@ export function findNotes(
   ];
 }
 
-/** Empty if a cause is more than a symptom. A fix that the result already gives is not repeated. */
-function explainSymptoms(findings: readonly Finding[], others: readonly Entry[]): readonly LogNote[] {
+/** Empty if a cause has stopped a server or concerns its data. A fix that the result already gives is not repeated. */
+function explainBesideCauses(findings: readonly Finding[], others: readonly Entry[]): readonly LogNote[] {
   const active = findings.filter(({ isActive }) => isActive);
-  if (!active.every(({ cause }) => symptoms.includes(cause))) return [];
+  const causes = active.filter(({ cause }) => !symptoms.includes(cause));
+  if (causes.some((it) => stopsServer(it) || (it.variant.needsData ?? rules[it.cause].needsData))) return [];
+  const known = causes.length === 0 ? knownErrors : independentErrors;
   const fixes = active.map((finding) => String(selectFix(finding).fix));
   const entries = [...others, ...active.flatMap((it) => it.entries)].sort(byTime);
-  return explain(entries, knownErrors).filter(({ what }) => !fixes.includes(String(what)));
+  return explain(entries, known).filter(({ what }) => !fixes.includes(String(what)));
 }
 
 /** Quotes the last entry with each of the messages. */

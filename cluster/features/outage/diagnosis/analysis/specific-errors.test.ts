@@ -3,7 +3,14 @@ import { expect, it } from 'vitest';
 import { sampleSize } from '../../../../../build/sample-size.ts';
 import { excerpts, serverLine } from '../testing/excerpts.ts';
 import { withoutHeaders } from '../testing/forms.ts';
-import { clientLogs, diagnoseFiles, expectations, outageLogs, refusalLogs } from '../testing/outages.ts';
+import {
+  clientLogs,
+  diagnoseFiles,
+  expectations,
+  loginLogs,
+  outageLogs,
+  refusalLogs,
+} from '../testing/outages.ts';
 
 type Logs = Readonly<Record<string, string>>;
 
@@ -16,6 +23,7 @@ const generalErrors = [
 const texts = [
   ...(await refusalLogs()),
   ...(await clientLogs()),
+  ...(await loginLogs()),
   ...excerpts.map(([name, , text]) => [name, text] as const),
 ];
 const fixtures: readonly (readonly [string, () => Promise<Logs>])[] = [

@@ -9,7 +9,8 @@ const exception = String.raw`(?:java|javax|org|com|io|sun|kafka|kazoo)\.[\w.$]{0
 const traceStart = new RegExp(
   String.raw`^\s*(?:at(?: *$| [a-z][\w$]*\.)|\.\.\. \d|Caused by:|Exception in thread|${exception})`,
 );
-const otherStart = /^(?:\[?(?:INFO|WARN|ERROR|DEBUG)[A-Z]*\]?[ :]|\$ |\[?\w+@[\w.-]+[: ].*[$#] |==>|\{")/;
+const otherStart =
+  /^(?:\[?(?:INFO|WARN|ERROR|DEBUG)[A-Z]*\]?[ :]|\$ |\[?\w+@[\w.-]+[: ].*[$#] |==>|\{"|\S+ exited with code \d)/;
 /** `mkdir: cannot …`, `Error: …` or the fence of a code block. The rest of a wrapped line can also look like this. */
 const otherOutput = /^(?:[\w./-]+: |```)/;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { failure, serverLine } from '../testing/excerpts.ts';
-import { diagnoseFiles } from '../testing/outages.ts';
+import { diagnoseFiles, loginLogs } from '../testing/outages.ts';
 
 const warning = (message: string) => serverLine(message, 0, 'WARN');
 
@@ -70,11 +70,31 @@ it.each([
   expect(await answers(log)).toEqual(['notUnderstood']);
 });
 
-it('explains a known error beside a symptom, but not beside a cause', async () => {
+it('explains a known error beside a symptom, but not beside the cause of an exit', async () => {
   const skew = 'KrbException: Clock skew too great (37)\n';
   const lost = 'ERROR Reading from ZooKeeper failed with CONNECTIONLOSS\n';
   const routine = 'INFO Will not attempt to authenticate using SASL\n';
   expect(await answers(routine + skew + lost)).toEqual(['clientCannotConnect', 'clockSkew']);
   const full = failure('java.io.IOException: No space left on device');
   expect(await answers(skew + full)).toEqual(['diskFull']);
+});
+
+it.each([
+  [['killed'], 'zookeeper_1 exited with code 137'],
+  [['openFiles'], serverLine('Error accepting new connection: Too many open files')],
+  [['differentData'], serverLine('ACL not available for long 7')],
+  [[], warning('Timeout while waiting for epoch from quorum')],
+])('explains %j beside a slow disk', async (keys, log) => {
+  const slow = warning('fsync-ing the write ahead log in SyncThread:1 took 14000ms');
+  expect(await answers(slow + log)).toEqual(['diskSlow', ...keys]);
+});
+
+it('explains a Kerberos error beside the rejection of the client', async () => {
+  const reason = 'ERROR KrbException: Cannot locate default realm\n';
+  const rejection = 'ERROR KeeperException$AuthFailedException: KeeperErrorCode = AuthFailed for /a\n';
+  expect(await answers(reason + rejection)).toEqual(['authenticationFailed', 'kerberosRealm']);
+});
+
+it.each([...(await loginLogs())])('answers first with the fix for the recorded %s', async (name, log) => {
+  expect((await answers(log))[0]).toBe(name.split('-')[0]);
 });

@@ -6,7 +6,16 @@ import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.
 import { applicationMessages } from './application-messages.ts';
 import { platformMessages } from './platform-messages.ts';
 import type { KnownMessage } from './rule.ts';
-import { securityMessages } from './security-messages.ts';
+import { securityMessages, specificSecurityMessages } from './security-messages.ts';
+
+const serverErrors: readonly KnownMessage[] = [
+  [messages.differentData, /Digests are not matching|ACL not available for long/],
+  [messages.unwrittenConfiguration, /Error (?:writing next dynamic config|closing file: .*\.dynamic)/],
+  [messages.openFiles, /Too many open files/],
+];
+
+/** Errors that need a fix of their own beside a cause such as a slow disk or a rejected client. */
+export const independentErrors = [...platformMessages, ...specificSecurityMessages, ...serverErrors];
 
 /** Errors that can explain why a server has exited or a client cannot connect. */
 export const knownErrors: readonly KnownMessage[] = [
@@ -35,9 +44,7 @@ export const knownErrors: readonly KnownMessage[] = [
     messages.leaderAddress,
     /when following the leader.*\n.*IllegalArgumentException\s*(?:$|at java\.\S*ThreadPoolExecutor)/,
   ],
-  [messages.differentData, /Digests are not matching|ACL not available for long/],
-  [messages.unwrittenConfiguration, /Error (?:writing next dynamic config|closing file: .*\.dynamic)/],
-  [messages.openFiles, /Too many open files/],
+  ...serverErrors,
   [
     messages.noClientPort,
     /^grep: : |Client port not found(?! in static)|Unable to find either secure or unsecure client port/,

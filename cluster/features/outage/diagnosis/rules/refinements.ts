@@ -4,7 +4,7 @@ import {
   diagnosisSteps as texts,
 } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { signsOf, statusOf } from '../servers/queries.ts';
+import { evidenceOf, signsOf, statusOf } from '../servers/queries.ts';
 import type { Finding, Variant } from './rule.ts';
 import { step } from './steps.ts';
 
@@ -43,4 +43,20 @@ export function refineAccess(finding: Finding, { manifest }: Participant): Findi
     manifest?.values['readOnly'] !== undefined ||
     finding.entries.at(-1)?.text.includes('Read-only file system');
   return isReadOnly ? { ...finding, variant: readOnlyVolume } : finding;
+}
+
+const saslMechanism = /Client will use GSSAPI|will not use DIGEST-MD5/;
+
+/** The fix for a failed login depends on its SASL mechanism, which ZooKeeper logs in an entry of its own. */
+export function refineLogin(finding: Finding, { streams }: Participant): Finding {
+  const run = finding.entries.at(-1)?.run;
+  const entry = streams
+    .flatMap(({ entries }) => entries)
+    .findLast((it) => it.run === run && saslMechanism.test(it.text));
+  if (entry === undefined) return finding;
+  return {
+    ...finding,
+    entries: [entry, ...finding.entries].sort((a, b) => (a.at ?? 0) - (b.at ?? 0)),
+    evidence: [...evidenceOf({ entry, index: 0 }), ...finding.evidence],
+  };
 }

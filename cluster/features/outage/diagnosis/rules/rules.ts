@@ -47,7 +47,7 @@ import {
   wildcardAddresses,
 } from './deductions.ts';
 import { launchFailed } from './launch-rule.ts';
-import { findPause, refineAccess, refineTimeout } from './refinements.ts';
+import { findPause, refineAccess, refineLogin, refineTimeout } from './refinements.ts';
 import type { CauseRule } from './rule.ts';
 import {
   afterUpgrade,
@@ -625,6 +625,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...rejectedCredentials,
     ],
     explains: ['accessDenied', 'clientCannotConnect'],
+    refine: refineLogin,
     what: messages.authenticationFailed,
     steps: () => [
       step(texts.findJaasFile, "ps -ef | grep -o 'java.security.auth.login.config=[^ ]*'"),

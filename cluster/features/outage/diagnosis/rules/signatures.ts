@@ -37,6 +37,12 @@ export const inClientCode =
 /** A server also parses server lines for `reconfig`, and wraps errors that have a cause of their own. */
 const noRefusal = /PrepRequestProcessor|BadArguments|Address already in use|\bDEBUG\b/;
 
+/** The pattern of one message of a fix. If the message has a single part, a match also gives its position. */
+export function patternOfMessage(message: string): RegExp {
+  const parts = message.split('…').map((part) => part.replace(/[^\w ]/g, '\\$&'));
+  return parts.length > 1 ? allOf(...parts) : new RegExp(parts.join(''));
+}
+
 /** The signatures of a fix whose messages also show its cause. */
 export const signaturesOfFix = ({ on = [], detects }: Fix): readonly ErrorSignature[] =>
   (detects === undefined ? [] : on).flatMap((message) => {
@@ -44,7 +50,7 @@ export const signaturesOfFix = ({ on = [], detects }: Fix): readonly ErrorSignat
     return atStartup(
       parts.reduce((a, b) => (b.length > a.length ? b : a)),
       {
-        pattern: allOf(...parts.map((part) => part.replace(/[^\w ]/g, '\\$&'))),
+        pattern: patternOfMessage(message),
         unless: noRefusal,
         ...(detects === 'inServer' ? { isGeneric: true } : {}),
       },

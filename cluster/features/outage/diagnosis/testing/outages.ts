@@ -40,6 +40,9 @@ export const clientLogs = () => archiveTexts(fixturePath('clients.tgz'));
 /** The output of `record-refusals.sh` for each release, by names such as `3.9.3/peerType-line.log`. */
 export const refusalLogs = () => archiveTexts(fixturePath('refusals.tgz'));
 
+/** The output of `record-logins.sh`, by names such as `clockSkew-server.log`. */
+export const loginLogs = () => archiveTexts(fixturePath('logins.tgz'));
+
 export function writeEvidence(files: Files): string {
   const folder = mkdtempSync(join(tmpdir(), 'muster-evidence-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
