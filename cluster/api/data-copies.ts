@@ -114,6 +114,7 @@ const planWarning = z.object({
     'digestDiffers',
     'epochEndUnknown',
     'unconnectedEpoch',
+    'unconnectedLog',
     'noLogs',
     'truncatedLog',
     'olderThanSeen',

@@ -73,6 +73,8 @@ export const copiesMessages = defineMessages('copies', {
     'The tree does not match the digest that the leader logged. A transaction is missing, or a record or snapshot has a wrong value.',
   epochEndUnknown:
     'The files do not show which transaction was the last before epoch {epoch}, and no digest confirms the result. A log may be missing, or that epoch may belong to another history.',
+  unconnectedLog:
+    'No copy has transactions from both sides of the gap at {zxid}. If the ensemble was started without its data, the later ones may belong to another history.',
   compareBeforeEpoch:
     'Another history would overwrite or delete committed data. Compare this result with one that stops before {zxid} (`--before` on the command line).',
   partialMulti:

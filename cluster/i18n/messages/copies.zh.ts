@@ -60,6 +60,8 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   digestDiffers: '树与领导者记录的摘要不一致。可能缺少事务，或某条记录、某个快照中的值有误。',
   epochEndUnknown:
     '文件无法表明 epoch {epoch} 之前的最后一个事务是哪一个，也没有摘要可以确认结果。可能缺少某个日志，或者该 epoch 属于另一段历史。',
+  unconnectedLog:
+    '没有任何副本同时包含 {zxid} 处缺口两侧的事务。如果集群曾在没有数据的情况下启动，缺口之后的事务可能属于另一段历史。',
   compareBeforeEpoch:
     '另一段历史会覆盖或删除已提交的数据。请将此结果与在 {zxid} 之前停止的结果进行比较（命令行中使用 `--before`）。',
   partialMulti:

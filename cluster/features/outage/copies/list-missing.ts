@@ -2,7 +2,7 @@
 
 import type { MissingTransactions, PlanWarning } from '../../../api/data-copies.ts';
 import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, epochZxids } from '../../../api/log-ranges.ts';
+import { clipRanges, epochOf, epochZxids } from '../../../api/log-ranges.ts';
 import { hex } from '../../../base/ids.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
@@ -127,9 +127,14 @@ export function listWarnings(
     const end = main.epochEnds.get(epoch);
     // A gap also causes version mismatches, but so does the deletion of an epoch's last log.
     if (end !== undefined && (tree.mismatches === 0 || (hasGaps && end.isCertain))) continue;
-    const what = epochWarning(tree, epoch, previous);
-    if (isConnected(main, epoch)) add('epochEndUnknown', what, (previous ?? 0) + 1, epoch * epochZxids);
+    const what = withComparison(messages.epochEndUnknown({ epoch }), tree, previous, epoch * epochZxids + 1);
+    if (isConnected(main, epoch * epochZxids))
+      add('epochEndUnknown', what, (previous ?? 0) + 1, epoch * epochZxids);
     else add('unconnectedEpoch', what, 0, epoch * epochZxids);
+  }
+  for (const { from, to } of unconnectedGaps(main, tree)) {
+    const what = withComparison(messages.unconnectedLog({ zxid: hex(from) }), tree, from - 1, from);
+    add('unconnectedLog', what, to + 1, target);
   }
   if (histories.every(({ head }) => head.last < seenZxid))
     add('olderThanSeen', messages.olderThanSeen({ zxid: hex(seenZxid) }), main.head.last + 1, seenZxid);
@@ -157,9 +162,20 @@ export function listWarnings(
   return warnings;
 }
 
-/** Whether a copy has parts both before and in an epoch. Otherwise all earlier parts may be of another history. */
-function isConnected({ parts }: History, epoch: number): boolean {
-  const start = epoch * epochZxids;
+/** An ensemble that starts without its data uses the same zxids again, so a gap can separate two histories. */
+function unconnectedGaps(history: History, { gaps, digest }: RebuiltTree): readonly IndexRange[] {
+  if (digest === 'matches') return [];
+  const parts = [...history.parts];
+  return gaps.filter(
+    ({ from, to }) =>
+      parts.some(({ last }) => last > 0 && last < from && epochOf(last) === epochOf(from)) &&
+      parts.some(({ last }) => last > to) &&
+      !isConnected(history, from),
+  );
+}
+
+/** Whether a copy has parts both before and after a zxid. Otherwise the two sides may be of different histories. */
+function isConnected({ parts }: History, start: number): boolean {
   const earlier = new Set([...parts].filter(({ last }) => last > 0 && last < start).flatMap(copiesOf));
   return [...parts].some((part) => part.last > start && copiesOf(part).some((copy) => earlier.has(copy)));
 }
@@ -171,11 +187,15 @@ function digestWarning({ imported }: RebuiltTree): DisplayText {
   );
 }
 
-/** Warns that an epoch may belong to another history. Includes the zxid for `--before` if the earlier state is recoverable. */
-function epochWarning({ base }: RebuiltTree, epoch: number, previous: number | undefined): DisplayText {
-  const warning = messages.epochEndUnknown({ epoch });
+/** Adds `next` as the zxid for `--before`, if the state at the `previous` transaction is recoverable. */
+function withComparison(
+  warning: DisplayText,
+  { base }: RebuiltTree,
+  previous: number | undefined,
+  next: number,
+): DisplayText {
   if (previous === undefined || previous < (base?.last ?? 0)) return warning;
-  return joinText([warning, messages.compareBeforeEpoch({ zxid: hex(epoch * epochZxids + 1) })], ' ');
+  return joinText([warning, messages.compareBeforeEpoch({ zxid: hex(next) })], ' ');
 }
 
 function partialMultiWarning({ runs }: History, { base, digest, imported }: RebuiltTree): DisplayText | null {

@@ -138,8 +138,14 @@ async function checkRecovery(
   // The snapshots of a stale majority also hold the transactions before the divergence.
   const inSnapshot = Math.min(shared, Math.max(0, ...copies.flatMap(({ snapshots }) => snapshots)));
   const inBase = isExact ? 0 : await lastCommittedIn(tree.base, history);
+  // No file shows the committed transactions whose zxids another history has reused after the last intact one.
+  const isReplaced = (txn: Txn) => isDiverged && txn.zxid > last && isWarned(txn, 'unconnectedLog');
   const unreported = absent.filter(
-    (txn) => txn.zxid > Math.max(inSnapshot, inBase) && !isListed(txn) && !isWarned(txn, ...epochKinds),
+    (txn) =>
+      txn.zxid > Math.max(inSnapshot, inBase) &&
+      !isReplaced(txn) &&
+      !isListed(txn) &&
+      !isWarned(txn, ...epochKinds),
   );
   if (!isExact)
     expect(
@@ -154,9 +160,12 @@ async function checkRecovery(
       .filter((txn) => isHeld(txn) && !isListed(txn) && txn !== partial)
       .map((txn) => String(txn.zxid)),
   ]);
-  // A fragment of another history can be indistinguishable from a later epoch. In that case, a recovery that stops
-  // before the zxid in the warning must contain the committed data.
-  const before = Number(/stops before (0x\w+)/.exec(String(epochWarning?.what))?.[1]);
+  // A fragment of another history can be indistinguishable from a later epoch or log. In that case, a recovery that
+  // stops before the zxid in the warning must contain the committed data.
+  const gapWarning = plan.warningDetails.find(
+    ({ kind, from }) => kind === 'unconnectedLog' && Number(from) > last,
+  );
+  const before = Number(/stops before (0x\w+)/.exec(String((gapWarning ?? epochWarning)?.what))?.[1]);
   if (isDiverged && before > last) {
     const limit = { at: { kind: 'zxid', zxid: String(before) }, isInclusive: false } as const;
     const earlier = await compareCopies(scan, { survivor: plan.history, limit });
