@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import { outageCauses } from '../../api/outage-causes.ts';
 import type { OutageDiagnosis } from '../../api/outage-diagnosis.ts';
 import { fixText, outageFixes } from '../../api/outage-fixes.ts';
+import { create, first, log, snapshot } from '../../features/outage/copies/testing/small-files.ts';
+import { collected } from '../../features/outage/diagnosis/testing/collected.ts';
 import { failure, serverLine } from '../../features/outage/diagnosis/testing/excerpts.ts';
 import {
   diagnoseAt,
@@ -131,3 +133,12 @@ it.each([
     expect(wordsIn(opening)).toBeLessThanOrEqual(60);
   },
 );
+
+it('does not offer to carry out a refusal', async () => {
+  const server = (timeMs: number) => ({
+    files: { ...snapshot(0), ...log(create(first + 1, 1, timeMs), create(first + 2, 2, timeMs + 100)) },
+  });
+  const text = shortText(await diagnoseFiles(collected([10, 10, 20].map(server))));
+  expect(text).toContain('belongs to another');
+  expect(text).not.toContain('carries out the plan');
+});

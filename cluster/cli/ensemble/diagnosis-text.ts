@@ -137,12 +137,13 @@ export function causesText({ causes, plan }: OutageDiagnosis, options: TextOptio
 
 /** The summary is never shortened, because it names any loss and the servers that must not be restarted. */
 function planText(
-  { summary, steps, isOptional, kind }: RepairPlan,
+  { summary, steps, isOptional, kind, confirm }: RepairPlan,
   { showsAll, hasSources }: TextOptions,
 ): readonly string[] {
   const lines = summary.map((text) => prose(`  * ${text}`));
   if (showsAll) return section('Plan:', [...lines, ...(lines.length > 0 ? [''] : []), ...stepLines(steps)]);
   if (isOptional) return section('Next:', lines);
+  if (steps.length === 0 && kind === 'blocked' && confirm === null) return section('Plan:', lines);
   const recover =
     hasSources || kind === 'advice' ? '' : '`muster recover ssh://HOST ...` carries out the plan. ';
   return section('Plan:', [

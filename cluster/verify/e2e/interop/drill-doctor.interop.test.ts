@@ -67,6 +67,8 @@ async function runUntilAlert(id: string): Promise<void> {
 async function activeCauses(folder: string, ignoredServer: number | undefined) {
   const { stdout } = await home.run(['doctor', '--from', folder, '--json']);
   const diagnosis = JSON.parse(String(stdout)) as OutageDiagnosis;
+  // A refusal has no causes either, and must not pass for a drill that expects none.
+  expect(diagnosis.isVerified, String(diagnosis.summary)).toBeNull();
   const first = diagnosis.causes.find(({ member }) => member !== ignoredServer);
   const all = diagnosis.causes.filter(({ state }) => state === 'active').map(({ cause }) => cause);
   return { first: first?.state === 'active' ? first.cause : undefined, all };

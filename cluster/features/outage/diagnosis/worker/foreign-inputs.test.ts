@@ -35,6 +35,26 @@ it.each([own, undefined])('accepts a member that lists the others by address (%#
 });
 
 it.each([
+  ['one local ensemble', ['a', 'a', 'a'], 'zookeeper.json', false],
+  ['two local ensembles', ['a', 'a', 'b'], 'zookeeper.json', true],
+  ['other folders with the same layout', ['a', 'a', 'a'], 'other.json', true],
+])('compares diverged servers without a common address in %s', async (_, folders, portsFile, isForeign) => {
+  const files = folders.flatMap((folder, index) => {
+    const server = `${folder}/members/${index + 1}`;
+    const lines = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:20${index}${id}:30${index}${id}\n`);
+    const data = Object.entries(index === 2 ? disk(1_000, 3_000) : own);
+    return [
+      [`${folder}/${portsFile}`, '{}'],
+      [`${server}/conf/zoo.cfg`, `dataDir=./data\n${lines.join('')}`],
+      [`${server}/data/myid`, `${index + 1}\n`],
+      ...data.map(([name, bytes]) => [`${server}/data/version-2/${name}`, bytes]),
+    ];
+  });
+  const { summary, servers } = await diagnoseFiles(Object.fromEntries(files));
+  expect([servers.length, String(summary).includes('does not belong')]).toEqual([3, isForeign]);
+});
+
+it.each([
   ['backup', backup],
   // Its zxids could precede those of the ensemble.
   ['backup', () => join(writeEvidence(snapshot(1, create(1, 1, 30))), 'snapshot.1')],

@@ -1,7 +1,10 @@
 /** Finds the servers and the earlier copies that do not belong to the ensemble, by membership and by shared history. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
+import { portsFileOf } from '../../../../control/drivers/zookeeper/server-ports.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
@@ -86,19 +89,32 @@ const isSameHost = (a: string, b: string) =>
 
 type ServerCopy = FoundCopy & { readonly server: Participant };
 
+/** The data folder of the ensemble, if the files are those of a server that Muster itself runs. */
+function localEnsembleOf({ files: [file] }: Copy): string | undefined {
+  const dataFolder = file && /^(.+)[\\/]members[\\/]\d+[\\/]/.exec(resolve(file.path))?.[1];
+  return dataFolder && existsSync(portsFileOf(dataFolder)) ? dataFolder : undefined;
+}
+
+/** The servers of a local ensemble share no address, because each reaches its peers through its own proxies. */
+function arePeers(a: ServerCopy, b: ServerCopy): boolean {
+  if (shareAddress(linesOf(a.server), linesOf(b.server))) return true;
+  const ensemble = localEnsembleOf(a.copy);
+  return ensemble !== undefined && ensemble === localEnsembleOf(b.copy);
+}
+
 function foreignServers(
   servers: readonly ServerCopy[],
   history: SharedHistory,
   isDiverged: (a: Copy, b: Copy) => boolean,
 ): readonly (readonly [ServerCopy, DisplayText])[] {
-  const support = ({ server, copy }: ServerCopy) =>
-    servers.filter((it) => shareAddress(linesOf(it.server), linesOf(server))).length * 100 +
-    history.relatedTo([copy]).size +
-    Number(statusOf(server)?.mode === 'leader') / 2;
+  const support = (found: ServerCopy) =>
+    servers.filter((it) => arePeers(it, found)).length * 100 +
+    history.relatedTo([found.copy]).size +
+    Number(statusOf(found.server)?.mode === 'leader') / 2;
   const [reference] = servers.toSorted((a, b) => support(b) - support(a));
   if (reference === undefined) return [];
   const list = linesOf(reference.server);
-  const members = servers.filter((it) => it === reference || shareAddress(linesOf(it.server), list));
+  const members = servers.filter((it) => it === reference || arePeers(it, reference));
   const [related, direct] = [members, [reference]].map((some) =>
     history.relatedTo(some.map(({ copy }) => copy)),
   );
