@@ -98,3 +98,12 @@ it('explains a Kerberos error beside the rejection of the client', async () => {
 it.each([...(await loginLogs())])('answers first with the fix for the recorded %s', async (name, log) => {
   expect((await answers(log))[0]).toBe(name.split('-')[0]);
 });
+
+it('reads only the containers from the source of a script', async () => {
+  const line = 'echo "ZooKeeper is already running as process $pid"\n';
+  const scripts = { 'zkServer.sh': `#!/bin/sh\n${line}`, 'zkServer.cmd': `@echo off\n${line}` };
+  expect(await diagnoseFiles(scripts)).toMatchObject({ causes: [], notes: [], inputs: [] });
+  expect((await diagnoseFiles({ 'output.sh': line })).notes).toHaveLength(1);
+  const { fix } = await diagnoseFiles({ 'run.sh': '#!/bin/sh\ndocker run bitnami/zookeeper\n' });
+  expect(String(fix)).toContain('ALLOW_ANONYMOUS_LOGIN');
+});

@@ -232,7 +232,8 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
     for await (const chunk of chunks) reader.write(utf16 === null ? chunk : Buffer.from(utf16.write(chunk)));
   } finally {
     // What precedes the damage in a truncated archive is still evidence.
-    const { streams, documents, containers, problems } = reader.finish();
+    const { containers, problems, ...content } = reader.finish();
+    const { streams, documents } = isScriptSource(file, head) ? { streams: [], documents: [] } : content;
     const logs = streams
       .filter(({ writer, observations }) => writer !== 'other' || observations.length > 0)
       .map((stream) => identifyScript(stream, containers));
@@ -259,6 +260,10 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
     evidence.unrecognized.push(...reasons.map((reason) => ({ file, reason })));
   }
 }
+
+/** A script contains the messages that it can print. Only the containers that it starts are evidence. */
+const isScriptSource = (file: string, head: Source['head']): boolean =>
+  /\.(?:sh|cmd|bat)$/.test(file) && /^(?:#!|@echo off)/i.test(String.fromCharCode(...head.subarray(0, 10)));
 
 const kindsOfWriter = {
   server: ['serverLog'],
