@@ -242,7 +242,10 @@ function apacheServer(options: {
         const hasExited = started.exitCode !== null || started.signalCode !== null;
         if (hasExited || performance.now() > deadline) {
           await terminate('SIGKILL');
-          throw new Error(`Apache ZooKeeper on port ${clientPort} did not start within ${timeoutMs} ms`);
+          const problem = hasExited
+            ? `exited with ${started.exitCode ?? started.signalCode} before it was serving`
+            : `did not start within ${timeoutMs} ms`;
+          throw new Error(`Apache ZooKeeper on port ${clientPort} ${problem}`);
         }
         await sleep(pollMs);
       }
