@@ -1,10 +1,7 @@
 /** Finds the servers and the earlier copies that do not belong to the ensemble, by membership and by shared history. */
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
-import { portsFileOf } from '../../../../control/drivers/zookeeper/server-ports.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
@@ -14,6 +11,7 @@ import { serverLinesOf } from '../../copies/relate-histories.ts';
 import { loadSnapshot, type Scan } from '../../copies/scan-copies.ts';
 import type { Situation } from '../../repair-plan/situation.ts';
 import type { Participant } from '../servers/ensemble.ts';
+import { localEnsembleOf } from '../servers/local-ensemble.ts';
 import { normalName } from '../servers/owners.ts';
 import { statusOf } from '../servers/queries.ts';
 import type { FoundCopy } from './data-folders.ts';
@@ -88,12 +86,6 @@ const isSameHost = (a: string, b: string) =>
   `${b}.`.toLowerCase().startsWith(`${a}.`.toLowerCase());
 
 type ServerCopy = FoundCopy & { readonly server: Participant };
-
-/** The data folder of the ensemble, if the files are those of a server that Muster itself runs. */
-function localEnsembleOf({ files: [file] }: Copy): string | undefined {
-  const dataFolder = file && /^(.+)[\\/]members[\\/]\d+[\\/]/.exec(resolve(file.path))?.[1];
-  return dataFolder && existsSync(portsFileOf(dataFolder)) ? dataFolder : undefined;
-}
 
 /** The servers of a local ensemble share no address, because each reaches its peers through its own proxies. */
 function arePeers(a: ServerCopy, b: ServerCopy): boolean {
