@@ -1,5 +1,6 @@
 /** Makes a seeded set of stale, diverged and damaged copies from a recording, and notes what is left intact. */
 
+import { Adler32 } from '../../../../base/adler32.ts';
 import { createSeededRandom } from '../../../../base/seeded-random.ts';
 import type { Txn } from '../../../../zookeeper-files/format/txn.ts';
 import { recordHeaderBytes } from '../../../../zookeeper-files/format/txn-log.ts';
@@ -20,7 +21,7 @@ export interface DamagedCopy {
   readonly held: readonly Txn[];
   /** Those with flipped bytes, of which the file still shows that they existed. */
   readonly corrupt: readonly Txn[];
-  /** The zxids in the names of the unchanged snapshots. */
+  /** The zxids in the names of the snapshots whose trees are intact. */
   readonly snapshots: readonly number[];
 }
 
@@ -122,6 +123,21 @@ function whatRemains(original: Files, files: Files): Pick<DamagedCopy, 'held' | 
       else if (isSame(end, end + 1) && isSame(offset + 8, offset + 12)) corrupt.push(txn);
     }
   }
-  const snapshots = filesNamed(original, 'snapshot').filter(([name, bytes]) => files[name]?.equals(bytes));
+  const snapshots = filesNamed(original, 'snapshot').filter(([name, bytes]) =>
+    hasWholeTree(files[name], bytes),
+  );
   return { held, corrupt, snapshots: snapshots.map(([name]) => zxidOfFile(name)) };
+}
+
+/** A checksum and the string `/`. */
+const sealBytes = 8 + 4 + 1;
+
+/** A snapshot that is cut exactly after a checksum lacks only trailers that older releases do not write. */
+function hasWholeTree(snapshot: Buffer | undefined, original: Buffer): boolean {
+  if (snapshot === undefined || snapshot.length < sealBytes) return false;
+  if (snapshot.equals(original)) return true;
+  if (!snapshot.equals(original.subarray(0, snapshot.length))) return false;
+  const checksum = new Adler32();
+  checksum.push(snapshot.subarray(0, -sealBytes));
+  return snapshot.readBigUInt64BE(snapshot.length - sealBytes) === BigInt(checksum.value);
 }
