@@ -134,4 +134,16 @@ export const bugs = [
     ],
     tests: ['cluster/features/outage/copies/compare-copies.test.ts'],
   },
+  {
+    name: 'recovery-joins-histories-at-gap',
+    breaks: 'a log that may belong to another history is applied only with a warning',
+    edits: [
+      {
+        file: 'cluster/features/outage/copies/list-missing.ts',
+        original: '!isConnected(history, from)',
+        replacement: 'false',
+      },
+    ],
+    tests: ['cluster/features/outage/copies/list-missing.test.ts'],
+  },
 ];
