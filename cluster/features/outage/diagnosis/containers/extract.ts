@@ -64,7 +64,7 @@ export function extractContainers(whole: string, file: string): Extraction {
 
 const continuation = /(?:\\| [`^])\s*$/;
 
-/** A Kubernetes object that has neither variables nor a state, such as a Service or a Role in a rendered chart. */
+/** A Kubernetes object that has no environment variables and no `status`, such as a Service or a Role in a rendered chart. */
 const isOtherObject = (block: readonly string[]): boolean =>
   block.some((line) => /^kind: (?!ConfigMap|Event|List)/.test(line)) &&
   !block.some((line) => line.startsWith('status:')) &&

@@ -37,7 +37,7 @@ export const inClientCode =
 /** A server also parses server lines for `reconfig`, and wraps errors that have a cause of their own. */
 const noRefusal = /PrepRequestProcessor|BadArguments|Address already in use|\bDEBUG\b/;
 
-/** The pattern of one message of a fix. If the message has a single part, a match also gives its position. */
+/** Compiles an item of `Fix.on`. With `…`, the parts match in any order and the index of the match is always 0. */
 export function patternOfMessage(message: string): RegExp {
   const parts = message.split('…').map((part) => part.replace(/[^\w ]/g, '\\$&'));
   return parts.length > 1 ? allOf(...parts) : new RegExp(parts.join(''));

@@ -261,7 +261,7 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
   }
 }
 
-/** A script contains the messages that it can print. Only the containers that it starts are evidence. */
+/** The error messages in a script's source are not log entries, so only its container definitions are read. */
 const isScriptSource = (file: string, head: Source['head']): boolean =>
   /\.(?:sh|cmd|bat)$/.test(file) && /^(?:#!|@echo off)/i.test(String.fromCharCode(...head.subarray(0, 10)));
 
