@@ -253,6 +253,10 @@ describe('a ConfigMap', () => {
     });
   });
 
+  it('has no configuration if only its scripts assign settings', async () => {
+    expect(await diagnose(stringify(configMap(others)))).toMatchObject({ causes: [], inputs: [] });
+  });
+
   it('has its variables checked', async () => {
     const { fix } = await diagnose(stringify(configMap({ ...others, ...official('7').environment })));
     expect(String(fix)).toContain('Set `ZOO_MY_ID`');
