@@ -60,6 +60,13 @@ describe('planPorts', () => {
     expect(found.flat().sort()).toEqual([base + 1, base + 2]);
   });
 
+  it('does not choose a port that a reopened ensemble has kept but not yet bound', async () => {
+    const base = await findFreeRange(3);
+    await occupy(base);
+    expect(await planPorts([base + 1])).toEqual([base + 1]);
+    expect(await planPorts([base])).toEqual([base + 2]);
+  });
+
   it('replaces a preferred port above 65535', async () => {
     const [, second = 0] = (await planPorts([65_535, 65_536])) ?? [];
     expect(second).toBeGreaterThan(0);

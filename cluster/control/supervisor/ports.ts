@@ -30,6 +30,9 @@ export async function planPorts(
   for (const port of preferred) {
     const isAvailable = port !== 0 && !used.has(port) && (await isFree(port));
     if (isAvailable) used.add(port);
+    // Another ensemble could choose this port at random before the member binds it. An existing reservation is
+    // no reason to move the member, because it may be from an earlier start of the same ensemble.
+    if (isAvailable && port >= freeRange.first) await reserve(port);
     planned.push(isAvailable ? port : null);
   }
   const ports: number[] = [];
