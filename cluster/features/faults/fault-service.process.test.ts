@@ -14,6 +14,7 @@ import {
   eventsOf,
   eventually,
   exists,
+  outputOfCrashedMembers,
   pidOf,
   processOf,
   spawnWith,
@@ -41,6 +42,15 @@ async function healAll(supervisor: Supervisor) {
   if (!healed.ok) throw new Error(String(healed.error.what));
   const { probes, ...report } = healed.value;
   return { ...report, failedProbes: probes.filter(({ ok }) => !ok), probed: probes.length > 0 };
+}
+
+/** A fault stays active if its member crashes or its undo throws. The error shows which of these happened. */
+async function waitUntilHealed(supervisor: Supervisor, count: number): Promise<void> {
+  const healed = () => supervisor.faults.list().filter(({ state }) => state === 'healed');
+  await eventually('the faults are healed', () => healed().length === count).catch((cause) => {
+    const timeline = JSON.stringify(inEnglish(supervisor.events(0)));
+    throw new Error(`not healed: ${timeline}\n${outputOfCrashedMembers(supervisor)}`, { cause });
+  });
 }
 
 const kindOf = (supervisor: Supervisor, member: number) => processOf(supervisor.view(), member).kind;
@@ -152,9 +162,7 @@ describe('a fault', () => {
     await inject(supervisor, { kind: 'partition' }, { target: '3', durationMs: 300 });
     await inject(supervisor, { kind: 'kill' }, { target: '2' });
     await supervisor.operate(2, 'start');
-    await eventually('both faults are healed', () =>
-      supervisor.faults.list().every(({ state }) => state === 'healed'),
-    );
+    await waitUntilHealed(supervisor, 2);
     expect(receivedFaults(supervisor, 3)).toEqual(noMemberFaults);
   });
 
@@ -195,7 +203,7 @@ describe('a fault', () => {
     expect(inEnglish(await repair(3))).toEqual({ ok: true, value: { mended: [] } });
     expect(inEnglish(await repair(1))).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
     expect(inEnglish(await repair(null))).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
-    await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
+    await waitUntilHealed(supervisor, 1);
   });
 
   it('starts a misconfigured member once its configuration is repaired', async () => {
@@ -208,7 +216,7 @@ describe('a fault', () => {
       value: { mended: ['configuration of member 2'] },
     });
     await eventually('the ensemble is healthy', () => supervisor.view().health.level === 'healthy');
-    await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
+    await waitUntilHealed(supervisor, 1);
   });
 
   it('is hidden from views and the timeline during a drill', async () => {

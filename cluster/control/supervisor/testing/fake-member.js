@@ -1,5 +1,6 @@
 // A fake member process for supervisor tests. It implements the IPC protocol, binds its ports and misbehaves
 // according to its arguments. A shared file replaces consensus.
+import { once } from 'node:events';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -119,7 +120,8 @@ function operate(configuration, operation) {
 }
 
 /** @param {number} port */
-const listen = (port) => createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
+const listen = (port) =>
+  once(createServer((socket) => socket.destroy()).listen(port, '127.0.0.1'), 'listening');
 
 /** @param {any} configuration */
 function openDirectory(configuration) {
@@ -156,10 +158,11 @@ function run() {
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => process.exit(0));
 
-  const start = () => {
+  /** A port that is in use ends the process before it is ready, as it does a real member. */
+  const start = async () => {
     const { clientPort, peers, member } = configuration;
     const self = peers.find((/** @type {any} */ peer) => peer.member === member);
-    for (const port of [clientPort, self.peerPort]) listen(port);
+    await Promise.all([clientPort, self.peerPort].map(listen));
     const push = () => send({ kind: 'report', report: report(configuration) });
     push();
     setInterval(push, 100);
@@ -175,11 +178,11 @@ function run() {
         configuration = message.configuration;
         if (hasFlag('refuse')) return exitWithFatalError();
         openDirectory(configuration);
-        if (configuration.directory.kind === 'open') start();
+        if (configuration.directory.kind === 'open') void start();
         else send({ kind: 'created', incarnation: configuration.directory.incarnation });
         break;
       case 'proceed':
-        start();
+        void start();
         break;
       case 'setFaults':
         save('faults', message.faults);

@@ -1,5 +1,5 @@
 /** Starts test ensembles in temporary folders and cleans them up. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { embeddedEngineName } from '../../../api/engine-schemas.ts';
@@ -10,6 +10,7 @@ import type { Supervisor } from '../../../app/supervisor.ts';
 import type { Result } from '../../../base/result.ts';
 import type { MemberTiming } from '../../../engine/member/protocol/member-messages.ts';
 import { childProcessSpawn } from '../child-process-spawn.ts';
+import { memberFolders } from '../data-folder.ts';
 import type { StartError } from '../failures.ts';
 import type { SpawnPort } from '../spawn-port.ts';
 import type { SupervisorOptions } from '../supervisor-options.ts';
@@ -17,6 +18,7 @@ import type { SupervisorOptions } from '../supervisor-options.ts';
 /** Generous, to avoid false failures on a busy machine. */
 const waitMaxMs = 30_000;
 const pollMs = 10;
+const outputCharactersMax = 4_000;
 
 /**
  * Long election timeouts for tests that assert an unchanged leader or term on a busy machine. They do not
@@ -71,7 +73,8 @@ export class TestEnsembles {
     const started = await this.start(options);
     if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
     const view = await started.value.untilHealthy(waitMaxMs);
-    if (view.health.level !== 'healthy') throw new Error(`not healthy: ${JSON.stringify(view)}`);
+    if (view.health.level !== 'healthy')
+      throw new Error(`not healthy: ${JSON.stringify(view)}\n${outputOfCrashedMembers(started.value)}`);
     return started.value;
   }
 
@@ -79,6 +82,17 @@ export class TestEnsembles {
     for (const supervisor of this.#supervisors.splice(0)) await supervisor.close();
     for (const folder of this.#folders.splice(0)) rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** The cleanup deletes these files, so an error must include them. */
+export function outputOfCrashedMembers(supervisor: Supervisor): string {
+  return supervisor
+    .view()
+    .members.filter(({ process }) => process.kind === 'crashed')
+    .map(({ id }) => memberFolders(supervisor.dataFolder, id).outputFile)
+    .filter((file) => existsSync(file))
+    .map((file) => `${file}:\n${readFileSync(file, 'utf8').slice(-outputCharactersMax)}`)
+    .join('\n');
 }
 
 /** Passes arguments to the processes of some members. */
@@ -91,17 +105,22 @@ export function spawnWith(argsOf: (member: number) => readonly string[]): SpawnP
   };
 }
 
-/** Polls until the callback returns a value, and throws on timeout. */
+/**
+ * Polls until the callback returns a value, and throws on timeout. The last check follows the deadline, because
+ * synchronous I/O can block the process for the whole wait.
+ */
 export async function eventually<Value>(
   description: string,
   check: () => Value | null | undefined | false,
 ): Promise<Value> {
-  for (const startedMs = performance.now(); performance.now() - startedMs < waitMaxMs; ) {
+  const deadlineMs = performance.now() + waitMaxMs;
+  for (;;) {
     const value = check();
     if (value !== null && value !== undefined && value !== false) return value;
+    if (performance.now() >= deadlineMs)
+      throw new Error(`timed out after ${waitMaxMs} ms waiting for: ${description}`);
     await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
-  throw new Error(`timed out after ${waitMaxMs} ms waiting for: ${description}`);
 }
 
 /**
