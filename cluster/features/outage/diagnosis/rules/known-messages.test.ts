@@ -101,7 +101,11 @@ it.each([...(await loginLogs())])('answers first with the fix for the recorded %
 
 it('reads only the containers from the source of a script', async () => {
   const line = 'echo "ZooKeeper is already running as process $pid"\n';
-  const scripts = { 'zkServer.sh': `#!/bin/sh\n${line}`, 'zkServer.cmd': `@echo off\n${line}` };
+  const scripts = {
+    'zkServer.sh': `#!/bin/sh\n${line}`,
+    'bin/zookeeper-server-start': `#!/bin/sh\n${line}`,
+    'zkServer.cmd': `@echo off\n${line}`,
+  };
   expect(await diagnoseFiles(scripts)).toMatchObject({ causes: [], notes: [], inputs: [] });
   expect((await diagnoseFiles({ 'output.sh': line })).notes).toHaveLength(1);
   const { fix } = await diagnoseFiles({ 'run.sh': '#!/bin/sh\ndocker run bitnami/zookeeper\n' });

@@ -263,7 +263,8 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
 
 /** The error messages in a script's source are not log entries, so only its container definitions are read. */
 const isScriptSource = (file: string, head: Source['head']): boolean =>
-  /\.(?:sh|cmd|bat)$/.test(file) && /^(?:#!|@echo off)/i.test(String.fromCharCode(...head.subarray(0, 10)));
+  /(?:\.(?:sh|cmd|bat)|\bbin[\\/][\w-]+)$/.test(file) &&
+  /^(?:#!|@echo off)/i.test(String.fromCharCode(...head.subarray(0, 10)));
 
 const kindsOfWriter = {
   server: ['serverLog'],
