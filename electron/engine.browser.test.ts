@@ -100,7 +100,18 @@ describe.skipIf(isZooKeeperMissing)('the choice of engine', { tags: ['posix'] },
     await muster.page.getByRole('button', { name: /^Healthy: 1 of 1/ }).waitFor();
   });
 
+  it('says that no ensemble runs if the previous one cannot start either', async () => {
+    mkdirSync(join(home, 'data-zookeeper'));
+    for (const folder of ['data', 'data-zookeeper']) writeFileSync(join(home, folder, 'ensemble.json'), '{');
+    await answer(1, 1);
+    await muster.clickMenu('engine.zookeeper');
+    await muster.page.getByText('No ensemble could be started.').waitFor();
+    await expectCall('ensemble.json');
+  });
+
   it("switches to ZooKeeper and opens a terminal in a server's directory", async () => {
+    // A console loads its parts on demand. Chromium logs an error if it does so after its server has stopped.
+    await muster.page.evaluate("void setInterval(() => Promise.allSettled([fetch('/')]), 200)");
     await switchToZooKeeper();
     await muster.page.getByRole('link', { name: 'Recovery', exact: true }).click();
     await muster.page.getByRole('tab', { name: 'Member 2' }).click();

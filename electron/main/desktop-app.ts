@@ -25,9 +25,6 @@ import { createRequestListener } from './requests.ts';
 import { createServices, openPath } from './services.ts';
 import { focusWindow, openWindow } from './window.ts';
 
-/** Electron warns about a page without a Content Security Policy, including `about:blank`. */
-const blankPage = `data:text/html,<meta http-equiv="Content-Security-Policy" content="default-src 'none'">`;
-
 /** Enough to abort a drill and stop both ensembles; after that the members are killed. */
 const quitDeadlineMs = 10_000;
 const outageCheckMs = 2_000;
@@ -97,11 +94,6 @@ export class DesktopApp {
       home: this.#home,
       locale: this.#locale,
       warnings: () => this.#stopWarnings(),
-      showConsole: async ({ openUrl }) => {
-        // With a fixed console port only the fragment differs, which would not load the page again.
-        await this.#window.loadURL(blankPage);
-        await this.#window.loadURL(openUrl);
-      },
     });
     // A click checks the menu item even if the switch is cancelled.
     this.#showFailureOf(switched.finally(() => this.#installMenu()));

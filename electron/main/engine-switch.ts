@@ -7,6 +7,7 @@ import type { CliFailure } from '../../cluster/cli/shared/outcome.ts';
 import type { EngineChoice } from './engine-choice.ts';
 import { createHost, type Host } from './host.ts';
 import { describeFailure, messagesFor } from './locale.ts';
+import { showStatusPage } from './status-page.ts';
 import { type SetupContext, setUpZooKeeper } from './zookeeper-setup.ts';
 
 /** Makes sure that an engine's software is available. Resolves to false if the user cancels. */
@@ -18,7 +19,6 @@ const setups = byImplementation<typeof setUpZooKeeper>({
 export interface SwitchContext extends SetupContext {
   /** What stopping the current ensemble would discard. */
   readonly warnings: () => readonly string[];
-  readonly showConsole: (host: Host) => Promise<void>;
 }
 
 export class EngineSwitch {
@@ -54,15 +54,23 @@ export class EngineSwitch {
           ? this.choice.launchOptions(engine)
           : this.choice.defaultFolderOptions(engine);
       if (!(await this.#confirm(engine, dataFolderOf(options), context))) return;
+      const { window, locale } = context;
+      const messages = messagesFor(locale);
+      // The console must close before its server does, or its requests would fail. This also makes the new console
+      // load if the port is fixed, when the two addresses differ only in the fragment.
+      if (!(await showStatusPage(window, messages.switching))) return;
       const restart = this.#replaceHost(options);
       this.#restart = Promise.allSettled([restart]);
-      const started = await restart;
-      if (context.window.isDestroyed()) return;
-      await context.showConsole(this.#host);
+      const started = await restart.catch(async (failure: unknown) => {
+        await showStatusPage(window, messages.noEnsemble);
+        throw failure;
+      });
+      if (window.isDestroyed()) return;
+      await window.loadURL(this.#host.openUrl);
       if (started.ok) return this.choice.rememberEngine(engine);
-      const text = describeFailure(context.locale, started.error);
-      const buttons = [messagesFor(context.locale).ok];
-      await dialog.showMessageBox(context.window, { type: 'error', title: 'Muster', buttons, ...text });
+      const text = describeFailure(locale, started.error);
+      const buttons = [messages.ok];
+      await dialog.showMessageBox(window, { type: 'error', title: 'Muster', buttons, ...text });
     } finally {
       this.#isSwitching = false;
     }

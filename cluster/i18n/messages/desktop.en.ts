@@ -66,6 +66,8 @@ export const desktopMessages = defineMessages('desktop', {
   switchStops: 'The current ensemble stops and keeps its data. Each engine has its own data folder.',
   switchLeavesRunning: 'The current ensemble was started elsewhere and keeps running.',
   switch: 'Switch',
+  switching: 'Switching the engine…',
+  noEnsemble: 'No ensemble could be started. Quit Muster and start it again.',
   installZooKeeper:
     'Download the jars with Maven, choose the folder of an unpacked binary release (3.8 or newer), or install ZooKeeper with "apt install zookeeper" or "brew install zookeeper" and try again.',
   useRaft: 'Use Raft',

@@ -66,6 +66,8 @@ export const desktop: Translation<typeof desktopMessages> = {
   switchStops: '当前集群将停止，其数据会保留。每个引擎有各自的数据文件夹。',
   switchLeavesRunning: '当前集群由其他进程启动，将继续运行。',
   switch: '切换',
+  switching: '正在切换引擎…',
+  noEnsemble: '无法启动任何集群。请退出 Muster 后重新启动。',
   installZooKeeper:
     '可以通过 Maven 下载 jar 包，选择已解压的二进制发行版（3.8 或更新）所在的文件夹，或用“apt install zookeeper”或“brew install zookeeper”安装后重试。',
   useRaft: '使用 Raft',
