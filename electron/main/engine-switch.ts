@@ -56,8 +56,8 @@ export class EngineSwitch {
       if (!(await this.#confirm(engine, dataFolderOf(options), context))) return;
       const { window, locale } = context;
       const messages = messagesFor(locale);
-      // The console must close before its server does, or its requests would fail. This also makes the new console
-      // load if the port is fixed, when the two addresses differ only in the fragment.
+      // Unload the console before its server stops, so that no request fails. The status page also forces a reload
+      // if the port is fixed: Chromium does not reload a page when only the URL fragment changes.
       if (!(await showStatusPage(window, messages.switching))) return;
       const restart = this.#replaceHost(options);
       this.#restart = Promise.allSettled([restart]);

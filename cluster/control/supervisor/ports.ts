@@ -30,8 +30,8 @@ export async function planPorts(
   for (const port of preferred) {
     const isAvailable = port !== 0 && !used.has(port) && (await isFree(port));
     if (isAvailable) used.add(port);
-    // Another ensemble could choose this port at random before the member binds it. An existing reservation is
-    // no reason to move the member, because it may be from an earlier start of the same ensemble.
+    // Another ensemble could choose this port at random before the member binds it. The member keeps a port
+    // that is already reserved, because an earlier start of the same ensemble may have reserved it.
     if (isAvailable && port >= freeRange.first) await reserve(port);
     planned.push(isAvailable ? port : null);
   }

@@ -44,7 +44,7 @@ async function healAll(supervisor: Supervisor) {
   return { ...report, failedProbes: probes.filter(({ ok }) => !ok), probed: probes.length > 0 };
 }
 
-/** A fault stays active if its member crashes or its undo throws. The error shows which of these happened. */
+/** On timeout, the error includes the timeline and the output of crashed members. */
 async function waitUntilHealed(supervisor: Supervisor, count: number): Promise<void> {
   const healed = () => supervisor.faults.list().filter(({ state }) => state === 'healed');
   await eventually('the faults are healed', () => healed().length === count).catch((cause) => {

@@ -158,7 +158,7 @@ function run() {
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => process.exit(0));
 
-  /** A port that is in use ends the process before it is ready, as it does a real member. */
+  /** Like a real member, the process exits without sending `ready` if a port is in use. */
   const start = async () => {
     const { clientPort, peers, member } = configuration;
     const self = peers.find((/** @type {any} */ peer) => peer.member === member);

@@ -187,7 +187,7 @@ function digestWarning({ imported }: RebuiltTree): DisplayText {
   );
 }
 
-/** Adds `next` as the zxid for `--before`, if the state at the `previous` transaction is recoverable. */
+/** Appends a suggestion to pass `next` to `--before`, if the state at zxid `previous` can be recovered. */
 function withComparison(
   warning: DisplayText,
   { base }: RebuiltTree,

@@ -67,7 +67,7 @@ async function runUntilAlert(id: string): Promise<void> {
 async function activeCauses(folder: string, ignoredServer: number | undefined) {
   const { stdout } = await home.run(['doctor', '--from', folder, '--json']);
   const diagnosis = JSON.parse(String(stdout)) as OutageDiagnosis;
-  // A refusal has no causes either, and must not pass for a drill that expects none.
+  // Rejected input also produces an empty list of causes, so check that the input was accepted.
   expect(diagnosis.isVerified, String(diagnosis.summary)).toBeNull();
   const first = diagnosis.causes.find(({ member }) => member !== ignoredServer);
   const all = diagnosis.causes.filter(({ state }) => state === 'active').map(({ cause }) => cause);

@@ -11,7 +11,7 @@ const messageOf = ({ name, on = [] }: Fix): KnownMessage => [
   anyOf(...on.map(patternOfMessage)),
 ];
 
-/** Errors that identify their fix without the surrounding log entries. */
+/** Errors whose fix can be determined from the message alone. */
 export const specificSecurityMessages: readonly KnownMessage[] = [
   ...[...loginFixes, emptyTrustStoreFix].map(messageOf),
   [messages.ticketRenewal, /TGT cannot be renewed|Could not re(?:new|fresh) TGT|Failed to refresh TGT/],
