@@ -1,5 +1,6 @@
 /** The page that the window shows while it has no console. */
 import type { BrowserWindow } from 'electron';
+import { escapeHtml } from '../../cluster/base/html.ts';
 
 /** Electron warns about a page without a Content Security Policy. */
 const head = `<!doctype html><title>Muster</title>
@@ -9,10 +10,7 @@ html { color-scheme: light dark; background: Canvas; font: 16px system-ui, sans-
 p { margin-top: 45vh; text-align: center }
 </style>`;
 
-/**
- * Resolves to false if the window is closed, or if unsaved edits keep the console open, which `DesktopApp` reports.
- * `message` is not escaped, so it must come from the desktop catalogue.
- */
+/** Resolves to false if the window is closed, or if unsaved edits keep the console open, which `DesktopApp` reports. */
 export async function showStatusPage(window: BrowserWindow, message: string): Promise<boolean> {
   if (window.isDestroyed()) return false;
   const { webContents } = window;
@@ -22,7 +20,7 @@ export async function showStatusPage(window: BrowserWindow, message: string): Pr
   };
   webContents.on('will-prevent-unload', onPrevented);
   try {
-    const html = `${head}<p role="status">${message}</p>`;
+    const html = `${head}<p role="status">${escapeHtml(message)}</p>`;
     await webContents.loadURL(`data:text/html;charset=utf-8,${encodeURIComponent(html)}`);
     return !window.isDestroyed();
   } catch (failure) {
