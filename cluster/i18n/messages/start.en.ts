@@ -16,6 +16,8 @@ export const startMessages = defineMessages('start', {
   cannotStart:
     'Muster could not start {server} as it ran before, so it leaves it as it is. {problem} Correct that, or append `?supervisor=manual` to its source to stop and start it yourself.',
   uses: 'Muster uses {names}.',
+  dependentUnits:
+    'On {server}, these units depend on it: {units}. Muster leaves them running, and starts any that systemd stops with the server.',
   bySupervisor: 'You are asked to do this for {server}, with its supervisor ({supervisor}).',
   lostSecurity:
     '{server} has lost settings for authentication or TLS that it or its peers had: {flags}. Restart it with them now, because it may admit clients that it should reject. If you have removed them on purpose, run `muster recover` with `--new`.',

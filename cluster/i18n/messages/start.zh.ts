@@ -16,6 +16,8 @@ export const start: Translation<typeof startMessages> = {
   cannotStart:
     'Muster 无法按原样启动 {server}，因此保持其现状。{problem} 请更正该问题，或在其来源后追加 `?supervisor=manual`，由你自行停止和启动。',
   uses: 'Muster 使用 {names}。',
+  dependentUnits:
+    '在 {server} 上，这些单元依赖于它：{units}。Muster 会让它们继续运行，并重新启动被 systemd 一同停止的单元。',
   bySupervisor: '{server} 需要由你通过其进程管理器（{supervisor}）操作。',
   lostSecurity:
     '{server} 丢失了它或其他成员原有的认证或 TLS 设置：{flags}。它可能接受本应拒绝的客户端，请立即使用这些设置重启。如果是有意移除的，请运行 `muster recover` 并加上 `--new`。',

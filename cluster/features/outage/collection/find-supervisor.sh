@@ -2,6 +2,8 @@
 
 start_command='zkServer(\.sh)?"? +(--config +[^ ]+ +)?(start|"?\$)|zookeeper-server-start|QuorumPeerMain|ZooKeeperServerMain|ZOOMAIN'
 
+systemctl() { bounded 10 env systemctl "$@"; }
+
 find_supervisor() {
   if [ -z "${SSH_CONNECTION-}" ] && [ -n "${KUBERNETES_SERVICE_HOST-}" ]; then
     container=kubernetes
@@ -28,7 +30,7 @@ find_process_unit() {
   unit=$(sed -n 's|.*/system\.slice/.*/|/system.slice/|; s|.*/system\.slice/\(.*\)\.service$|\1|p' "/proc/$pid/cgroup" | sort -u)
   [ -n "$unit" ] || return 0
   file=$(unit_files | grep -F -e "/$unit.service" -e "/${unit%@*}@.service" | head -n 1)
-  { [ -n "$file" ] && starts_a_server "$file"; } || [ "$(bounded 5 systemctl show -p MainPID "$unit")" = "MainPID=$pid" ] || unit=
+  { [ -n "$file" ] && starts_a_server "$file"; } || [ "$(systemctl show -p MainPID "$unit")" = "MainPID=$pid" ] || unit=
 }
 
 # A start script leaves the server in the background. A parent that remains may restart it, or expect to.

@@ -2,6 +2,7 @@
 import { shellQuote } from '../../../base/command-text.ts';
 import { secretSettingPattern } from '../../../base/secrets.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
+import units from '../repair-plan/steps/units.sh?raw';
 import body from './collect.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
@@ -33,6 +34,10 @@ export interface CollectSettings {
 /** Windows PowerShell adds carriage returns. One becomes the value of `cr`, and the next is part of a comment. */
 const lineEndingCheck = `cr=
 [ -z "$cr" ] || { echo 'muster collect: The script has Windows line endings. Use cmd.exe for the pipe, or diagnose ssh://HOST.' >&2; exit 2; } #`;
+
+/** Of the functions of a repair, a collection has only those that change nothing. */
+const functionsOf = (script: string, names: readonly string[]) =>
+  names.map((name) => new RegExp(`^${name}\\(\\) \\{\\n.*?^\\}$`, 'ms').exec(script)?.[0]).join('\n');
 
 export function collectScript(settings: CollectSettings): string {
   const { withData, name, config, configText, dataDir, dataLogDir, unit, knownFiles = [] } = settings;
@@ -72,6 +77,7 @@ export function collectScript(settings: CollectSettings): string {
     body,
     findServer,
     findSupervisor,
+    functionsOf(units, ['unit_property', 'dependent_units']),
     startFacts,
     runningServer,
     '# The shell reads this script from standard input, which no command may consume.',

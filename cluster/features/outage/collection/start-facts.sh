@@ -46,6 +46,7 @@ is_absent() {
 }
 
 check_unit() {
+  echo "dependentUnits=$(dependent_units "$unit.service")"
   file=$(unit_files | grep -F "/$unit.service" | head -n 1)
   if [ "$file" -ef /dev/null ]; then echo "missingProgram=$unit.service"; fi
   program=$(sed -n 's/^ExecStart=[-@+]*\(\/[^ %$]*\)\( .*\)*$/\1/p' "$file" "/etc/systemd/system/$unit.service.d"/*.conf 2>/dev/null | tail -n 1)

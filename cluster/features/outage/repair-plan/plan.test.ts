@@ -194,7 +194,7 @@ it.each(['3.4.14', '3.9.3'] as const)('raises no alarm on a healthy ensemble of 
 
 describe('the safety rule on the stored evidence', { tags: ['slow'] }, () => {
   const changesData = /\b(?:mv|move_aside|rm|zkCleanup|zkTxnLogToolkit)\b|Epoch|> \S*myid/;
-  const startsServer = /zkServer\.sh (?:re)?start|systemctl (?:re)?start/;
+  const startsServer = /zkServer\.sh (?:re)?start|systemctl (?:re)?start|start_unit/;
   const repairs = readdirSync(fixturePath('with-data')).map((name) => `with-data/${name}`);
 
   it.each([
@@ -253,7 +253,7 @@ describe('deployments', { tags: ['slow'] }, () => {
 
   it.each<[string | null, Readonly<Record<string, string>>, string | null, DiagnosisOptions?]>([
     ['apache', {}, '/opt/zk/bin/zkServer.sh start /opt/zk/conf/zoo.cfg'],
-    ['apache', { unit: 'zk' }, 'systemctl restart zk'],
+    ['apache', { unit: 'zk' }, 'start_unit zk.service'],
     [
       'debian',
       {
@@ -261,7 +261,7 @@ describe('deployments', { tags: ['slow'] }, () => {
         startScript: '/usr/share/zookeeper/bin/zkServer.sh',
         unit: 'zookeeper',
       },
-      'systemctl restart zookeeper',
+      'start_unit zookeeper.service',
     ],
     [
       'kafka',

@@ -48,6 +48,8 @@ export interface Site {
   readonly folderSettings: readonly string[];
   readonly user: string | undefined;
   readonly unit: string | undefined;
+  /** The running units that depend on `unit`. */
+  readonly dependentUnits?: readonly string[] | undefined;
   /** A supervisor that Muster does not drive: the parent of this server or of a peer, or a file that starts it. */
   readonly otherSupervisor?: string | undefined;
   readonly start?: StartFacts | undefined;

@@ -7,7 +7,7 @@ import type { PeerCondition } from '../repair-plan/checks.ts';
 import { phaseText, stepText } from '../repair-plan/phase-text.ts';
 import { phasesOf } from '../repair-plan/phases.ts';
 import type { Situation } from '../repair-plan/situation.ts';
-import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
+import { dependentUnitTexts, supervisorFor } from '../repair-plan/steps/supervisors.ts';
 
 export interface Phase {
   readonly name: PlanPhase;
@@ -28,7 +28,8 @@ function supervisorTexts(actions: readonly Action[]): readonly DisplayText[] {
       ? startMessages.bySupervisor({ server, supervisor: otherSupervisor })
       : [],
   );
-  return uniqueTexts([...(names === '' ? [] : [startMessages.uses({ names })]), ...others]);
+  const uses = names === '' ? [] : [startMessages.uses({ names })];
+  return uniqueTexts([...uses, ...sites.flatMap(dependentUnitTexts), ...others]);
 }
 
 export function groupPhases(actions: readonly Action[], situation: Situation): readonly Phase[] {

@@ -279,6 +279,7 @@ export function locate(located: Located, options: SiteOptions): Site {
     otherSupervisor: found?.['supervisor'] && escapeControls(found['supervisor']),
     start: startFactsOf(server, peers, user),
     unit: asName(found?.['unit'] ?? deployment?.unit),
+    dependentUnits: own?.['dependentUnits']?.match(/\S+/g)?.map(escapeControls),
     context: /^\w[ -~]*$/.exec(found?.['context'] ?? '')?.[0],
     mayBeAbsent: own?.['pid'] === undefined && !server?.streams.length,
     namespace: asName(

@@ -58,9 +58,10 @@ export function checkCommands(
           isDone && (kind === 'needed' ? endIfDone(isDone) : refuseUnless(isDone, skipped(action))),
         );
       }
-      const { isRunning, isSameProcess } = supervisorFor(site);
+      const { isRunning, isSameProcess, finishStart } = supervisorFor(site);
+      const isStarted = finishStart ? `${isRunning} && { ${finishStart} || exit; }` : isRunning;
       return kind === 'needed'
-        ? at('supervisor', endIfDone(action.kind === 'stop' ? isStoppedTest(site) : isRunning))
+        ? at('supervisor', endIfDone(action.kind === 'stop' ? isStoppedTest(site) : isStarted))
         : at('supervisor', isSameProcess && refuseUnless(`! ${isSameProcess}`, skipped(action)));
     }
     case 'response':

@@ -4,6 +4,7 @@ import type { Site } from '../site.ts';
 import dataFiles from './data-files.sh?raw';
 import processes from './processes.sh?raw';
 import startScript from './start-script.sh?raw';
+import units from './units.sh?raw';
 
 /** A script exits with this code if it has changed nothing, because one of its assumptions is false. */
 export const refusedExitCode = 3;
@@ -24,7 +25,7 @@ function compact(definition: string): string {
 }
 
 const functions = new Map(
-  [...[processes, dataFiles, startScript].join('\n').matchAll(/^(\w+)\(\) \{\n.*?^\}$/gms)].map(
+  [...[processes, dataFiles, startScript, units].join('\n').matchAll(/^(\w+)\(\) \{\n.*?^\}$/gms)].map(
     ([text, name]) => [name, compact(text)],
   ),
 );

@@ -1,8 +1,9 @@
 /** The commands that stop and start a server and reach its files, for each kind of supervisor. */
 import { shellQuote as quote } from '../../../../base/command-text.ts';
-import { concatText, type DisplayText } from '../../../../i18n/message.ts';
+import { concatText, type DisplayText, joinText } from '../../../../i18n/message.ts';
 import { hostsMessages } from '../../../../i18n/messages/hosts.en.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
+import { startMessages } from '../../../../i18n/messages/start.en.ts';
 import type { Site } from '../site.ts';
 import { isSecurityFlag, requiredPart } from '../start-check.ts';
 import { dockerCommands, folderVariables, stoppedStatuses } from './docker.ts';
@@ -21,6 +22,8 @@ export interface Supervisor {
   readonly stop: Command;
   readonly stopNote: DisplayText;
   readonly start: Command;
+  /** The part of `start` that an interrupted run can have left undone although the server runs. */
+  readonly finishStart?: string;
   /** Runs in the same place as `start`, and fails if that would. */
   readonly checkStart?: string | undefined;
   /** The unit, script or container that `stop` and `start` use. */
@@ -123,30 +126,28 @@ function withScripts(site: Site): Supervisor {
   };
 }
 
+/** Names the other units that a stop of this server affects. */
+export const dependentUnitTexts = ({ name: server, supervisor, dependentUnits = [] }: Site) =>
+  supervisor === 'systemd' && dependentUnits.length > 0
+    ? [startMessages.dependentUnits({ server, units: dependentUnits.join(', ') })]
+    : [];
+
 function withSystemd(site: Site): Supervisor {
-  const systemctl = (verb: string): Command => ({
-    command: `systemctl ${verb} ${site.unit ?? 'zookeeper'}`,
+  const unit = `${site.unit ?? 'zookeeper'}.service`;
+  const asRoot = (...statements: readonly string[]): Command => ({
+    command: statements.join('; '),
     runOn: 'server',
     user: 'root',
   });
-  // A unit that systemd generates from an init script stays active after a crash, so `start` would do nothing.
-  const restart = systemctl('restart');
   return {
     ...onHost(site),
-    name: `${site.unit ?? 'zookeeper'}.service`,
-    checkStart: `! ${systemctl('show -p LoadState').command} | grep -E '=(masked|not-found|bad-setting|error)'`,
-    stop: systemctl('stop'),
-    stopNote: messages.stopSystemd,
-    // A unit that has reached its start limit does not start until it is reset. One that is not loaded needs no reset.
-    start: {
-      ...restart,
-      command: [
-        ...createFolders(site),
-        `${systemctl('reset-failed').command} 2>/dev/null`,
-        restart.command,
-      ].join('; '),
-    },
-    isStopped: `! ${onHost(site).isRunning} && ! ${systemctl('is-active').command} | grep -q ^activ`,
+    name: unit,
+    checkStart: `! systemctl show -p LoadState ${unit} | grep -E '=(masked|not-found|bad-setting|error)'`,
+    stop: asRoot(`stop_unit ${unit}`),
+    stopNote: joinText([messages.stopSystemd, ...dependentUnitTexts(site)], ' '),
+    start: asRoot(...createFolders(site), `start_unit ${unit}`),
+    finishStart: `start_dependents ${unit}`,
+    isStopped: `! ${onHost(site).isRunning} && ! systemctl is-active ${unit} | grep -q ^activ`,
   };
 }
 

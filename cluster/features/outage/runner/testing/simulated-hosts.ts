@@ -15,8 +15,8 @@ const scriptNames = {
   space: /require_space/,
   transfer: /read -r sum/,
   install: /muster-installed/,
-  stop: /(?:zkServer\.sh|systemctl) stop/,
-  start: /(?:zkServer\.sh|systemctl) (?:re)?start/,
+  stop: /zkServer\.sh stop|stop_unit/,
+  start: /zkServer\.sh start|start_unit/,
   mv: /move_aside|\bmv /,
   write: /\S/,
 };
