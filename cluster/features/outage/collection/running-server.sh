@@ -31,35 +31,6 @@ read_environment_file() {
   fi
 }
 
-tls_setting() { tls_value=$(setting "$1") && printf %s "${tls_value:-$(property "zookeeper.$1")}"; }
-
-# read_store SETTING sets `pem` to the certificates in a key store or trust store.
-read_store() {
-  pem=
-  store=$(data_folder "$(tls_setting "$1.location")")
-  [ -n "$store" ] || return 0
-  if is_edited "$store"; then edited="$edited $store" untested="$untested $store"; fi
-  if [ ! -r "$store" ] || is_denied "$store"; then
-    unusable="$unusable $store"
-  elif grep -q -e '-BEGIN CERTIFICATE-' "$store"; then
-    pem=$(cat "$store")
-  elif have keytool; then
-    password_file=$(data_folder "$(tls_setting "$1.passwordPath")")
-    pem=$(STORE_PASSWORD=$(if [ -n "$password_file" ]; then cat "$password_file"; else tls_setting "$1.password"; fi) \
-      JAVA_TOOL_OPTIONS='-Xmx32m -XX:-UsePerfData' keytool -list -rfc -keystore "$store" -storepass:env STORE_PASSWORD) ||
-      case $pem in *password*) unusable="$unusable $store" ;; *) unread="$unread $store" ;; esac
-  else
-    unread="$unread $store"
-  fi
-}
-
-# print_certificates NAME PREFIX prints the certificates of a key store, and never its keys.
-print_certificates() {
-  read_store "$2.trustStore"
-  read_store "$2.keyStore"
-  echo "$1=$(printf '%s\n' "$pem" | sed -n '/-BEGIN CERTIFICATE-/,/-END /p' | sed 's/^-.*/ /' | head -n 400 | tr -d '\r\n')"
-}
-
 # Prints the first open jar that was deleted, replaced or moved.
 changed_jar() {
   {
@@ -71,7 +42,7 @@ changed_jar() {
 }
 
 print_changed_files() {
-  edited='' untested='' unusable='' unread='' next_flags=''
+  edited='' untested='' unusable='' next_flags=''
   # This sets the ids of the server's user.
   check_permissions >/dev/null
   for file in "$config" "$dynamic"; do
@@ -84,17 +55,12 @@ print_changed_files() {
     "${unit:+/etc/default/$unit}" "/etc/systemd/system/$unit.service" "/etc/systemd/system/$unit.service.d"/*.conf; do
     if is_edited "$file"; then read_environment_file "$file" && echo editedEnvironment=yes; fi
   done
-  jaas=$(data_folder "$(property java.security.auth.login.config)")
-  for file in "$jaas" "$home/bin/zkServer.sh" "$home/bin/zkEnv.sh"; do
+  for file in "$home/bin/zkServer.sh" "$home/bin/zkEnv.sh"; do
     if is_edited "$file"; then edited="$edited $file" untested="$untested $file"; fi
   done
-  if grep -Eq 'sslQuorum|secureClientPort|portUnification' "$config"; then
-    case $(setting sslQuorum)$(setting portUnification) in *[Tt]rue*) print_certificates quorumCertificates ssl.quorum ;; esac
-    case $(setting secureClientPort)$(setting client.portUnification) in [0-9Tt]*) print_certificates clientCertificates ssl ;; esac
-  fi
   untested="$untested$(changed_jar)"
   printf '%s\n' "editedFiles=${edited# }" "untestedFiles=${untested# }" "unusableFiles=${unusable# }" \
-    "unreadStores=${unread# }" "nextFlags=${next_flags# }"
+    "nextFlags=${next_flags# }"
 }
 
 unresolved_hosts() {
@@ -124,6 +90,7 @@ running_state() {
         -e 's/^zk_max_quorum_ack_latency[[:space:]]*/quorumAckMsMax=/p'
   fi
   print_changed_files
+  print_credentials
 } 2>/dev/null
 
 own_sockets() {

@@ -4,6 +4,7 @@ import { secretSettingPattern } from '../../../base/secrets.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
 import units from '../repair-plan/steps/units.sh?raw';
 import body from './collect.sh?raw';
+import credentials from './credentials.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
 import runningServer from './running-server.sh?raw';
@@ -80,6 +81,7 @@ export function collectScript(settings: CollectSettings): string {
     functionsOf(units, ['unit_property', 'dependent_units']),
     startFacts,
     runningServer,
+    credentials,
     '# The shell reads this script from standard input, which no command may consume.',
     'main "$@" </dev/null\n',
   ].join('\n');

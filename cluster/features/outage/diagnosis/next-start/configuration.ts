@@ -9,7 +9,6 @@ import { invalidSettings } from '../rules/invalid-settings.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { documentsOf, hasResponded, statusOf, versionOf } from '../servers/queries.ts';
 import {
-  certificatesOf,
   collected,
   collectedWords,
   flagOf,
@@ -183,15 +182,6 @@ function checkAddresses(server: Participant, { servers, voters }: Ensemble): Obs
   return isCalledBack && announcedWildcard(server).length > 0 ? unsafe(messages.wildcard) : [];
 }
 
-/** Peers must agree on these. */
-const peerSwitches = [
-  'sslQuorum',
-  'portUnification',
-  'multiAddress.enabled',
-  'quorum.auth.enableSasl',
-  'quorum.auth.learnerRequireSasl',
-  'quorum.auth.serverRequireSasl',
-];
 const classSetting =
   /^(?:serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|ssl\.authProvider)$/;
 const bundledClass =
@@ -207,7 +197,7 @@ function checkSecurity(server: Participant, { servers }: Ensemble): Obstacles {
   const names = [...server.settings].flatMap(([name, { value }]) =>
     dependentSetting.test(name) || (classSetting.test(name) && !bundledClass.test(value)) ? name : [],
   );
-  return [...peerSwitches, ...names].flatMap((name) => {
+  return names.flatMap((name) => {
     const [running, valueFor] = [
       runningSettings(server).get(name),
       (it: Participant) => valueIn(it, name) ?? 'false',
@@ -221,16 +211,8 @@ function checkSecurity(server: Participant, { servers }: Ensemble): Obstacles {
 
 function checkFiles(server: Participant): Obstacles {
   const [unusable, changed] = [collected(server, 'unusableFiles'), collected(server, 'untestedFiles')];
-  const certificates = certificatesOf(server, 'quorum');
-  if (unusable || certificates.includes(null))
-    return unsafe(
-      messages.unusableFiles({ files: escapeControls(unusable ?? 'ssl.quorum.keyStore.location') }),
-    );
-  const expired = certificates.find((it) => it !== null && it.remainingMs <= 0);
-  if (expired) return unsafe(messages.expiredCertificate({ time: expired.time }));
-  const files = changed ?? (isOn(server, 'sslQuorum') ? collected(server, 'unreadStores') : undefined);
-  const describe = changed ? messages.untestedFiles : messages.certificateUnread;
-  return files ? untested(describe({ files: escapeControls(files) })) : [];
+  if (unusable) return unsafe(messages.unusableFiles({ files: escapeControls(unusable) }));
+  return changed ? untested(messages.untestedFiles({ files: escapeControls(changed) })) : [];
 }
 
 function checkHeap(server: Participant): Obstacles {

@@ -13,6 +13,7 @@ import { dataObstacles, epochObstacles } from './data.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { pendingChanges } from './pending-changes.ts';
 import { leadersOf, membershipObstacles, quorumObstacles } from './quorum.ts';
+import { securityObstacles } from './security.ts';
 
 interface Diagnosed {
   readonly ensemble: Ensemble;
@@ -33,6 +34,7 @@ function ownObstacles(server: Participant, diagnosed: Diagnosed): Obstacles {
   const leader = leadersOf(ensemble).find((it) => statusOf(it)?.mode === 'leader');
   return [
     ...configurationObstacles(server, ensemble),
+    ...securityObstacles(server, ensemble),
     ...(site ? startProblems(site, dataOf(server)?.snapshotBytes) : []).flatMap(({ text }) =>
       host.unsafe(text),
     ),
