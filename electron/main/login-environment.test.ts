@@ -28,6 +28,21 @@ describe('readLoginEnvironment', { tags: ['posix'] }, () => {
     });
   });
 
+  it("takes any variable that a tool may read, but none that changes the app's data or processes", async () => {
+    const tools = {
+      KUBECONFIG: '/a:/b',
+      DOCKER_HOST: 'ssh://build',
+      A_CREDENTIAL_HELPER_SETTING: 'two\nlines',
+    };
+    const own = { XDG_STATE_HOME: '/other', NODE_OPTIONS: '--inspect', ELECTRON_RUN_AS_NODE: '1' };
+    const profile = Object.entries({ ...tools, ...own }).map(([name, value]) => `export ${name}='${value}'`);
+    const env = withProfile(profile.join('\n'));
+    expect(await readLoginEnvironment(env, 60_000)).toEqual({
+      ok: true,
+      value: { ...tools, PATH: env.PATH },
+    });
+  });
+
   it('keeps a value that the app was started with', async () => {
     const env = { ...withProfile('export JAVA_HOME=/profile'), JAVA_HOME: '/given' };
     expect(await readLoginEnvironment(env, 60_000)).toEqual({ ok: true, value: { PATH: env.PATH } });
