@@ -240,6 +240,24 @@ describe('evidence that proves too little', () => {
     ]);
   });
 
+  it.each([
+    ['3.4.14', 8, []],
+    ['3.4.14', 7, ['incompleteTree on 2']],
+    ['3.4.14', 10, ['incompleteTree on 1']],
+    ['3.5.9', 8, ['incompleteTree on 2']],
+  ])('allows only for /zookeeper/config if %s counts %i of 9 znodes', async (release, count, expected) => {
+    const response = (version: string, mode: string, znodes: number) =>
+      `Zookeeper version: ${version}-a\nZxid: 0x10000007d\nMode: ${mode}\nNode count: ${znodes}\n`;
+    const files = Object.entries(await outageFiles(name)).filter(([path]) => /myid|zoo.cfg/.test(path));
+    const responses = {
+      'zk-1/srvr.txt': response('3.5.6', 'leader', 9),
+      'zk-2/srvr.txt': response(release, 'follower', count),
+    };
+    expect(activeCauses(await diagnoseFiles({ ...Object.fromEntries(files), ...responses }))).toEqual(
+      expected,
+    );
+  });
+
   it('does not advise a larger heap after the container was killed', async () => {
     const { plan } = await diagnoseFiles({
       'zookeeper-0': 'Last State: Terminated\n  Reason: OOMKilled\n',

@@ -6,7 +6,16 @@ import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnos
 import { missingFrom, wasCopiedLater } from '../../repair-plan/predicates.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { deletedFilesEvidence, hasFailedToLog, hasUnsavedTree } from '../servers/memory.ts';
-import { dataOf, documentsOf, evidenceOf, hasResponded, isServing, statusOf } from '../servers/queries.ts';
+import {
+  dataOf,
+  documentsOf,
+  evidenceOf,
+  hasResponded,
+  isServing,
+  statusOf,
+  versionOf,
+} from '../servers/queries.ts';
+import { runsAtLeast } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 import { signOf } from '../servers/signs.ts';
 import { type Deduce, deviatingServers } from './deductions.ts';
@@ -61,6 +70,23 @@ function digestMismatch(server: Participant): Deduction['evidence'] {
   return last?.values['mismatch'] === undefined || dataOf(server)?.isLoadable ? [] : evidenceOf(last);
 }
 
+/**
+ * Releases from 3.5 create `/zookeeper/config` without a transaction, so a tree that began in release 3.4 can lack it.
+ * Under writes, the copies end at different transactions and have different digests, so the releases must explain it.
+ */
+function differByConfigZnode(a: Participant, b: Participant, servers: readonly Participant[]): boolean {
+  const countOf = (server: Participant) => statusOf(server)?.znodes ?? 0;
+  const [smaller, larger] = countOf(a) < countOf(b) ? [a, b] : [b, a];
+  if (countOf(larger) - countOf(smaller) !== 1) return false;
+  const isUpgrade =
+    versionOf(smaller) !== undefined &&
+    !runsAtLeast(smaller, '3.5') &&
+    servers.some((it) => runsAtLeast(it, '3.5'));
+  const haveSameFiles =
+    [a, b].every((it) => dataOf(it)?.isLoadable) && dataOf(a)?.digest === dataOf(b)?.digest;
+  return isUpgrade || haveSameFiles;
+}
+
 /** The most common count at a zxid is taken to be right, and of equally common ones the highest. */
 function differingCount(server: Participant, servers: readonly Participant[]): Deduction['evidence'] {
   const own = statusOf(server);
@@ -72,13 +98,10 @@ function differingCount(server: Participant, servers: readonly Participant[]): D
   const [right = own] = peers.toSorted(
     (a, b) => votes(b.znodes) - votes(a.znodes) || (b.znodes ?? 0) - (a.znodes ?? 0),
   );
-  const isOtherProvenWrong = servers.some((other) => statusOf(other) === right && dataOf(other)?.wrongTree);
-  // A tree that began in release 3.4 can lack `/zookeeper/config`.
-  const isOnlyConfig =
-    Math.abs((right.znodes ?? 0) - own.znodes) === 1 &&
-    servers.every((it) => dataOf(it)?.isLoadable) &&
-    new Set(servers.map((it) => dataOf(it)?.digest)).size === 1;
-  if (right.znodes === own.znodes || isOnlyConfig || isOtherProvenWrong) return [];
+  const isOtherProvenWrong = servers.some((it) => statusOf(it) === right && dataOf(it)?.wrongTree);
+  const other = servers.find((it) => statusOf(it) === right) ?? server;
+  if (right.znodes === own.znodes || differByConfigZnode(server, other, servers) || isOtherProvenWrong)
+    return [];
   return [own, right].map(({ evidence, zxid, znodes }) => ({
     file: evidence.file,
     line: null,
