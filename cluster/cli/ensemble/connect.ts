@@ -12,7 +12,7 @@ import {
 } from '../../api/connections.ts';
 import { describeProblem } from '../../api/validation.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { parseSource } from '../../features/outage/hosts/sources.ts';
+import { checkSources } from '../../features/outage/hosts/sources.ts';
 import {
   type ConnectionSecrets,
   connectionTarget,
@@ -131,8 +131,8 @@ async function saveConnection(
   if (!parsed.success)
     return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
   const settings = parsed.data;
-  const invalid = settings.hosts?.map(parseSource).find((source) => !source.ok);
-  if (invalid !== undefined) return fail(toCliFailure(invalid.error));
+  const checked = checkSources(settings.hosts);
+  if (!checked.ok) return fail(toCliFailure(checked.error));
   if (options.key !== undefined && !settings.tls?.certificateFile)
     return fail(usageFailure('--key requires a client certificate.', 'Add --certificate FILE.'));
   const secrets = await readSecrets(options.saveOnly ? { ...settings, login: null } : settings);

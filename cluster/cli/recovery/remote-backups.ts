@@ -6,7 +6,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { hostContext, stateFolder } from '../../control/console-server/state-folder.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';
-import { isHostSource } from '../../features/outage/hosts/sources.ts';
+import { checkSources, isHostSource, refusedSourceText } from '../../features/outage/hosts/sources.ts';
 import { findBackups } from '../../features/remote-backups/backup-folders.ts';
 import type { BackupRequest } from '../../features/remote-backups/jobs.ts';
 import { takeRemoteBackup } from '../../features/remote-backups/worker/take-backup.ts';
@@ -42,10 +42,12 @@ function selectCluster(
   if (other !== undefined)
     return fail(
       usageFailure(
-        `"${other}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
+        `"${refusedSourceText(other)}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
         'Name the folder of a new backup with --folder. To convert a data directory, use `muster backup import`.',
       ),
     );
+  const checked = checkSources(named);
+  if (!checked.ok) return fail(toCliFailure(checked.error));
   if (options.connection === undefined)
     return ok({ sources: named, connection: null, sudo: options.sudo === true });
   const saved = selectConnection(options, false);

@@ -21,6 +21,8 @@ it.each<[...Parameters<typeof selectTarget>, object]>([
   [other, { connection: 'typo' }, usage('no saved connection')],
   [[], { connection: 'staging' }, usage('no hosts')],
   [['zk.tar.gz'], {}, usage('not a server')],
+  [['ssh://ops:hunter22@zk-1'], {}, { error: { facts: { source: 'ssh://ops:[removed]@zk-1' } } }],
+  [['ops:hunter22@zk-1'], {}, usage('"ops:[removed]@zk-1" is not a server')],
   [prod, { dryRun: true }, { value: { name: 'prod', protection: undefined } }],
   [prod, { allowWrites: 'second' }, { value: { name: 'second', connection: undefined } }],
   [[], { connection: 'prod', allowWrites: 'prod' }, { value: { sources: prod, connection: 'prod' } }],

@@ -2,7 +2,12 @@
 
 import { hasRepairCredentials, isProtected } from '../../api/connection-rules.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { isHostSource, mayShareServer } from '../../features/outage/hosts/sources.ts';
+import {
+  checkSources,
+  isHostSource,
+  mayShareServer,
+  refusedSourceText,
+} from '../../features/outage/hosts/sources.ts';
 import type { Protection } from '../../features/outage/incident/admit-hosts.ts';
 import { type CliFailure, toCliFailure, usageFailure } from '../shared/outcome.ts';
 import { type ConnectionOptions, connectionStore, selectConnection } from '../shared/select-connection.ts';
@@ -24,7 +29,7 @@ export function selectTarget(
   if (other !== undefined)
     return fail(
       usageFailure(
-        `"${other}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
+        `"${refusedSourceText(other)}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
         'For files, use `muster diagnose PATH` or `muster recover --from PATH`.',
       ),
     );
@@ -33,6 +38,8 @@ export function selectTarget(
   const [{ allowWrites, ...others }, writes] = [options, options.dryRun !== true];
   const own = stored.value.find(({ name }) => name === options.connection);
   const sources = named.length > 0 ? named : (own?.hosts ?? []);
+  const checked = checkSources(sources);
+  if (!checked.ok) return fail(toCliFailure(checked.error));
   const guarded = stored.value.filter((it) => isProtected(it) && mayShareServer(sources, it.hosts));
   const guard = (guarded.find(({ name }) => name === allowWrites) ?? guarded[0])?.name;
   const allowed =

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeEvidence } from '../outage/diagnosis/testing/outages.ts';
 import { ConnectionService } from './connection-service.ts';
 import { ConnectionStore } from './connection-store.ts';
+import { defaultSettings } from './connection-target.ts';
 import { notServingText, startWordServer, testConnection } from './testing/word-server.ts';
 
 function openService(connections: readonly object[] = []) {
@@ -39,6 +40,13 @@ it('monitors from the start, without a page, only the connections that were mark
 it('tests hosts only with the key of the terminal', async () => {
   const request = { key: 'wrong', sources: ['invalid'], sudo: false };
   expect(JSON.stringify(await openService().testHosts(request))).toContain('does not run `ssh`');
+});
+
+it('does not save a host with a password', async () => {
+  const connection = { ...defaultSettings('127.0.0.1:1'), hosts: ['ssh://ops:hunter22@zk-1'] };
+  expect(await openService().save({ id: 'a', connection })).toMatchObject({
+    error: { facts: { reason: 'invalidSource' } },
+  });
 });
 
 it('needs the key of the terminal only for an SSH destination that is not saved', async () => {

@@ -13,6 +13,7 @@ import { tryFileOperation } from '../../control/jobs/file-errors.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
+import { checkSources } from '../outage/hosts/sources.ts';
 import { findConnectionBackups } from '../remote-backups/connection-backups.ts';
 import { authorizeHosts } from '../terminal/host-access.ts';
 import { requiredPassphrases } from './access/tls-files.ts';
@@ -68,6 +69,8 @@ export class ConnectionService implements ConnectionSource {
       save: async ({ id, connection, key }) => {
         const access = this.#authorizeTunnel(connection.ssh, key);
         if (!access.ok) return access;
+        const sources = checkSources(connection.hosts);
+        if (!sources.ok) return sources;
         const target = connectionTarget({ ...connection, tls: null, login: null }, null);
         return target.ok ? store.save(id, connection) : target;
       },

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import { secretRemover } from '../../../base/secrets.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
 
 const everywhere = ['config', 'dataDir', 'dataLogDir', 'client'];
@@ -52,8 +53,24 @@ export type Source = { readonly scheme: keyof typeof forms; readonly name: strin
 export const isHostSource = (text: string): boolean =>
   Object.keys(forms).some((scheme) => text.startsWith(`${scheme}://`));
 
+/** A text may have been refused because it has a password, before the host or as a parameter of any name. */
+export function refusedSourceText(text: string): string {
+  const known: readonly string[] = Object.values(forms).flatMap(({ parameters }) => parameters);
+  const masked = text
+    .replace(/^((?:\w+:\/\/)?[^:/@]*:)(?!\/\/).*@/s, '$1[removed]@')
+    .replace(/([?&;#]([\w.-]+)=)[^&]*/g, (all, start, name) =>
+      known.includes(name) ? all : `${start}[removed]`,
+    );
+  return escapeControls(secretRemover([masked]).fromText(masked));
+}
+
+/** Nothing may store sources before this has accepted them. */
+export function checkSources(texts: readonly string[] = []): Result<null, ApiError> {
+  return texts.map(parseSource).find((source) => !source.ok) ?? ok(null);
+}
+
 export function parseSource(text: string): Result<Source, ApiError> {
-  const invalid = fail(hostsErrors.invalidSource({ source: escapeControls(text) }));
+  const invalid = fail(hostsErrors.invalidSource({ source: refusedSourceText(text) }));
   const [, prefix, address = '', query] = /^(\w+):\/\/([^?]*)(?:\?(.*))?$/.exec(text) ?? [];
   if (prefix === undefined || !isHostSource(text) || /\p{Cc}/u.test(text)) return invalid;
   const scheme = prefix as Source['scheme'];
