@@ -19,6 +19,8 @@ export interface SourceOptions {
   readonly without?: readonly number[] | undefined;
   readonly connection?: string | undefined;
   readonly verify?: readonly string[] | undefined;
+  /** By default, only a terminal shows progress. */
+  readonly onProgress?: HostOptions['onProgress'];
 }
 
 export interface HostsDiagnosis {
@@ -37,7 +39,7 @@ const interrupted: CliFailure = {
   facts: {},
 };
 
-function hostOptions({ sudo, yes }: SourceOptions, signal: AbortSignal): HostOptions {
+function hostOptions({ sudo, yes, onProgress }: SourceOptions, signal: AbortSignal): HostOptions {
   return {
     sudo: sudo === true,
     signal,
@@ -47,7 +49,7 @@ function hostOptions({ sudo, yes }: SourceOptions, signal: AbortSignal): HostOpt
     },
     memory: new Map<string, string | undefined>(),
     onCommand: () => undefined,
-    onProgress: (text) => showStatus(String(text)),
+    onProgress: onProgress ?? ((text) => showStatus(String(text))),
     onNotice: (text) => printError(String(text)),
   };
 }

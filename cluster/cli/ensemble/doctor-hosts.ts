@@ -15,6 +15,7 @@ import {
   printResult,
   toCliFailure,
 } from '../shared/outcome.ts';
+import { progressPrinter } from '../shared/progress-printer.ts';
 import { restartCheckText } from '../shared/restart-check-text.ts';
 import { selectConnection } from '../shared/select-connection.ts';
 import { type SourceOptions, withHosts } from './diagnose-hosts.ts';
@@ -28,9 +29,10 @@ export async function printRestartCheck(
   if (!saved.ok) return saved;
   const connection = saved.value && hasRepairCredentials(saved.value) ? options.connection : undefined;
   const home = join(incidentsFolder(hostContext()), '..');
+  const onProgress = progressPrinter();
   const checked = await withHosts(
     sources,
-    { ...options, ...(saved.value?.sudo && { sudo: true }) },
+    { ...options, onProgress, ...(saved.value?.sudo && { sudo: true }) },
     async (hosts, signal) => {
       const result = await catchFileErrors(() =>
         withTemporaryFolder((folder) =>
@@ -41,6 +43,7 @@ export async function printRestartCheck(
             sources,
             connection,
             operator: { report: (text) => printError(String(text)) },
+            onProgress,
             signal,
           }),
         ),

@@ -4,11 +4,11 @@ import type { PlanChoice } from '../../api/repair-plan.ts';
 import type { Proposal, RecoveryOperator } from '../../features/outage/incident/recovery-run.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';
+import { progressPrinter } from '../shared/progress-printer.ts';
 import { runtime } from '../shared/runtime.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 
 const causesListedMax = 3;
-const progressPeriodMs = 10_000;
 
 export class TerminalOperator implements RecoveryOperator {
   proposal: Proposal | null = null;
@@ -16,7 +16,7 @@ export class TerminalOperator implements RecoveryOperator {
   readonly #print: (line: string) => void;
   readonly #interruption: AbortController;
   /** When each activity was last printed, by its text without counters. */
-  readonly #printedAtMs = new Map<string, number>();
+  readonly showProgress = progressPrinter();
 
   /** With `json`, standard output is left to the result. */
   constructor(
@@ -28,19 +28,6 @@ export class TerminalOperator implements RecoveryOperator {
 
   report(text: DisplayText): void {
     this.#print(fitTerminal(withInstalledCommand(String(text)), process.stdout));
-  }
-
-  /** A terminal shows it in place. A pipe gets a line when an activity begins, and then at intervals. */
-  showProgress(text: DisplayText): void {
-    showStatus(String(text));
-    const [activity, nowMs] = [String(text).replace(/[ (][\d.,]+ ?(?:\w*B\b)?/g, ''), performance.now()];
-    if (
-      process.stderr.isTTY ||
-      nowMs - (this.#printedAtMs.get(activity) ?? -progressPeriodMs) < progressPeriodMs
-    )
-      return;
-    this.#printedAtMs.set(activity, nowMs);
-    printError(String(text));
   }
 
   show(proposal: Proposal): void {

@@ -76,6 +76,7 @@ export const restartMessages = defineMessages('restart', {
   title: 'Rolling restart',
   journal: 'The journal is in {folder}.',
   checking: 'Checking the servers',
+  checkingData: 'Checking the snapshots and transaction logs',
   plan: 'Restart one at a time, in this order: {servers}.',
   resume: 'Start {server}, which an earlier restart has left stopped.',
   restarting: 'Restarting {server}.',

@@ -59,6 +59,7 @@ export const restart: Translation<typeof restartMessages> = {
   title: '滚动重启',
   journal: '日志位于 {folder}。',
   checking: '正在检查服务器',
+  checkingData: '正在检查快照和事务日志',
   plan: '按以下顺序逐台重启：{servers}。',
   resume: '启动此前的重启遗留为停止状态的 {server}。',
   restarting: '正在重启 {server}。',

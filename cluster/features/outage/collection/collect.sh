@@ -1,17 +1,33 @@
 # Writes the evidence about one ZooKeeper server to standard output as a tar archive. It changes no file.
 # With the argument `volumes`, it runs in a second container that has only the server's volumes.
 
-log_bytes_max=16777216
-logs_per_folder=5
 newline='
 '
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
+# Variables of the login, such as TIME_STYLE, BLOCK_SIZE, GREP_OPTIONS or GZIP, change the output of these tools.
+configurable_tools='ls df du grep gzip ps stat'
+# They run with only the variables that they need. The others remain set, because a start of the server may read them.
+plain_environment='env -i "PATH=$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} ${LD_LIBRARY_PATH:+"LD_LIBRARY_PATH=$LD_LIBRARY_PATH"}'
+
+ignore_login_settings() {
+  # Bash takes its options and functions from the environment.
+  set +aefuC
+  unset -f cat cd cksum cut date dd env head od printf readlink sed sort tail tr uname wc
+  unset CDPATH BASH_ENV POSIXLY_CORRECT _POSIX2_VERSION
+  export LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_URLIFY=0 SYSTEMD_PAGER=
+  for tool in $configurable_tools; do
+    unset -f "$tool"
+    if have env && have "$tool"; then eval "$tool() { $plain_environment $tool \"\$@\"; }"; fi
+  done
+}
+
 # bounded SECONDS COMMAND prints the output of a command, and does not wait for one that is blocked in the kernel.
 bounded() {
   if [ -z "$has_timeout" ]; then shift && "$@"; return 0; fi
   seconds=$1 && shift
+  case " $configurable_tools " in *" $1 "*) eval "set -- $plain_environment \"\$@\"" ;; esac
   (exec 3>&- 4>&- && timeout -s KILL $((seconds + 1)) "$@" &) | timeout "$seconds" cat
 } 2>/dev/null
 
@@ -61,6 +77,7 @@ add_open_file() {
   case $entry in *[!A-Za-z0-9._-]*) entry=$(printf %s "$entry" | tr -c 'A-Za-z0-9._-' _) ;; esac
   while [ ${#entry} -gt 100 ]; do entry=${entry#?}; done
   size=$(ls -Lnd -- "$2" 2>/dev/null | { read -r _ _ _ _ bytes _ && echo "$bytes"; }) || return 1
+  case $start_snapshots:$1/$entry in [0-9]*:*/version-2/log.*) size=$(unpadded_size "$2" "$size") ;; esac
   reader=head
   if [ "$size" -gt "${3:-$size}" ]; then reader=tail size=$3; fi
   [ "$size" -lt 8589934592 ] || return 1
@@ -214,34 +231,6 @@ add_configuration() {
   add_text /conf "$2" "$(printf '%s\n' "$lines" | sed "$kept${newline}s/[=:[:space:]].*/=[removed]/")"
 }
 
-add_logs() {
-  seen=$newline count=0
-  output=$(readlink "/proc/$pid/fd/1" 2>/dev/null)
-  for folder in "$(property zookeeper.log.dir)" "$(property kafka.logs.dir)" "${ZOO_LOG_DIR-}" \
-    "${home:+$home/logs}" "$home" "${home:+$home/bin}" "${config%/*}" /var/log/zookeeper /var/log/kafka; do
-    # These two may belong to another installation.
-    case $count:$folder in [1-9]*:/var/log/zookeeper | [1-9]*:/var/log/kafka) continue ;; esac
-    folder=$(data_folder "$folder")
-    [ -d "$folder" ] || continue
-    for file in $(ls -t "$folder" | grep -E '^zookeeper[^ ]*\.(log|out)([.-][0-9._-]*)?$' |
-      grep -Ev -- '-gc\.|audit|-cli-' | head -n "$logs_per_folder"); do
-      add_log "$(absolute "$folder/$file" /)"
-    done
-  done
-  if [ -n "$pid" ] && [ -f "$output" ]; then add_log "$output"; fi
-  if [ -n "$unit" ] && journal=$(journalctl -q -u "$unit" -o short-iso -n 20000) && [ -n "$journal" ]; then
-    add_text /logs journal.log "$journal"
-  elif [ "$count" -eq 0 ] && [ -z "$container" ]; then
-    missing 'No log file was found. For a container, save the output of `docker logs` or `kubectl logs` beside the archive.'
-  fi
-}
-
-add_log() {
-  case $seen in *"$newline$1$newline"*) return ;; esac
-  seen=$seen$1$newline count=$((count + 1))
-  add_file /logs "$1" "$log_bytes_max" || missing "Cannot read $1."
-}
-
 physical() { (cd -P "$1" 2>/dev/null && pwd) || printf %s "$1"; }
 
 # mount_of PATH [PROCESS] prints the line of mountinfo for the mount that has this path.
@@ -326,54 +315,14 @@ check_folders() {
   [ -n "$with_data" ] || data_state=complete
 }
 
-# add_unchanged FOLDER PATH adds only the name of a file that the receiver already has.
-add_unchanged() {
-  case $known_files in *"$1/${2##*/}:"*) ;; *) return 1 ;; esac
-  digest=$({ sha256sum || shasum -a 256; } 2>/dev/null <"$2")
-  case "$known_files " in *"$1/${2##*/}:${digest%% *} "*) header "/unchanged$1" "${2##*/}" 0 ;; *) return 1 ;; esac
-}
-
-# newest_first PATH KIND prints the zxid and the name of each data file.
-newest_first() {
-  ls "$1/version-2" 2>/dev/null | sed -En "s/^$2\.([0-9a-f]{1,15})(\.gz|\.snappy)?\$/\1 &/p" |
-    while read -r zxid file; do echo "$((0x$zxid)) $file"; done | sort -rn
-}
-
-# A server may still be writing its newest snapshot. Only the receiver can tell for one that is compressed with Snappy.
-is_finished() {
-  case $1 in
-    *.gz) ! have gzip || gzip -t "$1" ;;
-    *.snappy) ;;
-    *) [ "$(tail -c 5 "$1" | od -An -tx1 | tr -d ' \n')" = 000000012f ] ;;
-  esac 2>/dev/null
-}
-
-# Selects the newest finished snapshots, and the log in which the oldest of them begins.
-select_newest() {
-  selected=$(newest_first "$data_dir" snapshot | while [ "$newest_snapshots" -gt 0 ] && read -r zxid file; do
-    if is_finished "$data_dir/version-2/$file"; then echo "$zxid $file" && newest_snapshots=$((newest_snapshots - 1)); fi
-  done)
-  oldest=${selected##*"$newline"}
-  first_log=$(newest_first "$data_log_dir" log | while read -r zxid file; do
-    if [ -n "$oldest" ] && [ "$zxid" -le "${oldest%% *}" ]; then echo "$file" && break; fi
-  done)
-}
-
-is_selected() {
-  case ${newest_snapshots:+$1} in
-    snapshot.*) case $selected$newline in *" $1$newline"*) ;; *) return 1 ;; esac ;;
-    log.*[!0-9a-f]* | log.) return 1 ;;
-    log.*) case $first_log in '' | log.*.*) ;; *) [ $((0x${1#log.} >= 0x${first_log#log.})) -eq 1 ] ;; esac ;;
-  esac
-}
-
 # add_data FOLDER PATH. The logs are listed after the snapshots have been read, so they reach at least as far.
 add_data() {
   [ -n "$2" ] || return 0
   for pattern in '*Epoch*' 'snapshot.*' 'log.*'; do
     for file in "$2"/version-2/$pattern; do
       [ "${file##*/}" != "$pattern" ] && is_selected "${file##*/}" || continue
-      if add_unchanged "$1/version-2" "$file" || add_file "$1/version-2" "$file"; then continue; fi
+      if [ -n "$start_snapshots" ] && is_obsolete "$file"; then continue; fi
+      if add_data_file "$1/version-2" "$file"; then continue; fi
       if [ -e "$file" ] || [ -L "$file" ]; then
         denied "$file"
       else
@@ -451,7 +400,7 @@ add_entries() {
   [ -z "$dynamic" ] || add_configuration "$dynamic" zoo.cfg.dynamic
   find_address
   # A snapshot that is finished before the next response holds no later transaction.
-  [ -z "$newest_snapshots" ] || select_newest
+  [ "${newest_snapshots:-${start_snapshots:-0}}" -eq 0 ] || select_newest
   # The files are listed and read after this response, so they must reach its zxid.
   zxid_before=$(ask_status | sed -n 's/^Zxid: \(0x[0-9a-f]*\).*/\1/p')
   set -- "$data_dir"
@@ -467,7 +416,7 @@ add_entries() {
     add_data /data "$data_dir"
     [ "$data_log_dir" = "$data_dir" ] || add_data /datalog "$data_log_dir"
   fi
-  [ -n "$newest_snapshots" ] || add_logs
+  if [ -z "$newest_snapshots" ] || [ -n "$log_seconds" ]; then add_logs; fi
   add_status
   process=stopped
   if [ -n "$pid$status" ]; then process=running; elif [ -z "$config$mode${has_source:+$data_dir}" ]; then process=; fi
@@ -479,6 +428,10 @@ zxidBefore=$zxid_before
 deletedFiles=${deleted% }
 client=${port:+$host:$port}
 firstLog=$first_log
+fileVersions=${file_versions# }
+logFolder=$log_folder
+logCount=$log_count
+outputFile=$output_file
 removedFiles=$removed
 renamedFile=$renamed
 unreadable=$unreadable
@@ -493,8 +446,8 @@ $problems"
 }
 
 main() {
-  export LC_ALL=C
-  unset CDPATH QUOTING_STYLE BASH_ENV
+  ignore_login_settings
+  file_versions= log_folder= log_count= output_file= padding_sum=
   has_timeout=$(timeout 5 true 2>/dev/null && echo yes) read_only= peer_ports= free_kib= supervisor= other_mount=
   folders_from=configuration config_option=--config plain_settings=
   [ -z "$has_source" ] || config_option='`?config=PATH`'

@@ -144,3 +144,17 @@ describe('the script of muster collect', { tags: ['posix'] }, () => {
     expect(texts.get('manifest.txt')).toMatch(/^dataLink=\/.*\/large\/version-2$/m);
   });
 });
+
+it("is not affected by the login's variables", { tags: ['posix'] }, async () => {
+  const env = {
+    TIME_STYLE: 'long-iso',
+    LS_BLOCK_SIZE: "'1K",
+    BLOCK_SIZE: 'human-readable',
+    QUOTING_STYLE: 'c',
+    GZIP: '-d',
+    POSIXLY_CORRECT: '1',
+  };
+  const { outcome, texts } = await collect({ config: 'dataDir=ROOT/data', env });
+  expect([outcome, texts.get('data/version-2/log.1')]).toEqual(['0 known ', 'ZKLG']);
+  expect(texts.get('listing.txt')).toMatch(/ 4 \w{3} +\d+ [\d:]+ log\.1$/m);
+});

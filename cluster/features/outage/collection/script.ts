@@ -8,12 +8,21 @@ import credentials from './credentials.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
 import runningServer from './running-server.sh?raw';
+import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
+import textLogs from './text-logs.sh?raw';
 
 export interface CollectSettings {
   readonly withData?: boolean;
-  /** For a backup: only this many snapshots and the transaction logs that they need, and no text logs. */
+  /**
+   * For a backup: only this many snapshots and the transaction logs that they need. It also omits the text logs and the
+   * inspection of the process, so it is the quickest collection without data.
+   */
   readonly newestSnapshots?: number | undefined;
+  /** For a check: only the data that a start reads if it falls back to at most this many snapshots, without padding. */
+  readonly startSnapshots?: number | undefined;
+  /** Only the ends of the text logs that were written in this many seconds. It applies also with `newestSnapshots`. */
+  readonly logSeconds?: number | undefined;
   readonly name?: string;
   readonly config?: string | undefined;
   /** The content of `config`, for a second container that cannot see the file. */
@@ -28,7 +37,7 @@ export interface CollectSettings {
   /** The manifests of an earlier collection of this server, and of a running peer. They show where to look. */
   readonly seen?: ReadonlyMap<string, string> | undefined;
   readonly peer?: ReadonlyMap<string, string> | undefined;
-  /** `/ENTRY:SHA256` for each data file that the receiver has. If it is unchanged, only its name is sent. */
+  /** `/ENTRY:VERSION` for each data file that the receiver has. If it is unchanged, only its name is sent. */
   readonly knownFiles?: readonly string[];
 }
 
@@ -48,14 +57,18 @@ export function collectScript(settings: CollectSettings): string {
     ['has_source', settings.hasSource ? 'yes' : ''],
     ['volumes', settings.volumes?.join('\n')],
     ['seen_unit', seen?.get('unit')],
+    ['seen_output_file', seen?.get('outputFile')],
     ['seen_supervisor', seen?.get('supervisor')],
     ...Object.entries({ seen, peer }).flatMap(([prefix, values]) => [
       [`${prefix}_config`, values?.get('config')],
       [`${prefix}_data`, values?.get('dataDir')],
       [`${prefix}_logs`, values?.get('dataLogDir')],
+      [`${prefix}_log_folder`, values?.get('logFolder')],
     ]),
     ['with_data', withData ? 'yes' : ''],
     ['newest_snapshots', settings.newestSnapshots?.toString()],
+    ['start_snapshots', settings.startSnapshots?.toString()],
+    ['log_seconds', settings.logSeconds?.toString()],
     ['name', name],
     ['config', config],
     ['config_text', configText],
@@ -76,6 +89,8 @@ export function collectScript(settings: CollectSettings): string {
     ...variables.map(([variable, value = '']) => `${variable}=${shellQuote(value)}`),
     '',
     body,
+    selectData,
+    textLogs,
     findServer,
     findSupervisor,
     functionsOf(units, ['unit_property', 'dependent_units']),

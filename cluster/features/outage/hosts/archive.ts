@@ -13,8 +13,8 @@ const zeros = Buffer.alloc(2 ** 18);
 /** The server chooses these names, so none may lead out of the folder. */
 const entryName = /^[^/]+\/(unchanged\/)?((?:(?:conf|logs|data|data(?:log)?\/version-2)\/)?(?!\.+$)[\w.-]+)$/;
 
-/** Local data files by their names in an archive. */
-export type KnownFiles = ReadonlyMap<string, { readonly path: string; readonly sha256: string }>;
+/** Local data files by their names in an archive. `version` is what `version_of` prints while the original is unchanged. */
+export type KnownFiles = ReadonlyMap<string, { readonly path: string; readonly version: string }>;
 
 /** The files of a tar archive, which may be compressed. Empty if there are no bytes. */
 export async function* archiveEntries(chunks: AsyncIterable<Buffer>) {
@@ -45,11 +45,11 @@ export async function readKnownFiles(collections: readonly string[]): Promise<Kn
   const paths = new Map(
     collections.flatMap((it) => dataFilesIn(it).map((name) => [name, join(it, name)] as const)),
   );
-  const known = new Map<string, { path: string; sha256: string }>();
+  const known = new Map<string, { path: string; version: string }>();
   for (const [name, path] of paths) {
     const hash = createHash('sha256');
     for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 })) hash.update(chunk);
-    known.set(name, { path, sha256: hash.digest('hex') });
+    known.set(name, { path, version: hash.digest('hex') });
   }
   return known;
 }

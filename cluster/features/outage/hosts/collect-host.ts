@@ -59,10 +59,26 @@ export function collectionsOf(name: string, folders: readonly string[]): readonl
     .sort((a, b) => timeOf(a) - timeOf(b));
 }
 
+/** The files of earlier checks, with the versions that their server reported. Neither side has to read them again. */
+const recordedVersions = (collections: readonly string[]): KnownFiles =>
+  new Map(
+    collections.flatMap((collection) =>
+      [
+        ...(valuesOf(collection).get('fileVersions') ?? '').matchAll(
+          /\/(data(?:log)?\/version-2\/[\w.-]+):(\S+)/g,
+        ),
+      ]
+        .map(([, name = '', version = '']) => [name, { path: join(collection, name), version }] as const)
+        .filter(([, { path }]) => existsSync(path)),
+    ),
+  );
+
 export async function collectHost(platform: Platform, name: string, request: CollectRequest): Outcome<null> {
   const error = await tryFileOperation(async () => {
     const earlier = collectionsOf(name, [...request.earlier, request.folder]);
-    const known = await readKnownFiles(request.withData ? earlier : []);
+    const withFiles = request.withData ? earlier : [];
+    const known =
+      request.startSnapshots === undefined ? await readKnownFiles(withFiles) : recordedVersions(withFiles);
     return new Collection(platform, name, { ...request, earlier, known }).run();
   });
   if (!error.ok) return error;
@@ -101,15 +117,16 @@ class Collection {
   }
 
   async #receive(): Promise<ApiError | null> {
-    const [name, { isGivenUp, newestSnapshots }] = [this.#name, this.#request];
-    this.#platform.runner.options.onProgress(messages.collecting({ name }));
+    const [name, { isGivenUp, newestSnapshots, logSeconds }] = [this.#name, this.#request];
+    // The recent logs are read during a wait, whose progress must stay visible.
+    if (logSeconds === undefined) this.#platform.runner.options.onProgress(messages.collecting({ name }));
     const hasFailedBefore = this.#earlier.slice(-1).some((it) => valuesOf(it).has('failed'));
     if (hasFailedBefore && isGivenUp?.()) this.#watch.end(hostsErrors.givenUp({ name }));
     const failure = await this.#transfer();
     const error = failure && (this.#watch.error ?? failure);
     if (error !== null) await this.#clear();
     this.#watch.restart('reading');
-    if (newestSnapshots === undefined) await this.#saveLogs();
+    if (newestSnapshots === undefined || logSeconds !== undefined) await this.#saveLogs();
     return error;
   }
 
@@ -148,9 +165,10 @@ class Collection {
   async #runScript(command: Arguments, settings: CollectSettings): Promise<ApiError | null> {
     const { runner, source } = this.#platform;
     const [name, known, folder] = [this.#name, this.#known, this.#staging];
-    const knownFiles = [...known].map(([file, { sha256 }]) => `/${file}:${sha256}`);
-    const { withData, newestSnapshots } = this.#request;
-    const script = collectScript({ ...settings, name, knownFiles, withData, newestSnapshots });
+    const knownFiles = [...known].map(([file, { version }]) => `/${file}:${version}`);
+    const { withData, newestSnapshots, startSnapshots, logSeconds } = this.#request;
+    const extent = { withData, newestSnapshots, startSnapshots, logSeconds };
+    const script = collectScript({ ...settings, ...extent, name, knownFiles });
     const onOutput = () => this.#watch.restart(withData ? 'transferring' : 'reading');
     this.#watch.restart('connecting');
     let bytes = 0;

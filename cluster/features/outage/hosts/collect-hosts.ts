@@ -2,6 +2,7 @@
 import { mkdir, statfs } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
+import { parseDataFileName } from '../../../base/data-file-name.ts';
 import { parseStatus } from '../../../base/server-status.ts';
 import { sizeText } from '../../../base/size-text.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
@@ -33,6 +34,8 @@ export async function collectHosts(
   { without = [], ...request }: CollectRequest & { readonly without?: readonly number[] | undefined },
 ): Promise<readonly HostFailure[]> {
   const errors = new Map<Host, ApiError | null>();
+  // A check takes only the sizes and the roles from its collection without data, so the quickest kind is enough.
+  const isCheck = request.startSnapshots !== undefined;
   const collect = (some: readonly Host[], withData: boolean) =>
     Promise.all(
       some.map(async (host) => {
@@ -40,7 +43,9 @@ export async function collectHosts(
         if (errors.has(host) && valuesOf(join(request.folder, host.name)).has('silent')) return;
         const isGivenUp = () =>
           without.length > 0 && isAmong(without, collections(host), hosts.map(collections));
-        const result = await host.collect({ ...request, withData, isGivenUp, peer: runningPeer() });
+        const extent =
+          isCheck && !withData ? { withData, newestSnapshots: request.startSnapshots } : { withData };
+        const result = await host.collect({ ...request, ...extent, isGivenUp, peer: runningPeer() });
         errors.set(host, result.ok ? null : result.error);
       }),
     );
@@ -65,11 +70,11 @@ export async function collectHosts(
   const admit = async () => {
     for (const host of hosts) await host.admit?.(join(request.folder, host.name));
   };
-  await admit();
+  if (!isCheck) await admit();
   if (request.withData) {
     const error = await checkSpace(
       request.folder,
-      hosts.reduce((sum, host) => sum + bytesToTransfer(collections(host)), 0),
+      hosts.reduce((sum, host) => sum + bytesToTransfer(collections(host), isCheck), 0),
     );
     if (error !== null) return hosts.map((host) => ({ host, error }));
     const [leaders, others] = [hosts.filter(isLeader), hosts.filter((host) => !isLeader(host))];
@@ -86,12 +91,14 @@ export async function collectHosts(
 }
 
 /** The folders of a stopped server that were only searched for or assumed are looked for where a peer has its own. */
-const canLearnFrom = (peer: ServerFacts | undefined, own: ServerFacts): boolean =>
-  peer !== undefined &&
-  !own.has('pid') &&
-  !own.has('failed') &&
-  [undefined, 'search', 'image'].includes(own.get('foldersFrom')) &&
-  ['config', 'dataDir', 'dataLogDir'].some((key) => own.get(key) !== peer.get(key));
+function canLearnFrom(peer: ServerFacts | undefined, own: ServerFacts): boolean {
+  if (peer === undefined || own.has('pid') || own.has('failed')) return false;
+  const hasOtherDataFolders =
+    [undefined, 'search', 'image'].includes(own.get('foldersFrom')) &&
+    ['config', 'dataDir', 'dataLogDir'].some((key) => own.get(key) !== peer.get(key));
+  const lacksLogs = own.get('logCount') === '0' && !own.has('container') && peer.has('logFolder');
+  return hasOtherDataFolders || lacksLogs;
+}
 
 /** A host that has never answered has no known id. It is one of `ids` if all other listed servers have answered. */
 function isAmong(
@@ -107,11 +114,15 @@ function isAmong(
   return all.length - answered.length <= absent.length && absent.every((id) => ids.includes(id));
 }
 
-function bytesToTransfer(collections: readonly string[]): number {
+function bytesToTransfer(collections: readonly string[], isCheck: boolean): number {
   const present = new Set(collections.flatMap(dataFilesIn).map((file) => basename(file)));
+  const zxidOf = (name = '') => parseDataFileName(name)?.zxid ?? 0;
   return collections
     .slice(-1)
-    .flatMap(listedFiles)
+    .flatMap((collection) => {
+      const firstZxid = isCheck ? zxidOf(valuesOf(collection).get('firstLog')) : 0;
+      return listedFiles(collection).filter(({ name }) => zxidOf(name) >= firstZxid);
+    })
     .reduce((sum, { name, bytes }) => sum + (present.has(name) ? 0 : bytes), reserveBytes);
 }
 

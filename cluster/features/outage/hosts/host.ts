@@ -44,7 +44,9 @@ export interface Host {
     readonly folder: string;
     readonly withData: boolean;
     /** See `CollectSettings`. */
-    readonly newestSnapshots?: number;
+    readonly newestSnapshots?: number | undefined;
+    readonly startSnapshots?: number | undefined;
+    readonly logSeconds?: number | undefined;
     readonly peer?: ReadonlyMap<string, string> | undefined;
     /** Whether the operator has given this server up, so that it must not delay the others. */
     readonly isGivenUp?: () => boolean;

@@ -2,17 +2,30 @@
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, existsSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
+import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
 import { collectScript } from '../collection/script.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { diagnosePaths, examinePaths } from '../diagnosis/worker/diagnose.ts';
 import { dockerCommands } from '../repair-plan/steps/docker.ts';
 import { type Operation, printSteps } from '../repair-plan/steps/operation.ts';
 import { dataFilesIn } from './archive.ts';
+import type { CollectRequest } from './collect-host.ts';
 import { valuesOf } from './collect-host.ts';
 import { collectHosts } from './collect-hosts.ts';
 import { openHosts } from './open-hosts.ts';
@@ -63,6 +76,15 @@ it.each([
   expect(parseSource(text)).toMatchObject({ error: { facts: { reason: 'invalidSource' } } });
 });
 
+it.each([
+  'ssh://ops:hunter@zk-1',
+  'ssh://ops:a/b@ hunter?@zk-1:22',
+  'ssh://zk-1?unit=zk&p=hunter',
+  'docker://zk-1 --token=hunter',
+])('does not repeat the secret in %s', (text) => {
+  expect(JSON.stringify(parseSource(text))).toMatch(/^(?!.*hunter).*\[removed\]/);
+});
+
 it('gives servers on one host different names, and rejects a server that is named twice', async () => {
   const hosts = await testHosts([
     'local:///srv/a/zoo.cfg',
@@ -92,6 +114,71 @@ describe('a host', { tags: ['posix'] }, () => {
     expect(['a', 'b'].map((round) => readFileSync(copy(round, 'log.1'), 'utf8') === log)).toEqual([
       false,
       true,
+    ]);
+  });
+
+  it('gives a check only what a start reads, and a later check only what has changed', async () => {
+    const root = setUp();
+    const [host] = await testHosts([`local://${root}/zoo.cfg`]);
+    const path = (round: string, file = '') => join(root, round, round && 'local', 'data/version-2', file);
+    const finished = 'ZKSN, and its end\0\0\0\x01/';
+    const zeroValue = `ZKLG${'\0'.repeat(2 ** 20)}B`;
+    const files = {
+      'snapshot.10': finished,
+      'snapshot.20': finished,
+      'snapshot.30': 'ZKSN',
+      'log.9': 'ZKLG',
+      'log.11': '',
+      'log.21': zeroValue,
+      'log.2.bak': 'ZKLG',
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(path('', name), text);
+    truncateSync(path('', 'log.21'), 2 ** 26);
+    const check = (round: string, startSnapshots: number) =>
+      host.collect({ folder: join(root, round), withData: true, earlier: [join(root, 'a')], startSnapshots });
+    await check('a', 1);
+    expect(readdirSync(path('a')).join(' ')).toBe('log.11 log.2.bak log.21 snapshot.20 snapshot.30');
+    expect(readFileSync(path('a', 'log.21'), 'latin1') === zeroValue.padEnd(2 ** 21, '\0')).toBe(true);
+    const { atime, mtime } = statSync(path('', 'snapshot.30'));
+    writeFileSync(path('', 'snapshot.30'), 'ZKSM');
+    utimesSync(path('', 'snapshot.30'), atime, mtime);
+    await check('b', 2);
+    expect(readdirSync(path('b'))).toEqual(expect.arrayContaining(['snapshot.10', 'log.9']));
+    expect(statSync(path('b', 'snapshot.20')).ino).toBe(statSync(path('a', 'snapshot.20')).ino);
+    expect(readFileSync(path('b', 'snapshot.30'), 'utf8')).toBe('ZKSM');
+  });
+
+  it.each<[string, (root: string, logs: string) => Partial<CollectRequest>]>([
+    [
+      'its environment file',
+      (root, logs) => {
+        writeFileSync(join(root, 'java.env'), `#ZOO_LOG_DIR=/old\nexport ZOO_LOG_DIR="${logs}"\n`);
+        return {};
+      },
+    ],
+    [
+      'an earlier collection',
+      (root, logs) => {
+        mkdirSync(join(root, 'a/local'), { recursive: true });
+        writeFileSync(join(root, 'a/local/manifest.txt'), `pid=1\nlogFolder=${logs}\n`);
+        return { earlier: [join(root, 'a')] };
+      },
+    ],
+  ])('takes the log folder of a stopped server from %s, and can omit old logs', async (_, prepare) => {
+    const root = setUp();
+    const [host] = await testHosts([`local://${root}/zoo.cfg`]);
+    const logs = temporaryFolder();
+    for (const name of ['zookeeper-new.out', 'zookeeper-old.log']) writeFileSync(join(logs, name), 'text');
+    utimesSync(join(logs, 'zookeeper-old.log'), 1, 1);
+    await host.collect({
+      folder: join(root, 'b'),
+      withData: false,
+      earlier: [],
+      logSeconds: 600,
+      ...prepare(root, logs),
+    });
+    expect(readdirSync(join(root, 'b/local/logs')).filter((it) => /new|old/.test(it))).toEqual([
+      'zookeeper-new.out',
     ]);
   });
 

@@ -83,6 +83,10 @@ export async function diagnosePaths(
   return examined.ok ? ok(examined.value.diagnosis) : examined;
 }
 
+/** For the collections in one folder, if the caller needs no repair. */
+export const examineCollections = (folder: string, options: DiagnosisOptions = {}) =>
+  examinePaths([folder], { ...options, temporaryFolder: folder, skipsRecovery: true });
+
 export async function examinePaths(
   paths: readonly string[],
   options: DiagnosisOptions,

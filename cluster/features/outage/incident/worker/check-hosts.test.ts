@@ -73,10 +73,12 @@ function soundFiles(id: number): Files {
 }
 
 async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) {
+  const extents: (number | undefined)[] = [];
   const hosts = named.map((id) => {
     const [files, name] = [soundFiles(id), `zk-${id}`];
     if (changed.includes(id)) change(files);
-    const collect: Host['collect'] = async ({ folder }) => {
+    const collect: Host['collect'] = async ({ folder, withData, startSnapshots }) => {
+      if (id === 1 && withData) extents.push(startSnapshots);
       rmSync(join(folder, name), { recursive: true, force: true });
       cpSync(writeEvidence(files), join(folder, name), { recursive: true });
       return ok(null);
@@ -100,6 +102,7 @@ async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) 
     ...result,
     verdicts: result.servers.map(({ safe }) => safe).join(' '),
     reasons,
+    extents,
     folder,
     saved: readLastCheck(home, sources),
   };
@@ -148,6 +151,18 @@ it.each<[string, string, Change]>([
     verdicts: expect.stringMatching(`^${verdicts}`),
     reasons: expect.stringContaining(reason),
   });
+});
+
+it.each<[string, Change, (number | undefined)[]]>([
+  ['sound files', all(), [1]],
+  ['a corrupt log', corruptLog, [1, 3, undefined]],
+  [
+    'a server outside the quorum',
+    write('srvr.txt', 'This ZooKeeper instance is not currently serving requests\n'),
+    [1, undefined],
+  ],
+])('reads as many snapshots as it needs for %s', async (_, change, expected) => {
+  expect((await check(change)).extents).toEqual(expected);
 });
 
 it('does not count on a server that was not named', async () => {

@@ -15,9 +15,10 @@ import { judgeServer } from '../../diagnosis/next-start/verdicts.ts';
 import { findRisks } from '../../diagnosis/rules/risks.ts';
 import { hasResponded } from '../../diagnosis/servers/queries.ts';
 import { collected, runningList } from '../../diagnosis/servers/running-state.ts';
-import { examinePaths } from '../../diagnosis/worker/diagnose.ts';
+import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import { collectHosts, type HostFailure } from '../../hosts/collect-hosts.ts';
 import type { Host } from '../../hosts/host.ts';
+import { isServing } from '../../repair-plan/predicates.ts';
 import { type Credentials, withMemberClient } from '../../runner/member-client.ts';
 import { hostOf } from '../../runner/step-runner.ts';
 import { saveCheck } from '../restart/last-check.ts';
@@ -33,14 +34,30 @@ interface CheckRequest extends Credentials {
   readonly earlier: readonly string[];
   readonly signal: AbortSignal;
   readonly operator: { report(text: DisplayText): void };
+  readonly onProgress?: (text: DisplayText) => void;
 }
 
-/** A purge, a new log or an election during the copy can look like damage, so a problem with data must be seen twice. */
+/** ZooKeeper's default `autopurge.snapRetainCount`. */
+const fallbackSnapshots = 3;
+
+const hasDataProblem = ({ check }: CheckedEnsemble): boolean =>
+  check.servers.some(({ obstacles }) => obstacles.some((it) => it.kind === 'data' && !it.isConfirmable));
+
+/** Only the whole history shows whether a server that has left the quorum holds writes that the others lack. */
+const needsHistory = ({ context }: CheckedEnsemble): boolean =>
+  context.members.some((it) => !isServing(it) && it.data.kind !== 'unknown');
+
+/**
+ * It reads what a start reads: the newest snapshot and the logs after it. A start falls back to older snapshots, and a
+ * purge, a new log or an election during the copy can look like damage. A problem with data therefore widens the check.
+ */
 export async function checkHosts(hosts: readonly Host[], request: CheckRequest): Outcome<CheckedEnsemble> {
-  const first = await checkOnce(hosts, request);
-  const isDoubtful =
-    first.ok && first.value.check.servers.some(({ obstacles }) => obstacles[0]?.kind === 'data');
-  const result = isDoubtful && !request.signal.aborted ? await checkOnce(hosts, request) : first;
+  let result = await checkOnce(hosts, request, 1);
+  const finds = (test: (checked: CheckedEnsemble) => boolean) =>
+    result.ok && !request.signal.aborted && test(result.value);
+  if (finds(hasDataProblem) && !finds(needsHistory))
+    result = await checkOnce(hosts, request, fallbackSnapshots);
+  if (finds(hasDataProblem) || finds(needsHistory)) result = await checkOnce(hosts, request);
   if (!result.ok || request.signal.aborted) return result;
   const check = await saveCheck(result.value.check, {
     ...request,
@@ -49,11 +66,17 @@ export async function checkHosts(hosts: readonly Host[], request: CheckRequest):
   return ok({ ...result.value, check });
 }
 
-async function checkOnce(hosts: readonly Host[], request: CheckRequest): Outcome<CheckedEnsemble> {
-  const { folder, earlier, signal } = request;
+/** Without `startSnapshots`, it reads all data files. */
+async function checkOnce(
+  hosts: readonly Host[],
+  request: CheckRequest,
+  startSnapshots?: number,
+): Outcome<CheckedEnsemble> {
+  const { folder, earlier, signal, onProgress } = request;
   const checkedAtMs = Date.now();
-  const failures = await collectHosts(hosts, { folder, earlier, withData: true });
-  const examine = () => examinePaths([folder], { temporaryFolder: folder, signal, skipsRecovery: true });
+  const failures = await collectHosts(hosts, { folder, earlier, withData: true, startSnapshots });
+  const onDataProgress = () => onProgress?.(messages.checkingData);
+  const examine = () => examineCollections(folder, { signal, onDataProgress });
   let examined = await examine();
   if (examined.ok && (await addTlsResponses(folder, examined.value.context.members, { ...request, hosts })))
     examined = await examine();
