@@ -22,11 +22,15 @@ export const debianClassPath = ['zookeeper', 'slf4j-log4j12', 'log4j-1.2', 'serv
   .join(':');
 const waitMs = 150_000;
 
-export async function until(what: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(
+  what: string,
+  isMet: () => boolean | Promise<boolean>,
+  periodMs = 400,
+): Promise<void> {
   const deadline = Date.now() + waitMs;
   while (!(await isMet())) {
     if (Date.now() > deadline) throw new Error(`Timed out waiting for ${what}`);
-    await sleep(400);
+    await sleep(periodMs);
   }
 }
 

@@ -11,7 +11,7 @@ import { hostContext, stateFolder } from '../../control/console-server/state-fol
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { classArchive, Ensemble } from './ensemble.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
-import { benchmarkCase } from './repair/benchmark.ts';
+import { benchmarkCases } from './repair/benchmark.ts';
 import { fixedCases, seededCase } from './repair/cases.ts';
 import { leaderCrashes, ordinaryCase } from './repair/ordinary.ts';
 import { type RepairMode, type RepairResult, repairModes, runRepair } from './repair/run-repair.ts';
@@ -83,13 +83,13 @@ async function spawnJob(job: Job): Promise<boolean> {
 function repairCase(name: string) {
   const [, kind, seed] = /^(seed|ordinary)-(\d+)$/.exec(name) ?? [];
   return kind === undefined
-    ? [...fixedCases, ...leaderCrashes, benchmarkCase].find((it) => it.name === name)
+    ? [...fixedCases, ...leaderCrashes, ...benchmarkCases].find((it) => it.name === name)
     : (kind === 'seed' ? seededCase : ordinaryCase)(Number(seed));
 }
 
 const selectRepairs = ({ repair, bench, seeds = 0, ordinary = 0, from }: Arguments) => [
   ...(repair ? [...fixedCases, ...leaderCrashes] : []),
-  ...(bench ? [benchmarkCase] : []),
+  ...(bench ? benchmarkCases : []),
   ...Array.from({ length: seeds }, (_, index) => seededCase(from + index)),
   ...Array.from({ length: ordinary }, (_, index) => ordinaryCase(from + index)),
 ];
@@ -133,7 +133,7 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
       'do that for seeded kills, pauses, partitions and reboots',
       integerParser({ min: 1 }),
     )
-    .option('--bench', 'time the return of a stopped follower, by hand and with muster recover')
+    .option('--bench', 'time muster recover, doctor and restart against the same work by hand')
     .option(
       '--restarts <count>',
       'test muster doctor on seeded changes; 0 tests muster restart',

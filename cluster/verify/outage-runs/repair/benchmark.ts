@@ -1,13 +1,17 @@
-/** Compares the time until a stopped follower with 100,000 znodes serves again: by hand, and with `muster recover`. */
+/** Compares `muster recover`, `doctor` and `restart` with the same work by hand, on ensembles with 100,000 znodes. */
 import { randomBytes } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createPart, createZkClient } from '../../../client/client.ts';
+import { median } from '../../bench/samples.ts';
+import { until } from '../ensemble.ts';
 import { address, hostName } from '../sandbox.ts';
 import type { RepairCase } from './cases.ts';
 import { runWithSsh, sourcesOf } from './command-operator.ts';
 import type { Hosts } from './hosts.ts';
 
 const rounds = 3;
+const transferLog = '/srv/ssh-transfers.log';
 
 async function fill({ zk }: Hosts): Promise<void> {
   const client = createZkClient({ servers: `${address(zk.leader)}:2181` });
@@ -35,7 +39,7 @@ async function measure(hosts: Hosts, id: number, command: string): Promise<reado
   return [serving, seconds()];
 }
 
-export const benchmarkCase: RepairCase = {
+const followerBenchmark: RepairCase = {
   name: 'large-follower',
   hasLogVolume: true,
   observers: 1,
@@ -51,3 +55,87 @@ export const benchmarkCase: RepairCase = {
     }
   },
 };
+
+/** Writes until each server has this many further snapshots, each with a log of its own. */
+async function addSnapshots(hosts: Hosts, count: number): Promise<void> {
+  const { zk } = hosts;
+  const fewest = () => Math.min(...zk.ids.map((id) => hosts.files(id, 'snapshot').length));
+  const wanted = fewest() + count;
+  const client = createZkClient({ servers: `${address(zk.leader)}:2181` });
+  while (fewest() < wanted) {
+    const request = { path: '/large-0', data: Buffer.alloc(0) };
+    const results = await Promise.all(Array.from({ length: 100 }, () => client.setData(request)));
+    if (!results.every((it) => it.ok)) throw new Error('The ensemble has refused a write');
+  }
+  await client.close();
+  // A snapshot that is still being written would be read in addition to the one before it.
+  const isFinished = (path = '') => readFileSync(path).subarray(-5).equals(Buffer.from('\0\0\0\x01/'));
+  await until('the snapshots', () => zk.ids.every((id) => isFinished(hosts.files(id, 'snapshot').at(-1))));
+}
+
+async function secondsOf(hosts: Hosts, command: string): Promise<number> {
+  const startedMs = performance.now();
+  const { isSuccess, stdout, stderr } = await runWithSsh(hosts, command);
+  if (!isSuccess) throw new Error(`${command} has failed: ${stderr}${stdout}`);
+  return (performance.now() - startedMs) / 1_000;
+}
+
+/** The median of the rounds. */
+async function measureDoctor(hosts: Hosts) {
+  const results = [];
+  for (let round = 0; round < rounds; round += 1) {
+    writeFileSync(transferLog, '');
+    const seconds = await secondsOf(hosts, `SSH_LOG=${transferLog} muster doctor ${sourcesOf(hosts.zk.ids)}`);
+    const counts = [...readFileSync(transferLog, 'utf8').matchAll(/Transferred: sent \d+, received (\d+)/g)];
+    if (counts.length === 0) throw new Error('ssh has not reported its traffic');
+    results.push({ seconds, mebibytes: counts.reduce((sum, [, bytes]) => sum + Number(bytes), 0) / 2 ** 20 });
+  }
+  const snapshots = hosts.zk.ids.flatMap((id) => hosts.files(id, 'snapshot')).length;
+  const [seconds, mebibytes] = [
+    median(results.map((it) => it.seconds)),
+    median(results.map((it) => it.mebibytes)),
+  ];
+  console.log(
+    `muster doctor with ${snapshots} snapshots: ${seconds.toFixed(1)} s, ${mebibytes.toFixed(1)} MiB.`,
+  );
+  return { seconds, mebibytes };
+}
+
+/** The leader comes last, and all servers must serve before the next stop. */
+async function restartByHand(hosts: Hosts): Promise<number> {
+  const { zk } = hosts;
+  const reports = await Promise.all(zk.ids.map((id) => zk.srvr(id)));
+  const leads = (id: number) => Number(reports[zk.ids.indexOf(id)]?.includes('Mode: leader'));
+  const startedMs = performance.now();
+  for (const id of zk.ids.toSorted((a, b) => leads(a) - leads(b))) {
+    for (const verb of ['stop', 'start'])
+      await secondsOf(hosts, `ssh ${hostName(id)} /opt/zookeeper/bin/zkServer.sh ${verb}`);
+    await until('all servers', async () => (await hosts.serving()).length === zk.ids.length, 50);
+  }
+  return (performance.now() - startedMs) / 1_000;
+}
+
+const maintenanceBenchmark: RepairCase = {
+  name: 'maintenance',
+  hasLogVolume: true,
+  configure: (zk) => zk.configure(zk.ids, { preAllocSize: null, snapCount: 1_000 }),
+  async breakServers(hosts) {
+    await fill(hosts);
+    await addSnapshots(hosts, 2);
+    const few = await measureDoctor(hosts);
+    await addSnapshots(hosts, 27);
+    const many = await measureDoctor(hosts);
+    const [time, bytes] = [many.seconds / few.seconds, many.mebibytes / few.mebibytes].map((it) =>
+      it.toFixed(2),
+    );
+    console.log(`With ten times the history: ${time} times as long, and ${bytes} times the bytes.`);
+    for (let round = 0; round < rounds; round += 1) {
+      const manual = await restartByHand(hosts);
+      const seconds = await secondsOf(hosts, `muster restart --yes ${sourcesOf(hosts.zk.ids)}`);
+      const [a, b, ratio] = [manual, seconds, seconds / manual].map((value) => value.toFixed(1));
+      console.log(`Rolling restart by hand: ${a} s. With muster restart: ${b} s (${ratio} times).`);
+    }
+  },
+};
+
+export const benchmarkCases = [followerBenchmark, maintenanceBenchmark];

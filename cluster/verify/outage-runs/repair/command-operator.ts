@@ -25,7 +25,7 @@ const printed = z.object({
   choices: repairPlan.shape.choices,
 });
 
-/** Each connection starts an sshd as the user of its host, who may edit the configuration. */
+/** Each connection starts an sshd as the user of its host, who may edit the configuration. `SSH_LOG` names a debug log. */
 function installSsh(ids: readonly number[]): void {
   if (existsSync(sshFolder)) return;
   shell(`mkdir -p ${sshFolder}/bin; ssh-keygen -q -t ed25519 -N '' -f ${sshFolder}/key`);
@@ -40,9 +40,13 @@ function installSsh(ids: readonly number[]): void {
   const common = `Host *\nUser zookeeper\nIdentityFile ${sshFolder}/key\nKexAlgorithms curve25519-sha256\nUserKnownHostsFile ${sshFolder}/known\n`;
   writeFileSync(`${sshFolder}/config`, [...entries, common].join(''));
   writeFileSync(`${sshFolder}/known`, `* ${readFileSync(`${sshFolder}/key.pub`, 'utf8')}`);
-  writeFileSync(`${sshFolder}/bin/ssh`, `#!/bin/sh\nexec /usr/bin/ssh -F ${sshFolder}/config "$@"\n`, {
-    mode: 0o755,
-  });
+  writeFileSync(
+    `${sshFolder}/bin/ssh`,
+    `#!/bin/sh\nexec /usr/bin/ssh -F ${sshFolder}/config \${SSH_LOG:+-v -E "$SSH_LOG"} "$@"\n`,
+    {
+      mode: 0o755,
+    },
+  );
 }
 
 export const sourcesOf = (ids: readonly number[]): string =>
