@@ -23,7 +23,7 @@ const groups = {
   },
   steps: {
     mutate: [
-      `${outage}/runner/{run-phases,step-runner,server-probe,problem,member-client}.ts`,
+      `${outage}/runner/{run-phases,step-runner,server-probe,start-watch,problem,member-client}.ts`,
       `${outage}/repair-plan/checks.ts`,
     ],
     tests: [`${outage}/*/{run-phases,server-probe,member-client,checks}.test.ts`],

@@ -9,6 +9,8 @@ export const runnerMessages = defineMessages('runner', {
   waitingForResponse: 'Waiting for {server} to respond ({seconds} of {limit} s)',
   synchronizing: 'Waiting for {server} to synchronize with the leader ({seconds} s)',
   waitExpired: 'After {seconds} s, {server} is still not serving.',
+  keepsFailing: 'After {seconds} s, {server} is not serving, and the same error keeps recurring.',
+  evidence: 'Evidence: {lines}',
   exited: 'The process of {server} has exited.',
   noTlsResponse: 'The process of {server} is running, but does not answer `srvr` over TLS. {reason}',
   lastError: 'Its last error: {error}',

@@ -5,6 +5,7 @@ import { ok } from '../../../base/result.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { sampleDiagnosis } from '../diagnosis/report/testing/sample-diagnosis.ts';
+import { examineCollections } from '../diagnosis/worker/diagnose.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { chooseRepair } from '../repair-plan/choose-repair.ts';
 import { phasesOf } from '../repair-plan/phases.ts';
@@ -92,6 +93,7 @@ function outage(sketches: readonly Sketch[], refused?: RegExp) {
       choices: {},
       collect: async () => [],
       testCommit: async () => ({ kind: 'committed' }),
+      examineCollections,
       runMuster: () => Promise.reject(new Error('These repairs need no local command')),
       ...rest,
     }).run();

@@ -1,7 +1,9 @@
 /** What the runner needs from its caller: the hosts, a person who consents, and a journal. */
+import type { Outcome } from '../../../api/errors.ts';
 import type { IncidentPhase } from '../../../api/incidents.ts';
 import type { PlanPhase } from '../../../api/repair-plan.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { Phase } from './group-phases.ts';
@@ -18,6 +20,7 @@ export interface Operator {
 /** The part of an incident that the runner uses. */
 interface Journal {
   readonly folder: string;
+  readonly collections: readonly string[];
   readonly state: { readonly earlier: Record<string, string> };
   readonly progress: {
     setPhase(name: PlanPhase, state: IncidentPhase['state']): void;
@@ -41,6 +44,7 @@ export interface RunnerEnvironment extends Credentials {
     words: readonly string[],
     variables?: Credentials['variables'],
   ) => Promise<CommandResult>;
+  readonly examineCollections: (folder: string) => Outcome<Examination>;
   /** Called for each action that has succeeded, or that a person has marked as done. */
   readonly onDone?: (action: Action) => void;
   readonly onProgress?: (text: DisplayText) => void;

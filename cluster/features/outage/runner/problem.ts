@@ -9,6 +9,8 @@ export interface Problem {
   /** `refused`: a check is false. A person can remove an `obstacle`, and must make a `manual` change. */
   readonly kind: 'refused' | 'failed' | 'obstacle' | 'manual';
   readonly text: DisplayText;
+  /** The output of the command that has failed. */
+  readonly output?: string;
 }
 
 /** Null means success. */
@@ -27,5 +29,5 @@ export function commandProblem(result: CommandResult, request?: DisplayText): Pr
       kind: 'obstacle',
       text: output.trim() === '' ? request : concatText`${request} ${problemOf(result)}`,
     };
-  return (exitCode === refusedExitCode ? refused : failed)(problemOf(result));
+  return exitCode === refusedExitCode ? refused(problemOf(result)) : { ...failed(problemOf(result)), output };
 }

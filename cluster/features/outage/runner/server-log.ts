@@ -1,64 +1,147 @@
-/** Reads from a server's log why it is not serving yet. */
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+/** Collects what the servers have logged since a start, and diagnoses why the started one is not serving. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Outcome } from '../../../api/errors.ts';
-import { escapeControls } from '../../../base/command-text.ts';
-import { ok } from '../../../base/result.ts';
-import { secretRemover } from '../../../base/secrets.ts';
+import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
+import { runnerMessages as messages } from '../../../i18n/messages/runner.en.ts';
+import { diagnoseStart, type StartDiagnosis } from '../diagnosis/analysis/failed-start.ts';
+import { collectionsOf } from '../hosts/collect-host.ts';
 import type { Host } from '../hosts/host.ts';
+import type { RunnerEnvironment } from './environment.ts';
 
-interface LogEnd {
+export interface Start {
+  /** By `performance.now()`, so that no clock of a host has to be right. */
+  readonly atMs: number;
+  /** The folders of the collections before it. */
+  readonly earlier: readonly string[];
+  /** What the start command has printed, if it has failed. */
+  readonly output?: string | undefined;
+}
+
+export interface StartReport extends StartDiagnosis {
   /** The line with which a synchronization began, if it has not ended. */
-  readonly synchronization: string | undefined;
-  readonly lastError: string | undefined;
+  readonly synchronization?: string | undefined;
+  /** Why the logs could not be read. */
+  readonly problem?: DisplayText | undefined;
+}
+
+interface Question {
+  readonly host: Host;
+  /** Undefined if the server was started outside this run. */
+  readonly start: Start | undefined;
+  readonly hasExited: boolean;
+  readonly asksPeers: boolean;
 }
 
 const synchronizationStart = /Getting a (?:snapshot|diff) from|Truncating log to get in sync/;
 const synchronizationEnd = /\bLOOKING\b|Exception when (?:following|observing)|shutdown (?:called|Follower)/;
-const processStart = /Reading configuration from/;
-const error = /\b(?:ERROR|FATAL|WARN)\b|^Error\b|^Exception in thread/;
-/** These follow the actual error, or come from a client that connects too early. */
-const consequence =
-  /Exiting JVM|exiting abnormally$|ZooKeeperServer not running|Close of session|Unable to read additional data|Interrupt|leaving thread/;
-const errorLengthMax = 400;
+const processStart = 'Reading configuration from';
+const timestamp = /\d\d:\d\d:\d\d/;
+/** The end of an earlier copy of a log identifies its place in a later one, also after a rotation. */
+const anchorLength = 4_096;
+/** Covers the login, which passes before the host reads its clock. */
+const connectionSecondsMax = 10;
+const peerWaitMsMax = 10_000;
+/** For a server whose start is not known. */
+const recentSeconds = 3_600;
 
-export function readLogEnd(texts: readonly string[]): LogEnd {
-  // An entry is a line with the stack trace after it.
-  const logs = texts.map((text) => text.trim().split(/\r?\n(?!\s|Caused by|[\w.]+(?:Exception|Error)\b)/));
-  const timeOf = (entries: readonly string[]) =>
-    entries
-      .slice(-50)
-      .join()
-      .match(/\d{4}-\d\d-\d\d[ T][\d:]{8}/g)
-      ?.at(-1)
-      ?.replace('T', ' ') ?? '~';
-  // Output without times is that of a JVM which has failed before it could log, and sorts last.
-  const all = logs.toSorted((a, b) => Number(timeOf(a) > timeOf(b)) - Number(timeOf(a) < timeOf(b))).flat();
-  const entries = all.slice(all.findLastIndex((it) => processStart.test(it)) + 1);
-  const last = entries.findLast((it) => synchronizationStart.test(it) || synchronizationEnd.test(it));
-  const [first, ...trace] =
-    entries.findLast((it) => error.test(it) && !consequence.test(it))?.split(/\r?\n/) ?? [];
-  const text = [first?.replace(/ +\[\S*@\d+\] -/, ''), trace.findLast((line) => /^\S/.test(line))]
-    .join(' ')
-    .trim();
-  return {
-    synchronization: synchronizationStart.test(last ?? '') ? last : undefined,
-    lastError: escapeControls(secretRemover([text]).fromText(text)).slice(0, errorLengthMax) || undefined,
-  };
+function logsIn(collection: string): ReadonlyMap<string, string> {
+  const folder = join(collection, 'logs');
+  const files = existsSync(folder) ? readdirSync(folder) : [];
+  return new Map(files.map((file) => [file, readFileSync(join(folder, file), 'latin1')]));
 }
 
-/** Only a collection knows where each deployment has its log. */
-export async function collectLogEnd(host: Host, parent: string): Outcome<LogEnd> {
-  const folder = await mkdtemp(join(parent, '.log-'));
+/** The part of a log that none of its earlier copies has. */
+export function addedText(file: string, text: string, earlier: readonly string[]): string {
+  // Each start replaces the output, and a JVM that fails in the same way again writes the same text, without a time.
+  const isReplacedOutput =
+    /\.out$|^stdout\.log$/.test(file) && !timestamp.test(text) && earlier.includes(text);
+  if (isReplacedOutput) return text;
+  const ends = earlier.map((old) => {
+    if (text.startsWith(old)) return old.length;
+    const anchor = old.slice(-anchorLength);
+    const index = timestamp.test(anchor) ? text.indexOf(anchor) : -1;
+    return index < 0 ? 0 : index + anchor.length;
+  });
+  return text.slice(Math.max(0, ...ends));
+}
+
+/** The old process went on logging after the last collection. If the new JVM has failed, its log has nothing else. */
+function isFromOldProcess(file: string, added: string): boolean {
+  const hasOutputOfJvm = /\.out$|^(?:stdout|journal)\.log/.test(file);
+  return !hasOutputOfJvm && /\bINFO\b/.test(added) && !added.includes(processStart);
+}
+
+function removeEarlierLines(folder: string, name: string, { earlier }: Start, wasStarted: boolean): void {
+  const lastWithLogs = collectionsOf(name, earlier).findLast((it) => existsSync(join(it, 'logs')));
+  const before = lastWithLogs === undefined ? [] : [...logsIn(lastWithLogs).values()];
+  for (const [file, text] of logsIn(join(folder, name))) {
+    const path = join(folder, name, 'logs', file);
+    const added = addedText(file, text, before);
+    const continuesEarlierLog = added.length < text.length;
+    if (added === '' || (wasStarted && continuesEarlierLog && isFromOldProcess(file, added))) rmSync(path);
+    else writeFileSync(path, added, 'latin1');
+  }
+}
+
+function findSynchronization(collection: string): string | undefined {
+  const isBoundary = (line: string) =>
+    synchronizationStart.test(line) || synchronizationEnd.test(line) || line.includes(processStart);
+  return [...logsIn(collection).values()]
+    .map((text) => text.split('\n').findLast(isBoundary) ?? '')
+    .find((line) => synchronizationStart.test(line));
+}
+
+export async function inspectStart(
+  { hosts, incident, examineCollections }: RunnerEnvironment,
+  { host, start, hasExited, asksPeers }: Question,
+): Promise<StartReport> {
+  const folder = await mkdtemp(join(incident.folder, '.log-'));
+  const logSeconds =
+    start === undefined
+      ? recentSeconds
+      : Math.ceil((performance.now() - start.atMs) / 1_000) + connectionSecondsMax;
+  async function collect(one: Host) {
+    const extent = { withData: false, newestSnapshots: 0, logSeconds };
+    const askedAtMs = performance.now();
+    const isGivenUp = () => one !== host && performance.now() - askedAtMs > peerWaitMsMax;
+    const collected = await one.collect({ ...extent, folder, earlier: incident.collections, isGivenUp });
+    if (start !== undefined) removeEarlierLines(folder, one.name, start, one === host);
+    return collected;
+  }
   try {
-    const collected = await host.collect({ folder, withData: false, earlier: [] });
-    if (!collected.ok) return collected;
-    const logs = join(folder, host.name, 'logs');
-    const files = (await readdir(logs, { withFileTypes: true, recursive: true })).filter((it) => it.isFile());
-    return ok(
-      readLogEnd(await Promise.all(files.map((it) => readFile(join(it.parentPath, it.name), 'utf8')))),
-    );
+    const peers = asksPeers ? await readablePeers(host, hosts) : [];
+    const [own] = await Promise.all([collect(host), ...peers.map(collect)]);
+    if (start?.output) {
+      mkdirSync(join(folder, host.name, 'logs'), { recursive: true });
+      writeFileSync(join(folder, host.name, 'logs/zookeeper-start.out'), start.output);
+    }
+    const examined = await examineCollections(folder);
+    if (!examined.ok) return { cause: null, lines: [], problem: examined.error.what };
+    return {
+      ...diagnoseStart(examined.value.ensemble, host.name, hasExited),
+      synchronization: findSynchronization(join(folder, host.name)),
+      problem: own.ok ? undefined : own.error.what,
+    };
   } finally {
     await rm(folder, { recursive: true });
   }
+}
+
+/** A stopped container refuses nobody, and only a second container could read its files. */
+async function readablePeers(host: Host, hosts: readonly Host[]): Promise<readonly Host[]> {
+  const peers = hosts.filter((it) => it !== host);
+  const states = await Promise.all(peers.map(({ container }) => container?.state()));
+  return peers.filter((_, index) => {
+    const state = states[index];
+    return state === undefined || (state.ok && state.value === 'running');
+  });
+}
+
+export function reportText({ cause, lines, problem }: StartReport): DisplayText {
+  const quoted = joinText(lines, ' | ');
+  if (cause === null)
+    return lines.length > 0 ? messages.lastError({ error: quoted }) : (problem ?? messages.noError);
+  const explanation = concatText`${cause.what} ${cause.fix}`;
+  return lines.length > 0 ? concatText`${explanation} ${messages.evidence({ lines: quoted })}` : explanation;
 }

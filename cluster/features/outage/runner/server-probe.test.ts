@@ -1,5 +1,6 @@
+import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { readLogEnd } from './server-log.ts';
+import { addedText } from './server-log.ts';
 import { serving, simulatedRun, skipDelays, stopped } from './testing/simulated-run.ts';
 
 const looking = 'This ZooKeeper instance is not currently serving requests';
@@ -8,38 +9,53 @@ const line = (second: number, level: string, text: string) =>
 const crash = `${line(11, 'ERROR', 'Unable to load database on disk')}java.io.IOException: CRC check failed\n\tat a.B.c(B.java:1)\n${line(12, 'ERROR', 'Exiting JVM with code 1')}`;
 const snapshot = (second: number) => line(second, 'INFO', 'Getting a snapshot from leader 0x9');
 
-/** Server 3 gives these outputs in turn, and then serves. */
-async function wait(outputs: readonly string[], logs: string[], initLimitMs?: number) {
-  const { servers, run } = simulatedRun('wait3', [serving, serving, serving], { initLimitMs });
-  const [remaining, onProgress] = [[...outputs], vi.fn()];
+const refusal = (second: number) =>
+  line(second, 'ERROR', 'Exception handling connection, addr: /10.0.0.3:1, closing server connection') +
+  'javax.security.sasl.SaslException: Server failed to authenticate quorum learner\n\tat org.apache.zookeeper.server.quorum.auth.SaslQuorumAuthServer.authenticate(A.java:1)\n';
+const unreachable = (second: number) =>
+  `${line(second, 'WARN', 'Cannot open channel to 1 at election address zk-1/10.0.0.1:3888')}java.net.ConnectException: Connection refused\n`;
+const repeated = (entry: (second: number) => string, count = 40) =>
+  Array.from({ length: count }, (_, index) => entry(10 + index));
+
+/** Server 3 gives these outputs in turn, and then serves. With each, the server `logger` logs the next entry. */
+async function wait(
+  outputs: readonly string[],
+  entries: readonly string[],
+  { logger = 3, ...site }: Options = {},
+) {
+  const { servers, run } = simulatedRun('wait3', [serving, serving, serving], site);
+  const [remaining, unlogged, onProgress] = [[...outputs], [...entries], vi.fn()];
+  servers.responses.set(3, looking);
   servers.intercept = (call) => {
-    if (call === 'log3') servers.log = logs.shift() ?? servers.log;
-    const output = call === 'probe3' ? remaining.shift() : undefined;
-    return output === undefined ? undefined : { exitCode: 0, output };
+    if (call !== 'probe3') return undefined;
+    const entry = (unlogged.shift() ?? '').replaceAll('myid:3', `myid:${logger}`);
+    servers.logs.set(logger, (servers.logs.get(logger) ?? '') + entry);
+    return { exitCode: 0, output: remaining.shift() ?? 'Zxid: 0x9\nMode: follower\n' };
   };
   return `${await run({}, { onProgress })} | ${onProgress.mock.lastCall}`;
 }
+type Options = { readonly logger?: number; readonly initLimitMs?: number };
 const times = (count: number, output: string) => Array<string>(count).fill(output);
 
-it.each<[string, string[], string[], RegExp, number?]>([
+it.each<[string, string[], string[], RegExp, Options?]>([
   [
-    'ends at its limit with the last error',
+    'ends at its limit with the last error, without secrets',
     times(50, looking),
-    [crash],
-    /^failed.*After 120 s.*load database.*CRC check failed \|/,
+    [line(10, 'ERROR', '\u001b ssl.keyStore.password=hunter22')],
+    /^failed.*After 120 s.*\\u001b.*password=\[removed\] \|/,
   ],
   [
     'lasts as long as initLimit allows',
     times(50, looking),
     [],
     /^done.*zk-3.* to serve \(200 of 400 s\)/,
-    300_000,
+    { initLimitMs: 300_000 },
   ],
   ['continues during a synchronization', times(50, looking), [snapshot(10)], /^done.*to synchronize/],
   [
     'ends if the synchronization begins again',
     times(50, looking),
-    [snapshot(10), snapshot(20)],
+    [snapshot(10), ...times(32, ''), snapshot(20)],
     /^failed.*After 152 s/,
   ],
   [
@@ -50,7 +66,30 @@ it.each<[string, string[], string[], RegExp, number?]>([
   ],
   ['does not continue for a frozen process', times(50, ''), [snapshot(10)], /^failed.*After 120 s/],
   ['does not accept a read-only server', times(50, 'Mode: read-only'), [], /^failed/],
-  ['ends once the server has exited', times(3, 'process=absent'), [crash], /^failed.*has exited.*CRC/],
+  ['ends once the server has exited', ['process=absent'], [crash], /^failed.*has exited.*wal verify.*CRC/],
+  [
+    'ends if a peer keeps refusing it',
+    times(50, looking),
+    repeated(refusal),
+    /^failed.*After 12 s.*authenticate/,
+    { logger: 1 },
+  ],
+  ['shows a refusal that passes, and goes on', times(9, looking), repeated(refusal, 2), /^done.*authenticat/],
+  [
+    'goes on if a peer refuses others while it loads',
+    times(9, ''),
+    repeated(refusal),
+    /^done/,
+    { logger: 1 },
+  ],
+  ['goes on while a peer is unreachable', times(9, looking), repeated(unreachable), /^done/],
+  [
+    'goes on if it synchronizes despite a refusal',
+    times(9, looking),
+    [snapshot(10), ...repeated(refusal)],
+    /^done/,
+  ],
+  ['allows its supervisor another attempt', ['', 'process=pending'], ['', crash], /^done/],
   ['ends if a supervisor keeps restarting it', ['', ...times(3, 'process=pending')], [], /has exited/],
   [
     'allows a slow start script',
@@ -59,8 +98,8 @@ it.each<[string, string[], string[], RegExp, number?]>([
     /^done/,
   ],
   ['trusts a response if the process is hidden', times(9, `${looking}\nprocess=absent`), [], /^done/],
-])('a wait %s', async (_, outputs, logs, expected, initLimitMs) => {
-  expect(await wait(outputs, logs, initLimitMs)).toMatch(expected);
+])('a wait %s', async (_, outputs, logs, expected, options) => {
+  expect(await wait(outputs, logs, options)).toMatch(expected);
 });
 
 it('ends a wait for a synchronization that takes many hours', async () => {
@@ -118,11 +157,29 @@ it.each([0, 137])('asks a peer that is starting again after the exit code %s', a
   expect([await run(), results]).toEqual(['done', []]);
 });
 
-it('takes the error of the latest process from the newest log, without secrets', () => {
-  const restart = line(30, 'INFO', 'Reading configuration from: zoo.cfg');
-  expect(readLogEnd([restart, crash]).lastError).toBeUndefined();
-  expect(readLogEnd(['Error: Could not find or load main class', restart]).lastError).toContain('main class');
-  expect(readLogEnd([line(10, 'ERROR', '\u001b ssl.keyStore.password=hunter22')]).lastError).toMatch(
-    /\\u001b.*password=\[removed\]$/,
-  );
+it('explains a start command that fails, from the lines since that start', async () => {
+  const { servers, incident, run, answer } = simulatedRun('start3');
+  const folder = join(incident.folder, 'evidence-1');
+  servers.logs.set(3, crash);
+  await servers.hosts[2]?.collect({ folder, withData: false, earlier: [] });
+  incident.collections.push(folder);
+  answer('start3', 1, 'FAILED TO START');
+  expect(await run()).toMatch(/^failed(?!.*CRC).*FAILED TO START/);
+  servers.logs.set(3, `${crash}Unrecognized VM option 'UseConcMarkSweepGC'\n`);
+  expect(await run()).toMatch(/^failed(?!.*CRC).*`UseConcMarkSweepGC`/);
+  servers.logs.set(3, crash + line(20, 'INFO', 'Peer state changed: following - broadcast'));
+  answer('start3', 1, 'Error: JAVA_HOME is not set and java could not be found in PATH.');
+  expect(await run()).toMatch(/^failed.*Evidence: Error: JAVA_HOME/);
+});
+
+const longLog = repeated(snapshot, 90).join('');
+it.each([
+  ['an appended log', 'zookeeper.log', `${crash}new`, crash, 'new'],
+  ['an unchanged log', 'zookeeper.out', crash, crash, ''],
+  ['the end of a long log', 'journal.log', `${longLog.slice(900)}new`, longLog, 'new'],
+  ['a new log', 'zookeeper.log', 'new', crash, 'new'],
+  ['the same failure in a new output file', 'zookeeper.out', 'Error', 'Error', 'Error'],
+  ['the output of an earlier container', 'stdout.log.1', 'Error', 'Error', ''],
+])('finds what a start has added to %s', (_, file, text, earlier, expected) => {
+  expect(addedText(file, text, [earlier])).toBe(expected);
 });

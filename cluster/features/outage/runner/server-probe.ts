@@ -1,7 +1,7 @@
 /** Observes one server from its own host, so that no firewall is in the way, and waits for it. */
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { isServingStatus, parseStatus, type ServerStatus } from '../../../base/server-status.ts';
-import { concatText, type DisplayText } from '../../../i18n/message.ts';
+import { concatText } from '../../../i18n/message.ts';
 import { runnerMessages as messages } from '../../../i18n/messages/runner.en.ts';
 import { controlOf } from '../hosts/control.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
@@ -14,12 +14,10 @@ import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
 import { readSrvr } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
-import { collectLogEnd } from './server-log.ts';
+import { inspectStart, type Start } from './server-log.ts';
+import { type Observation, StartWatch } from './start-watch.ts';
 
-interface Observation {
-  readonly status: ServerStatus | null;
-  /** `pending`: there is no process, but its supervisor may be starting one. */
-  readonly process: 'running' | 'pending' | 'absent';
+interface Probed extends Observation {
   /** Why a running server could not be asked over TLS. */
   readonly problem?: Problem;
 }
@@ -36,11 +34,7 @@ const goals = {
 type Goal = (typeof goals)[keyof typeof goals];
 
 const probeSeconds = 4;
-/** A start script can return before its process exists. */
-const absencesMax = 3;
 const responseSecondsMax = 60;
-const logPeriodSeconds = 30;
-const synchronizationSecondsMax = 6 * 3_600;
 const containerAttemptsMax = 5;
 const connectionAttemptsMax = 3;
 const retryDelayMs = 2_000;
@@ -51,9 +45,11 @@ export class ServerProbe {
   readonly #environment: RunnerEnvironment;
   readonly #host: Host;
   readonly #member: Member;
+  readonly #start: Start | undefined;
 
-  constructor(environment: RunnerEnvironment, host: Host, member: Member) {
+  constructor(environment: RunnerEnvironment, host: Host, member: Member, start?: Start) {
     [this.#environment, this.#host, this.#member] = [environment, host, member];
+    this.#start = start;
   }
 
   async check(condition: PeerCondition): Attempt {
@@ -84,7 +80,7 @@ export class ServerProbe {
   }
 
   /** With `goal`, it takes `probeSeconds` unless that is reached earlier. */
-  async #observe(goal?: Goal): Promise<Result<Observation, Problem>> {
+  async #observe(goal?: Goal): Promise<Result<Probed, Problem>> {
     const { site } = this.#member;
     const ask = `read_response 'ask ${site.client.host} ${site.client.port}' ${goal ? `${goal.pattern} ${probeSeconds}` : ''}`;
     const needsTls = site.secureClient?.isOnly === true;
@@ -114,7 +110,7 @@ export class ServerProbe {
   }
 
   /** A starting JVM can load its host so heavily that an SSH connection fails. `runBesideProcess` retries on containers. */
-  async #observeWithRetries(goal: Goal, attempt = 1): Promise<Result<Observation, Problem>> {
+  async #observeWithRetries(goal: Goal, attempt = 1): Promise<Result<Probed, Problem>> {
     const seen = await this.#observe(goal);
     const isFinal = attempt === connectionAttemptsMax || this.#environment.signal.aborted;
     if (seen.ok || isFinal || this.#host.container !== null) return seen;
@@ -122,45 +118,26 @@ export class ServerProbe {
     return this.#observeWithRetries(goal, attempt + 1);
   }
 
-  async #wait(goal: Goal, secondsMax: number): Promise<Result<Observation, Problem>> {
+  async #wait(goal: Goal, secondsMax: number): Promise<Result<Probed, Problem>> {
     const { incident, signal, onProgress } = this.#environment;
-    const [server, startedMs] = [memberName(this.#member), performance.now()];
-    let [seconds, limit, absences, hasRun] = [0, secondsMax, 0, false];
-    let synchronization: string | undefined;
+    const server = memberName(this.#member);
+    const startedMs = performance.now();
+    const watch = new StartWatch(server, secondsMax, (question) =>
+      inspectStart(this.#environment, { ...question, host: this.#host, start: this.#start }),
+    );
+    let seconds = 0;
     while (!signal.aborted) {
-      const activity = synchronization
-        ? messages.synchronizing({ server, seconds })
-        : goal.text({ server, seconds, limit });
+      const activity = watch.describe(goal.text, seconds);
       incident.progress.update({ activity });
       onProgress?.(activity);
       const seen = await this.#observeWithRetries(goal);
       incident.progress.update({ activity: null });
       if (!seen.ok || goal.isReached(seen.value.status)) return seen;
-      const { status, process, problem } = seen.value;
-      hasRun ||= process === 'running';
-      if (status === null && (process === 'absent' || (process === 'pending' && hasRun))) absences += 1;
       seconds = Math.max(seconds + probeSeconds, Math.round((performance.now() - startedMs) / 1_000));
-      if (seconds < limit && absences < absencesMax) continue;
-      const log = await collectLogEnd(this.#host, incident.folder);
-      const current = log.ok && status !== null ? log.value.synchronization : undefined;
-      // A synchronization that has begun again has failed, and would fail in the same way.
-      if (
-        current === undefined ||
-        current !== (synchronization ?? current) ||
-        seconds > synchronizationSecondsMax
-      ) {
-        const ending =
-          absences < absencesMax ? messages.waitExpired({ server, seconds }) : messages.exited({ server });
-        return fail(failed(concatText`${problem?.text ?? ending} ${lastErrorText(log)}`));
-      }
-      [synchronization, limit] = [current, seconds + logPeriodSeconds];
+      const end = signal.aborted ? null : await watch.judge(seen.value, seconds);
+      if (end !== null)
+        return fail(failed(concatText`${seen.value.problem?.text ?? end.ending} ${end.explanation}`));
     }
     return fail(failed(messages.waitExpired({ server, seconds })));
   }
-}
-
-function lastErrorText(log: Awaited<ReturnType<typeof collectLogEnd>>): DisplayText {
-  if (!log.ok) return log.error.what;
-  const { lastError: error } = log.value;
-  return error === undefined ? messages.noError : messages.lastError({ error });
 }

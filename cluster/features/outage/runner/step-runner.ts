@@ -22,6 +22,7 @@ import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
 import { withMemberClient } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
+import { inspectStart, reportText, type Start } from './server-log.ts';
 import { ServerProbe } from './server-probe.ts';
 
 type OnServer = Operation & { readonly target: Member };
@@ -56,6 +57,7 @@ export class StepRunner {
   readonly #succeeded = new Set<Operation>();
   /** The checksum of each server's files when they were copied. */
   readonly #copied = new Map<Member, string>();
+  readonly #starts = new Map<Member, Start>();
 
   constructor(environment: RunnerEnvironment, operations: readonly Operation[]) {
     [this.#environment, this.#operations] = [environment, operations];
@@ -137,8 +139,9 @@ export class StepRunner {
       case 'wait':
         return this.#probe(operation.target).waitUntilServing(operation.secondsMax);
       case 'stop':
-      case 'start':
         return this.#control(operation);
+      case 'start':
+        return this.#start(operation);
       case 'files': {
         const { target, script, text, needsRoot } = operation;
         const request = onServer(target, text);
@@ -171,7 +174,8 @@ export class StepRunner {
     this.#operations.filter((it) => it.action === action && !this.#succeeded.has(it));
   #path = (name: string) => join(this.#environment.incident.folder, name);
   #has = (name: string) => existsSync(this.#path(name));
-  #probe = (member: Member) => new ServerProbe(this.#environment, this.#host(member), member);
+  #probe = (member: Member) =>
+    new ServerProbe(this.#environment, this.#host(member), member, this.#starts.get(member));
 
   #host(member: Member): ControlledHost {
     const host = hostOf(member, this.#environment.hosts);
@@ -196,6 +200,24 @@ export class StepRunner {
     const script = shellScript(statements, { checks, site: operation.target.site });
     const user = host.container === null ? options.user : undefined;
     return this.#report(await host.run({ script, place: 'files', ...options, user }), request);
+  }
+
+  async #start(operation: OperationOf<'stop' | 'start'>): Attempt {
+    const { incident, signal } = this.#environment;
+    const { target } = operation;
+    // A start by hand lies between two attempts.
+    const start = this.#starts.get(target) ?? { atMs: performance.now(), earlier: incident.collections };
+    this.#starts.set(target, start);
+    const problem = await this.#control(operation);
+    if (problem?.kind !== 'failed' || signal.aborted) return problem;
+    const report = await inspectStart(this.#environment, {
+      host: this.#host(target),
+      start: { ...start, output: problem.output },
+      hasExited: true,
+      asksPeers: false,
+    });
+    const hasFound = report.cause !== null || report.lines.length > 0;
+    return hasFound ? failed(concatText`${problem.text} ${reportText(report)}`) : problem;
   }
 
   async #control(operation: OperationOf<'stop' | 'start'>): Attempt {

@@ -7,6 +7,7 @@ import { fail, ok } from '../../../../base/result.ts';
 import { type DisplayText, uniqueTexts } from '../../../../i18n/message.ts';
 import { incidentErrors, incidentMessages } from '../../../../i18n/messages/incident.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
+import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import type { Host } from '../../hosts/host.ts';
 import { openHosts } from '../../hosts/open-hosts.ts';
 import { sourceKey } from '../../hosts/sources.ts';
@@ -106,6 +107,7 @@ function environmentOf(
         hosts,
         // The person has approved the whole restart.
         operator: { approve: async () => true, request: (texts) => operator.request(texts) },
+        examineCollections,
         runMuster: () => Promise.reject(new Error('a restart changes no data')),
       }),
     async testCommit(member) {

@@ -9,7 +9,7 @@ import { secretEnvironment } from '../../../../control/supervisor/secret-environ
 import { type DisplayText, uniqueTexts } from '../../../../i18n/message.ts';
 import { copiesMessages } from '../../../../i18n/messages/copies.en.ts';
 import { incidentErrors, incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
-import { examinePaths } from '../../diagnosis/worker/diagnose.ts';
+import { examineCollections, examinePaths } from '../../diagnosis/worker/diagnose.ts';
 import { collectHosts } from '../../hosts/collect-hosts.ts';
 import type { CommandResult, Host, HostOptions } from '../../hosts/host.ts';
 import { sourceKey } from '../../hosts/sources.ts';
@@ -32,7 +32,10 @@ export interface SessionOperator extends RecoveryOperator {
 }
 
 export interface Session
-  extends Omit<RecoveryEnvironment, 'hosts' | 'collect' | 'examine' | 'runMuster' | 'testCommit'> {
+  extends Omit<
+    RecoveryEnvironment,
+    'hosts' | 'collect' | 'examine' | 'examineCollections' | 'runMuster' | 'testCommit'
+  > {
   readonly operator: SessionOperator;
   /** The program and the arguments that run `muster`, and its additional environment. */
   readonly command: readonly string[];
@@ -165,6 +168,7 @@ export async function runOnHosts(
       return testCommit({ ...session, host, site });
     },
     examine,
+    examineCollections,
     runMuster: (words, added) =>
       runMuster(words, { ...session, variables: { ...session.variables, ...added } }),
   });

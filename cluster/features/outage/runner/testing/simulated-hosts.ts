@@ -1,6 +1,6 @@
 /** Hosts that keep their server's state in memory, record each call, and fail the calls that a test selects. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fail, ok } from '../../../../base/result.ts';
 import { apiFailure } from '../../../../control/console-server/failures.ts';
 import type { ContainerControl, ControlledHost, ScriptRequest } from '../../hosts/control.ts';
@@ -33,7 +33,10 @@ export class SimulatedHosts {
   readonly running: Set<number | null>;
   /** Replaces the result of a call, which then has no effect. */
   intercept: (call: string, script: string) => CommandResult | undefined = () => undefined;
-  log = '';
+  /** By id. */
+  readonly logs = new Map<number | null, string>();
+  /** Replaces the response to `srvr`. */
+  readonly responses = new Map<number | null, string>();
 
   constructor(members: readonly Member[]) {
     this.running = new Set(members.flatMap(({ id, state }) => (state === 'stopped' ? [] : id)));
@@ -79,7 +82,10 @@ export class SimulatedHosts {
           : script;
         const [name = 'check'] = Object.entries(scriptNames).find(([, it]) => it.test(statements)) ?? [];
         const output =
-          { probe: isRunning ? response() : 'process=absent', checksum: 'checksum=1' }[name] ?? '';
+          {
+            probe: isRunning ? (this.responses.get(id) ?? response()) : 'process=absent',
+            checksum: 'checksum=1',
+          }[name] ?? '';
         this.scripts.push({ ...request, call: `${name}${id}` });
         return this.call(name, id, { script, output });
       },
@@ -87,8 +93,17 @@ export class SimulatedHosts {
         succeeds('forward') ? ok({ address: `127.0.0.1:${id}`, close: () => undefined }) : lostConnection,
       collect: async ({ folder, withData }) => {
         if (!succeeds(withData ? 'copy' : 'log')) return lostConnection;
-        mkdirSync(join(folder, site.name, 'logs'), { recursive: true });
-        writeFileSync(join(folder, site.name, 'logs/zookeeper.log'), this.log);
+        const isRunning = this.running.has(id);
+        const files = {
+          'manifest.txt': `# muster collect\nname=${site.name}\nprocess=${isRunning ? 'running' : 'stopped'}\n`,
+          'data/myid': `${id}\n`,
+          'logs/zookeeper.log': this.logs.get(id) ?? '',
+          ...(isRunning && { 'srvr.txt': this.responses.get(id) ?? response() }),
+        };
+        for (const [name, text] of Object.entries(files)) {
+          mkdirSync(dirname(join(folder, site.name, name)), { recursive: true });
+          writeFileSync(join(folder, site.name, name), text);
+        }
         return ok(null);
       },
     };

@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../../control/supervisor/testing/temporary-folder.ts';
+import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import type { Action } from '../../repair-plan/actions.ts';
 import type { Site } from '../../repair-plan/site.ts';
 import {
@@ -48,6 +49,7 @@ export function simulatedRun(...plan: Parameters<typeof sketchPlan>) {
   const create = (name: string) => mkdirSync(join(folder, name), { recursive: true });
   const incident = {
     folder,
+    collections: [] as string[],
     state: { earlier: {} },
     progress: { setPhase: vi.fn(), beginStep: vi.fn(), addOutput: vi.fn(), update: vi.fn() },
     update: vi.fn(),
@@ -74,6 +76,7 @@ export function simulatedRun(...plan: Parameters<typeof sketchPlan>) {
       signal: new AbortController().signal,
       connection: undefined,
       runMuster,
+      examineCollections,
       ...rest,
     });
     return Object.values(result).flat().join(' ');
