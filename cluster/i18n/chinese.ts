@@ -46,6 +46,7 @@ import { replica } from './messages/replica.zh.ts';
 import { report } from './messages/report.zh.ts';
 import { restart } from './messages/restart.zh.ts';
 import { runner } from './messages/runner.zh.ts';
+import { security } from './messages/security.zh.ts';
 import { server } from './messages/server.zh.ts';
 import { serverFiles } from './messages/server-files.zh.ts';
 import { settings } from './messages/settings.zh.ts';
@@ -112,6 +113,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   incidentAction,
   incidentConsole,
   restart,
+  security,
   recovery,
   rehearsal,
   remote,

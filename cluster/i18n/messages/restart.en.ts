@@ -29,8 +29,6 @@ export const restartMessages = defineMessages('restart', {
     'These files changed after the start, and Muster cannot predict the effect: {files}. Check them.',
   unusableFiles:
     'A start needs these files, but they are missing, are invalid or have another password: {files}. Restore them.',
-  expiredCertificate:
-    'A certificate for its peers expired at {time}, so they will reject it. Renew the certificate first.',
   smallHeap:
     'The next start would have a heap of {heap}, but needs at least {needed} for its tree and `-Xms`. Raise `-Xmx`.',
   largeHeap: 'The next start would have a heap of {heap}, but the host has {memory} of memory. Lower `-Xmx`.',

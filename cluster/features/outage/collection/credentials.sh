@@ -1,43 +1,211 @@
-# Describes the key stores, trust stores and JAAS file of a running server. It prints no secret.
+# Describes the key stores, trust stores and JAAS file of a running server's next start. It prints no secret.
 
-tls_setting() { tls_value=$(setting "$1") && printf %s "${tls_value:-$(property "zookeeper.$1")}"; }
+command -v next_property >/dev/null || next_property() { property "$1"; }
 
-# read_store SETTING sets `pem` to the certificates in a key store or trust store.
-read_store() {
-  pem=
-  store=$(data_folder "$(tls_setting "$1.location")")
-  [ -n "$store" ] || return 0
-  judged=$judged$newline$store
-  if is_edited "$store"; then edited_credentials="$edited_credentials $store"; fi
-  if [ ! -r "$store" ] || is_denied "$store"; then
-    unusable_stores="$unusable_stores $store"
-  elif grep -q -e '-BEGIN CERTIFICATE-' "$store"; then
-    pem=$(cat "$store")
-  elif have keytool; then
-    password_file=$(data_folder "$(tls_setting "$1.passwordPath")")
-    pem=$(STORE_PASSWORD=$(if [ -n "$password_file" ]; then cat "$password_file"; else tls_setting "$1.password"; fi) \
-      JAVA_TOOL_OPTIONS='-Xmx32m -XX:-UsePerfData' keytool -list -rfc -keystore "$store" -storepass:env STORE_PASSWORD) ||
-      case $pem in *password*) unusable_stores="$unusable_stores $store" ;; *) unread="$unread $store" ;; esac
-  else
-    unread="$unread $store"
-  fi
+# A setting in the configuration overrides the system property.
+next_setting() { configured=$(setting "$1") && printf %s "${configured:-$(next_property "zookeeper.$1")}"; }
+
+is_true() { case $1 in [Tt][Rr][Uu][Ee]) ;; *) return 1 ;; esac; }
+
+is_readable_file() { [ -f "$1" ] && [ -r "$1" ] && ! is_denied "$1"; }
+
+# From 3.6, the AdminServer returns the configuration that the process read. Only a port of that process is asked.
+read_initial_config() {
+  admin_port=$(next_setting admin.serverPort) admin_host=$(next_setting admin.serverAddress) line_end=$(printf '\r')$newline
+  case " $(listening_ports own_sockets)" in *" ${admin_port:=8080} "*) ;; *) return 0 ;; esac
+  ! grep -Eq "^(server[.].*[:;]|[A-Za-z]*[cC]lientPort.)$admin_port([^0-9]|\$)" "$config" "${dynamic:-$config}" || return 0
+  case $admin_host in '' | 0.0.0.0 | ::) admin_host=localhost ;; esac
+  # A configuration with backslashes would need a JSON parser, so it is left out.
+  initial_config=$(ask "$admin_host" "$admin_port" "GET /commands/initial_configuration HTTP/1.0$line_end$line_end" |
+    grep -vF '\\' | sed -n 's/^ *"initial_configuration" *: *"\(.*\)".*/\1/p' | sed "s/\\\\r//g; s/\\\\t/ /g; s/\\\\n/\\$newline/g")
 }
 
-# print_certificates NAME PREFIX prints the certificates of a key store, and never its keys.
-print_certificates() {
-  read_store "$2.trustStore"
-  read_store "$2.keyStore"
-  echo "$1=$(printf '%s\n' "$pem" | sed -n '/-BEGIN CERTIFICATE-/,/-END /p' | sed 's/^-.*/ /' | head -n 400 | tr -d '\r\n')"
+initial_setting() { (config_text=$initial_config && read_plain_settings && setting "$1"); }
+
+# Without the initial configuration, the process is taken to have read the value that the file has now.
+running_setting() {
+  configured=$(if [ -n "$initial_config" ]; then initial_setting "$1"; else setting "$1"; fi)
+  printf %s "${configured:-$(property "zookeeper.$1")}"
+}
+
+# describe_file NAME PATH RUNNING_PATH STATE. The state is `usable`, `unusable`, `unread` or `unverified`.
+describe_file() {
+  judged=$judged$newline$2
+  printf '%s\n' "$1File=$2" "$1State=$4"
+  if [ "$2" != "$3" ] || { [ -n "$2" ] && is_edited "$2"; }; then echo "$1Changed=yes"; fi
+}
+
+# Prints the certificates of PEM text as words, and never its keys.
+certificate_words() { sed -n '/-BEGIN .*CERTIFICATE-/,/-END /p' | sed 's/^-.*/ /' | tr -d '\r\n'; }
+
+# ZooKeeper reads only keys in PKCS #8, and decrypts one if and only if a password is set.
+read_pem_key() {
+  case $(sed -n 's/^-*BEGIN \(.*\)PRIVATE KEY.*/\1/p' "$store" | head -n 1):${store_password:+password} in
+    :) grep -q 'BEGIN PRIVATE KEY' "$store" || store_state=unusable ;;
+    # Whether Java knows the cipher depends on its release.
+    'ENCRYPTED :password') store_state=unverified ;;
+    *) store_state=unusable ;;
+  esac
+  [ "$store_state" != unusable ] || return 0
+  have openssl || { store_state=unverified && return 0; }
+  public_key=$(STORE_PASSWORD=$store_password openssl pkey -pubout -in "$store" -passin env:STORE_PASSWORD | grep -v '^-' | tr -d '\n')
+  [ -n "$public_key" ] || store_state=unusable
+}
+
+run_keytool() {
+  STORE_PASSWORD=$store_password JAVA_TOOL_OPTIONS='-Xmx32m -XX:-UsePerfData -XX:TieredStopAtLevel=1 -Duser.language=en' \
+    keytool "$@" -keystore "$store" -storetype "$store_type" -storepass:env STORE_PASSWORD
+}
+
+# read_java_store ENTRY_TYPE. ZooKeeper opens a key with the password of its store, and signing a request tests that.
+read_java_store() {
+  have keytool || { store_state=unread && return 0; }
+  if ! store_entries=$(run_keytool -list -rfc); then
+    case $store_entries in 'keytool error'*) store_state=unusable ;; *) store_state=unread ;; esac
+    return 0
+  fi
+  certificates=$(printf '%s\n' "$store_entries" | sed -n "/^Entry type: $1/,/^[*][*]/p" | certificate_words)
+  [ "$1" = PrivateKeyEntry ] || return 0
+  key_alias=$(printf '%s\n' "$store_entries" | sed -n '/^Alias name: /h; /^Entry type: PrivateKeyEntry/{g;s/^Alias name: //p;}')
+  case $key_alias in
+    '') ;;
+    *"$newline"*) store_state=unverified ;;
+    *) run_keytool -certreq -alias "$key_alias" -keypass:env STORE_PASSWORD >/dev/null || store_state=unusable ;;
+  esac
+}
+
+# print_store NAME SETTING
+print_store() {
+  store=$(data_folder "$(next_setting "$2.location")") store_state=usable certificates= public_key=
+  store_type=$(next_setting "$2.type" | tr a-z A-Z) store_password=$(next_setting "$2.password")
+  [ -n "$store_type" ] || case $store in *.jks) store_type=JKS ;; *.pem) store_type=PEM ;; *.p12) store_type=PKCS12 ;; *.bcfks) store_type=BCFKS ;; esac
+  password_file=$(data_folder "$(next_setting "$2.passwordPath")")
+  if [ -n "$password_file" ]; then
+    judged=$judged$newline$password_file store_password=$(cat "$password_file")
+    is_readable_file "$password_file" || store_type=
+  fi
+  is_readable_file "$store" || store_type=
+  case $store_type:$2 in
+    PEM:*.keyStore) certificates=$(certificate_words <"$store") && read_pem_key ;;
+    PEM:*) certificates=$(certificate_words <"$store") ;;
+    JKS:*.keyStore | PKCS12:*.keyStore) read_java_store PrivateKeyEntry ;;
+    JKS:* | PKCS12:*) read_java_store trustedCertEntry ;;
+    BCFKS:*) store_state=unread ;;
+  esac
+  [ -n "$certificates" ] || [ "$store_state" = unread ] || store_state=unusable
+  # The manifest has room for two copies of Java's default trust store.
+  [ ${#certificates} -le 300000 ] || store_state=unread certificates=
+  describe_file "$1" "$store" "$(data_folder "$(running_setting "$2.location")")" "${store:+$store_state}"
+  printf '%s\n' "$1Certificates=$certificates" "$1PublicKey=$public_key"
+  [ "$store_state" != unread ] || unread_stores="$unread_stores $store"
+}
+
+# ZooKeeper compares a certificate with the address of a peer, and then with the name of that address.
+listed_addresses() {
+  have getent && have timeout || return 0
+  logical_lines "${dynamic:-$config}" | sed -En 's/^server\.[0-9]+[=:[:space:]]+(\[([^]]+)\]|([A-Za-z0-9][^:]*)):.*/\2\3/p' | while read -r listed; do
+    timeout 2 getent ahosts "$listed" | {
+      read -r resolved _ && printf '%s ' "$listed,$resolved,$(timeout 2 getent hosts "$resolved" | { read -r _ reverse _ && echo "$reverse"; })"
+    }
+  done
+}
+
+# Prints one token on each line, as Java's parser divides the file. Any slash outside a string begins a comment.
+jaas_tokens() {
+  eol=$(printf '\001')
+  tr '\r\n' '\001\001' <"$1" |
+    grep -aoE "/[*]([^*]|[*]+[^*/])*([*]+/)?|/([^*$eol][^$eol]*)?|\"([^\"\\$eol]|\\\\.)*\"?|'[^'$eol]*'?|[A-Za-z_\$*][A-Za-z0-9_\$*.-]*|[^[:space:]$eol]" |
+    grep -av '^/'
+}
+
+# Hosts can compare this digest. The key is random and is never stored, so the digest does not allow guessing a password.
+login_digest() {
+  case $1$2 in *'${'* | *\\*) echo opaque && return ;; esac
+  keyed=$(printf '%s\n' "$comparison_key" "$1" "$2" | { sha256sum || shasum -a 256; })
+  if [ -n "$comparison_key" ] && [ -n "$keyed" ]; then printf '%.32s' "$keyed"; else echo opaque; fi
+}
+
+# Reads tokens, and prints the facts of each section, which follow its name. It fails on a syntax error.
+parse_jaas() {
+  expected=section sections=$newline
+  while IFS= read -r token; do
+    case $token in
+      \"* | \'*) quote=${token%"${token#?}"} && token=${token#?} && token=${token%"$quote"} token_kind=word ;;
+      [A-Za-z_\$*]*) token_kind=word ;;
+      *) token_kind=$token ;;
+    esac
+    case $expected:$token_kind in
+      section:word)
+        case $sections in *"$newline$token$newline"*) return 1 ;; esac
+        section=$token sections=$sections$token$newline expected=opening
+        ;;
+      'opening:{') expected=module ;;
+      'module:}') expected=ending ;;
+      'ending:;') expected=section ;;
+      module:word)
+        case $token in org.apache.zookeeper.server.auth.DigestLoginModule) echo "$section digestModule" ;; *) echo "$section otherModule" ;; esac
+        login_user= login_password= expected=flag
+        ;;
+      flag:word) printf '%s\n' "$token" | grep -Eiqx 'required|requisite|sufficient|optional' && expected=option || return 1 ;;
+      option:word) option=$token expected=equals ;;
+      equals:=) expected=value ;;
+      value:word)
+        case $option in
+          user_*) echo "$section accepts-$(login_digest "${option#user_}" "$token")" ;;
+          username) login_user=$token ;;
+          password) login_password=$token ;;
+          keyTab) printf '%s\n' "$section keyTab=$token" ;;
+        esac
+        expected=option
+        ;;
+      'option:;')
+        [ -z "$login_user" ] || echo "$section sends-$(login_digest "$login_user" "$login_password")"
+        expected=module
+        ;;
+      *) return 1 ;;
+    esac
+  done
+  [ "$expected" = section ]
+}
+
+# section_facts NAME
+section_facts() { printf '%s\n' "$jaas_facts" | while IFS= read -r fact; do case $fact in "$1 "*) printf '%s\n' "${fact#"$1 "}" ;; esac; done; }
+
+# print_section LABEL NAME
+print_section() {
+  echo "$1=$(section_facts "$2" | grep -v '^keyTab=' | tr '\n' ' ')"
+  key_tab=$(data_folder "$(section_facts "$2" | sed -n 's/^keyTab=//p' | head -n 1)")
+  case $key_tab in '' | *'${'*) return 0 ;; esac
+  describe_file "$1KeyTab" "$key_tab" "$key_tab" "$(if is_readable_file "$key_tab"; then echo unverified; else echo unusable; fi)"
+}
+
+# The property may begin with a second `=`, and may be a URL.
+jaas_path() { login_config=${1#=} && data_folder "$(printf %s "$login_config" | sed 's|^file:/*/|/|')"; }
+
+print_jaas() {
+  jaas=$(jaas_path "$(next_property java.security.auth.login.config)") jaas_state=usable jaas_facts=
+  is_readable_file "$jaas" && jaas_facts=$(jaas_tokens "$jaas" | parse_jaas) || jaas_state=unusable jaas_facts=
+  describe_file jaas "$jaas" "$(jaas_path "$(property java.security.auth.login.config)")" "${jaas:+$jaas_state}"
+  [ -n "$jaas" ] || return 0
+  echo "comparisonId=$(login_digest '' '')"
+  section=$(setting quorum.auth.learner.saslLoginContext) && print_section jaasLearner "${section:-QuorumLearner}"
+  section=$(setting quorum.auth.server.saslLoginContext) && print_section jaasServer "${section:-QuorumServer}"
+  section=$(next_setting sasl.serverconfig) && print_section jaasClients "${section:-Server}"
 }
 
 print_credentials() {
-  edited_credentials='' unusable_stores='' unread=''
-  jaas=$(data_folder "$(property java.security.auth.login.config)")
-  judged=$judged$newline$jaas
-  if is_edited "$jaas"; then edited_credentials=$jaas; fi
-  if grep -Eq 'sslQuorum|secureClientPort|portUnification' "$config"; then
-    case $(setting sslQuorum)$(setting portUnification) in *[Tt]rue*) print_certificates quorumCertificates ssl.quorum ;; esac
-    case $(setting secureClientPort)$(setting client.portUnification) in [0-9Tt]*) print_certificates clientCertificates ssl ;; esac
+  unread_stores= initial_config=
+  if is_edited "$config"; then read_initial_config; fi
+  [ -z "$initial_config" ] || echo "initialSettings=$(for switch in $compared_settings; do printf '%s\t' "$switch=$(initial_setting "$switch")"; done)"
+  if is_true "$(setting sslQuorum)" || is_true "$(setting portUnification)"; then
+    print_store quorum ssl.quorum.keyStore
+    print_store quorumTrust ssl.quorum.trustStore
   fi
-  printf '%s\n' "editedCredentials=${edited_credentials# }" "unusableStores=${unusable_stores# }" "unreadStores=${unread# }"
+  if [ -n "$(setting secureClientPort)" ] || is_true "$(next_setting client.portUnification)"; then
+    print_store client ssl.keyStore
+    print_store clientTrust ssl.trustStore
+  fi
+  [ -z "${store_state-}" ] || echo "listedAddresses=$(listed_addresses)"
+  print_jaas
+  echo "unreadStores=${unread_stores# }"
 }

@@ -1,6 +1,8 @@
 /** The shell script that `muster collect` prints. */
+import { randomUUID } from 'node:crypto';
 import { shellQuote } from '../../../base/command-text.ts';
 import { secretSettingPattern } from '../../../base/secrets.ts';
+import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
 import units from '../repair-plan/steps/units.sh?raw';
 import body from './collect.sh?raw';
@@ -49,6 +51,12 @@ const lineEndingCheck = `cr=
 const functionsOf = (script: string, names: readonly string[]) =>
   names.map((name) => new RegExp(`^${name}\\(\\) \\{\\n.*?^\\}$`, 'ms').exec(script)?.[0]).join('\n');
 
+/**
+ * Lets the hosts of one check compare their JAAS passwords. It exists only in this process and in the script's shell, so
+ * a script that is printed does not get it.
+ */
+const comparisonKey = randomUUID();
+
 export function collectScript(settings: CollectSettings): string {
   const { withData, name, config, configText, dataDir, dataLogDir, unit, knownFiles = [] } = settings;
   const usual = Object.values(deployments).flatMap(({ configurations }) => configurations);
@@ -81,6 +89,8 @@ export function collectScript(settings: CollectSettings): string {
     ['confluent_data', deployments.confluent.image?.dataDir],
     ['confluent_logs', deployments.confluent.image?.dataLogDir],
     ['strimzi_data', deployments.strimzi.image?.dataDir],
+    ['compared_settings', comparedSettings.join(' ')],
+    ['comparison_key', settings.hasSource ? comparisonKey : ''],
     ['secret_setting', secretSettingPattern()],
   ];
   return [

@@ -95,14 +95,16 @@ export function treeBytesOf(server: Participant): number {
 
 export const collectedAtMs = (server: Participant): number => Date.parse(collected(server, 'time') ?? '');
 
-/** The certificates in one of its key stores. Null stands for one that cannot be parsed. */
-export const certificatesOf = (server: Participant, use: 'quorum' | 'client') =>
-  collectedWords(server, `${use}Certificates`).map((text) => {
+/** The certificates in one of its key stores or trust stores. Null stands for one that cannot be parsed. */
+export const certificatesOf = cached((server: Participant, store: `${'quorum' | 'client'}${'' | 'Trust'}`) =>
+  collectedWords(server, `${store}Certificates`).map((text) => {
     try {
-      const { subject = '', validTo } = new X509Certificate(Buffer.from(text, 'base64'));
+      const certificate = new X509Certificate(Buffer.from(text, 'base64'));
+      const { subject = '', validTo } = certificate;
       const expiry = new Date(validTo);
       const time = `${expiry.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
       return {
+        certificate,
         subject: subject.replaceAll('\n', ', '),
         time,
         remainingMs: expiry.getTime() - collectedAtMs(server),
@@ -110,4 +112,5 @@ export const certificatesOf = (server: Participant, use: 'quorum' | 'client') =>
     } catch {
       return null;
     }
-  });
+  }),
+);

@@ -168,6 +168,11 @@ export const signs: readonly Sign[] = [
     facts(`${name} set to`, new RegExp(String.raw`${name} set to (?<${name}>\d+)`)),
   ),
   facts(' quorum communication', /Using (?<quorumTransport>insecure|TLS)/),
+  facts('Port unification ', /Port unification (?<portUnification>enabled|disabled)/),
+  facts('communication is not secured', /(?<withoutSasl>QuorumPeer communication is not secured)/),
+  ...['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map((name) =>
+    facts(`${name} set to`, new RegExp(`${name} set to (?<${name}>true|false)`)),
+  ),
   facts('Resolved hostname: ', /\[main\b.*Resolved hostname: (?<listedHost>\S+)/),
   facts('Server environment:os.memory.max', /max=(?<heap>\d+M)B/),
   facts('ACL checks will be skipped', /(?<skipsAcl>skipACL)/),

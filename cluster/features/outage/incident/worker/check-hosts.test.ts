@@ -140,7 +140,7 @@ it.each<[string, string, Change]>([
     write('srvr.txt', 'This ZooKeeper instance is not currently serving requests\n'),
   ],
   ['one leader', 'no no no', replace('srvr.txt', /follower/, 'leader')],
-  ['`sslQuorum=true`', 'unknown yes yes', edit('sslQuorum=true')],
+  ['another stage of quorum TLS', 'no yes yes', edit('sslQuorum=true')],
   ['2889', 'unknown yes yes', edit('server.3=zk-3.example:2889:3888')],
   ['does not report its server list', 'unknown yes yes', all(edit(), facts('runningSettings=tickTime=2000'))],
   ['could not inspect', 'unknown yes yes', replace('result.txt', /startedAt=1/, '')],

@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { writeEvidence } from '../diagnosis/testing/outages.ts';
+import { credentialFacts } from './testing/credential-facts.ts';
+
+const module = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
+const server = `QuorumServer { ${module} user_zk="top//secret;" user_b=other; };`;
+const learner = (password: string) => `QuorumLearner {\r\n ${module}\n username=zk password=${password};\n};`;
+
+function read(text: string, hasSource = true) {
+  const folder = writeEvidence({ 'zoo.cfg': 'tickTime=2000\n', 'jaas.conf': text });
+  return credentialFacts({ config: join(folder, 'zoo.cfg'), jaas: join(folder, 'jaas.conf'), hasSource });
+}
+
+describe('a JAAS file', { tags: ['linux'] }, () => {
+  it('gives equal digests for equal logins, and no password', () => {
+    const facts = read(`/* a "note" * } */ ${server} // another {\n${learner('"top//secret;"')}`);
+    const digestIn = (section = '') => /sends-(\w{32})/.exec(section)?.[1] ?? 'none';
+    expect(facts['jaasServer']).toContain(`accepts-${digestIn(facts['jaasLearner'])}`);
+    expect(facts['jaasServer']).not.toContain(digestIn(read(learner('"top//secret"'))['jaasLearner']));
+    expect(JSON.stringify(facts)).not.toMatch(/secret|other/);
+  });
+
+  it('gives no digest in a printed script, whose key could be saved', () => {
+    expect(read(server, false)['jaasServer']).toBe('digestModule accepts-opaque accepts-opaque');
+  });
+
+  it.each([
+    server.slice(0, -1),
+    server.replace('; }', ' }'),
+    server.replace('required', 'needed'),
+    `# note\n${server}`,
+    server + server,
+    learner('1234'),
+    learner('"open'),
+  ])('is unusable with a syntax error: %s', (text) => {
+    expect(read(text)).toMatchObject({ jaasState: 'unusable', jaasServer: '', jaasLearner: '' });
+  });
+});

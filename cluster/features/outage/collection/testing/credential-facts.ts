@@ -1,0 +1,20 @@
+/** Runs the part of the collection script that describes credentials, for a process that started long ago. */
+import { execFileSync } from 'node:child_process';
+import { collectScript } from '../script.ts';
+
+interface Start {
+  readonly config: string;
+  readonly jaas?: string;
+  /** False for a script that `muster collect` prints. */
+  readonly hasSource?: boolean;
+}
+
+export function credentialFacts({ config, jaas = '', hasSource = true }: Start): Record<string, string> {
+  const call = `export LC_ALL=C; started=1 pid= jaas_flag=$1
+    next_property() { [ "$1" != java.security.auth.login.config ] || printf %s "$jaas_flag"; }
+    is_readable_file() { [ -f "$1" ]; }
+    print_credentials 2>/dev/null </dev/null`;
+  const input = collectScript({ config, hasSource }).replace(/^main "\$@".*/m, () => call);
+  const lines = execFileSync('sh', ['-s', jaas], { input, encoding: 'utf8' }).trim().split('\n');
+  return Object.fromEntries(lines.map((line) => line.trim().split(/=(.*)/, 2)));
+}

@@ -1,0 +1,55 @@
+/** The security settings and credential files of a server, as the collection describes them. */
+import type { Ensemble, Participant } from '../../servers/ensemble.ts';
+import { hasResponded } from '../../servers/queries.ts';
+import { collected, flagOf } from '../../servers/running-state.ts';
+
+/** Peers must agree on these for a TLS handshake or a Kerberos login, and only a connection shows whether they do. */
+export const negotiatedSettings = [
+  ...['protocol', 'enabledProtocols', 'ciphersuites', 'crl', 'ocsp', 'context.supplier.class'].map(
+    (name) => `ssl.quorum.${name}`,
+  ),
+  'quorum.auth.kerberos.servicePrincipal',
+];
+
+export const tlsSwitches = ['sslQuorum', 'portUnification'];
+export const saslSwitches = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map(
+  (name) => `quorum.auth.${name}`,
+);
+
+/** The collection reports these from the configuration that the process read, if the AdminServer returns it. */
+export const comparedSettings = [...tlsSwitches, ...saslSwitches, ...negotiatedSettings];
+
+/** Empty for a setting that the process did not have, and undefined if its initial configuration is unknown. */
+export const initialSetting = (server: Participant, name: string): string | undefined =>
+  collected(server, 'initialSettings')
+    ?.split('\t')
+    .find((line) => line.startsWith(`${name}=`))
+    ?.slice(name.length + 1);
+
+/** A setting in the configuration overrides the system property. */
+export const nextSetting = (server: Participant, name: string): string | undefined =>
+  server.settings.get(name)?.value ??
+  flagOf(server, collected(server, 'nextFlags') ? 'nextFlags' : 'jvmFlags', `-Dzookeeper.${name}=`);
+
+export const isTrue = (value: string | undefined): boolean => value?.toLowerCase() === 'true';
+
+export const servingPeers = (server: Participant, { servers }: Ensemble): readonly Participant[] =>
+  servers.filter((it) => it !== server && hasResponded(it));
+
+export type StoreName = 'quorum' | 'quorumTrust' | 'client' | 'clientTrust';
+type FileName = StoreName | 'jaas' | `jaas${'Learner' | 'Server' | 'Clients'}KeyTab`;
+
+export interface CredentialFile {
+  /** Undefined if the next start does not name one. */
+  readonly path: string | undefined;
+  /** `usable`, `unusable`, `unread`, or `unverified` if its key could not be tested. */
+  readonly state: string | undefined;
+  /** The process has read another file, or an earlier version of this one. */
+  readonly isChanged: boolean;
+}
+
+export const credentialFile = (server: Participant, name: FileName): CredentialFile => ({
+  path: collected(server, `${name}File`),
+  state: collected(server, `${name}State`),
+  isChanged: collected(server, `${name}Changed`) !== undefined,
+});
