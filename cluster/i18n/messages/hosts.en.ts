@@ -134,6 +134,12 @@ export const hostsErrors = defineErrors('hosts', {
     what: '{name} is a server of the protected connection "{connection}".',
     todo: 'To change it, add --allow-writes followed by the name of that connection.',
   },
+  possiblyProtected: {
+    code: 'refused',
+    reason: 'possiblyProtected',
+    what: 'Muster cannot tell whether {name} is a server of the protected connection "{connection}", because an address could not be resolved or may be forwarded to it.',
+    todo: 'Save the hosts of that connection and check that their names resolve, or add --allow-writes followed by its name.',
+  },
   hasIncident: {
     code: 'refused',
     reason: 'hasIncident',

@@ -80,6 +80,10 @@ export const hosts: Translation<typeof hostsMessages> & ErrorTranslation<typeof 
     what: '{name} 是受保护连接“{connection}”的服务器。',
     todo: '如需更改，请添加 --allow-writes 并在其后写上该连接的名称。',
   },
+  possiblyProtected: {
+    what: 'Muster 无法判断 {name} 是否属于受保护连接“{connection}”，因为某个地址无法解析，或可能被转发到该服务器。',
+    todo: '请保存该连接的主机并确认其名称可以解析，或添加 --allow-writes 并在其后写上该连接的名称。',
+  },
   hasIncident: {
     what: '{folder} 中未完成的事故以其他名称涉及这些服务器。',
     todo: '请继续该事故，其中保存了它们的安全副本。',

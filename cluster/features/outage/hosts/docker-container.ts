@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import type { Outcome } from '../../../api/errors.ts';
 import { fail, ok } from '../../../base/result.ts';
+import { withoutBrackets } from '../../../base/server-setting.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { deployments } from '../repair-plan/deployments.ts';
@@ -14,12 +15,19 @@ import {
 } from '../repair-plan/steps/docker.ts';
 import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/operation.ts';
 import { archiveEntries } from './archive.ts';
-import type { HostOptions } from './host.ts';
+import type { HostOptions, PublishedPort } from './host.ts';
+import { lookUpHere } from './look-up.ts';
 import { type Container, type Platform, withOwnMemory } from './platform.ts';
 import { runOperation } from './run-operation.ts';
 import { Runner, readText } from './runner.ts';
 import { formatSource, type Source } from './sources.ts';
 
+const portBindings = z.record(z.string(), z.array(z.object({ HostPort: z.string() })).nullable()).nullish();
+const network = z.object({
+  IPAddress: z.string().optional(),
+  GlobalIPv6Address: z.string().optional(),
+  Aliases: z.array(z.string()).nullish(),
+});
 const description = z.object({
   Name: z
     .string()
@@ -34,7 +42,15 @@ const description = z.object({
     Env: z.array(z.string()).nullish(),
     Labels: z.record(z.string(), z.string()).nullish(),
   }),
-  HostConfig: z.object({ AutoRemove: z.boolean() }),
+  HostConfig: z.object({
+    AutoRemove: z.boolean(),
+    NetworkMode: z.string().optional(),
+    PublishAllPorts: z.boolean().optional(),
+    PortBindings: portBindings,
+  }),
+  NetworkSettings: z
+    .object({ Ports: portBindings, Networks: z.record(z.string(), network).nullish() })
+    .optional(),
   Mounts: z.array(z.object({ Type: z.string(), Destination: z.string() })),
 });
 type Description = z.infer<typeof description>;
@@ -96,6 +112,7 @@ export async function openContainer(named: Source, options: HostOptions): Outcom
 
 class DockerContainer implements Container {
   readonly logs: readonly Arguments[];
+  readonly #context: string;
   readonly #docker: Arguments;
   readonly #commands: ReturnType<typeof dockerCommands>;
   readonly #runner: Runner;
@@ -104,6 +121,7 @@ class DockerContainer implements Container {
 
   constructor(found: Description, context: string | undefined, runner: Runner) {
     this.#latest = found;
+    this.#context = context ?? 'default';
     this.#docker = dockerProgram(context);
     this.#commands = dockerCommands(found.Name, context);
     this.#runner = runner;
@@ -154,6 +172,51 @@ class DockerContainer implements Container {
     return ok(
       this.#commands.helperShell(Image, Config.User, ['--label', `${memory.get('helper')}`, ...variables]),
     );
+  }
+
+  async publishedPorts(): Outcome<readonly PublishedPort[]> {
+    const { Name, State, HostConfig, NetworkSettings } = this.#latest;
+    const machine = await this.#machineNames();
+    const bound = [HostConfig.PortBindings, NetworkSettings?.Ports]
+      .flatMap((bindings) => Object.values(bindings ?? {}).flatMap((it) => it ?? []))
+      .map(({ HostPort }) => HostPort);
+    const isFixed = (port: string) => /^[1-9]\d*$/.test(port);
+    // Docker chooses a port from a range or from all ports at each start, and lists it only while the container runs.
+    const hasChosenPorts = HostConfig.PublishAllPorts === true || !bound.every(isFixed);
+    // The ports of a shared network are published by the container that owns it.
+    const hasUnknownPorts =
+      (hasChosenPorts && State.Status !== 'running') || HostConfig.NetworkMode?.startsWith('container:');
+    const ownNames = Object.values(NetworkSettings?.Networks ?? {}).flatMap((it) =>
+      [it.IPAddress, it.GlobalIPv6Address, ...(it.Aliases ?? [])].flatMap((name) => name || []),
+    );
+    return ok([
+      { hosts: [Name, ...ownNames], port: 'own' },
+      ...[...new Set(bound.filter(isFixed))].map((port) => ({ hosts: machine, port })),
+      ...(hasUnknownPorts ? [{ hosts: machine, port: null }] : []),
+      ...(HostConfig.NetworkMode === 'host' ? [{ hosts: machine, port: 'own' }] : []),
+    ]);
+  }
+
+  /** The machine of the daemon, or null if Docker does not name it. */
+  async #machineNames(): Promise<readonly string[] | null> {
+    const context = this.#context;
+    if (context === 'default') return ['localhost'];
+    const endpoint = context.includes('://')
+      ? ok(context)
+      : await this.#runner.text([
+          'docker',
+          'context',
+          'inspect',
+          '-f',
+          '{{.Endpoints.docker.Host}}',
+          context,
+        ]);
+    if (!endpoint.ok) return null;
+    if (/^(?:unix|npipe):/.test(endpoint.value)) return ['localhost'];
+    // The host of an `ssh://` endpoint can be an alias.
+    const [, name] = /^tcp:\/\/(.+?)(?::\d+)?\/?$/.exec(endpoint.value) ?? [];
+    const addresses = name === undefined ? [] : await lookUpHere(withoutBrackets(name));
+    return name === undefined || addresses.length === 0 ? null : [name, ...addresses];
   }
 
   async readConfiguration(path: string | undefined) {

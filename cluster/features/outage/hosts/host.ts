@@ -10,6 +10,14 @@ export interface CommandResult {
   readonly output: string;
 }
 
+/** An address outside a container that leads to one of its ports. */
+export interface PublishedPort {
+  /** The names and addresses under which it is reached. Null if they are unknown, as for a port of every node. */
+  readonly hosts: readonly string[] | null;
+  /** Null if the platform chooses it at each start. `own` if the container uses the network of its machine. */
+  readonly port: string | 'own' | null;
+}
+
 export interface HostContainer {
   /** `restarting`: it has no process now, but its platform may start one. */
   state(): Promise<Result<'running' | 'restarting' | 'stopped', ApiError>>;
@@ -31,6 +39,8 @@ export interface Host {
   /** Why Muster can diagnose this deployment, but cannot repair it safely. A collection can reveal a reason. */
   readonly refusal: DisplayText | null;
   readonly container: HostContainer | null;
+  /** Only a container has this. */
+  publishedPorts?(): Promise<Result<readonly PublishedPort[], ApiError>>;
   /** Makes the client port reachable at a loopback address of this computer. `client` is as seen by the server. */
   forward(client: {
     readonly host: string;
@@ -62,6 +72,8 @@ export interface Host {
 export interface HostOptions {
   readonly sudo: boolean;
   readonly signal: AbortSignal;
+  /** While this is true, the terminal's signals must not reach a new command. */
+  readonly isUninterruptible?: () => boolean;
   /** Asks before a container or pod is created to reach a volume. */
   readonly allowHelper: (question: DisplayText) => Promise<boolean>;
   /** Keeps what was paused or created, so that a later run can restore it. `set` is durable when it returns. */

@@ -136,6 +136,7 @@ export function createHost(platform: Platform, name: string): ControlledHost {
         helper === undefined ? platform.shell(['-c', script], user) : [...helper.value, '-c', script];
       return runner.run(command, { input: concatenate(input), ...(read && { read }) });
     },
+    ...(container && { publishedPorts: () => container.publishedPorts() }),
     forward: (client) => forward(platform, client),
     async collect(request) {
       const result = await collectHost(platform, name, request);

@@ -4,7 +4,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import type { CollectSettings } from '../collection/script.ts';
 import type { Arguments } from '../repair-plan/steps/operation.ts';
 import type { ContainerControl } from './control.ts';
-import type { HostOptions } from './host.ts';
+import type { HostOptions, PublishedPort } from './host.ts';
 import type { Runner } from './runner.ts';
 import type { Source } from './sources.ts';
 
@@ -31,6 +31,7 @@ export interface Container extends Pick<ContainerControl, 'stop' | 'start' | 'de
   helperShell(runner?: Runner): Outcome<Arguments>;
   /** The generated configuration, if the platform can read it without a process. */
   readConfiguration?(path: string | undefined): Promise<Pick<CollectSettings, 'config' | 'configText'>>;
+  publishedPorts(): Outcome<readonly PublishedPort[]>;
   release(): Promise<readonly DisplayText[]>;
 }
 

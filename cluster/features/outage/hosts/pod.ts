@@ -13,6 +13,7 @@ import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/o
 import { type FoundPod, findPods } from './find-pods.ts';
 import type { CommandResult, HostOptions } from './host.ts';
 import { type Container, type Platform, withOwnMemory } from './platform.ts';
+import { publishedPortsOf } from './pod-ports.ts';
 import { refused, runOperation } from './run-operation.ts';
 import { problemOf, Runner } from './runner.ts';
 import type { Source } from './sources.ts';
@@ -89,6 +90,7 @@ class Pod implements Container {
     return runOperation(this.#commands.stop(), this.#runner);
   }
 
+  publishedPorts = () => publishedPortsOf(this.#found, this.#runner);
   start = () => runOperation(this.#commands.start(), this.#runner);
   describe = (operation: 'stop' | 'start') => printSteps(this.#commands[operation]());
 

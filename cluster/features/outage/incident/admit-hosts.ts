@@ -40,13 +40,16 @@ export function admitHosts(hosts: readonly Host[], admission: Admission, options
     if (admitted.has(key))
       return admitted.get(key) === host ? null : hostsErrors.repeatedSource({ source: host.id });
     const guarded = protection?.connections.filter(isProtected) ?? [];
-    const names = (await connectionsOf({ host, collection }, guarded, new Runner(options))).map(
-      (it) => it.name,
-    );
+    const { certain, possible } = await connectionsOf({ host, collection }, guarded, new Runner(options));
+    // The name of a connection that may have this server does not lift the protection of one that has it.
+    const names = (certain.length > 0 ? certain : possible).map((it) => it.name);
     const [connection] = names;
     if (connection !== undefined && !names.some((name) => name === protection?.allowed)) {
-      if (!protection?.asksLater) return hostsErrors.protectedServer({ name: host.name, connection });
-      incident.update({ protectedName: connection });
+      const refusal = certain.length > 0 ? hostsErrors.protectedServer : hostsErrors.possiblyProtected;
+      if (!protection?.asksLater) return refusal({ name: host.name, connection });
+      // Another server of this run may certainly belong to the connection that is already named.
+      if (certain.length > 0 || incident.state.protectedName === null)
+        incident.update({ protectedName: connection });
     }
     // A server whose data folder is unknown is still protected, and is locked by its source.
     if (identity === undefined) return null;
