@@ -1,6 +1,7 @@
 /** Replaces the sentences that name options of the CLI with those that name the console's controls. */
 import type { DisplayText } from '../i18n/message.ts';
 import { incidentConsoleMessages as messages } from '../i18n/messages/incident.en.ts';
+import { restartMessages } from '../i18n/messages/restart.en.ts';
 import { rewriteText } from '../i18n/rewrite.ts';
 
 export const consoleWording = new Map<string, DisplayText | typeof messages.unnamedServers>([
@@ -23,6 +24,8 @@ export const consoleWording = new Map<string, DisplayText | typeof messages.unna
   ['incident.declined', messages.paused],
   ['incident.interrupted', messages.paused],
   ['incident.repeatCommand', messages.thenContinue],
+  ['restart.offerWithout', restartMessages.offerWithoutInConsole],
+  ['restart.finishing', restartMessages.finishingInConsole],
   ['hosts.needsSudoAdvice', messages.useSudo],
   ['hosts.helperDeclinedAdvice', messages.allowHelper],
 ]);

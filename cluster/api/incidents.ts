@@ -33,6 +33,16 @@ export const incidentChoices = z.object({
 });
 export type IncidentChoices = z.infer<typeof incidentChoices>;
 
+/** The servers of a rolling restart. All servers are checked in any case. */
+export const restartSelection = z.object({
+  /** Names or ids. By default, every server is restarted. */
+  only: z.array(z.string().min(1).max(300)).min(1).max(32).readonly().optional(),
+  onlyPending: z.boolean().optional(),
+  /** These are not restarted, and need not be serving. */
+  without: incidentChoices.shape.without,
+});
+export type RestartSelection = z.infer<typeof restartSelection>;
+
 const phaseName = z.enum(planPhases);
 
 const incidentPhase = z.object({
@@ -79,6 +89,8 @@ export const runEnding = z.object({
   /** `planned`: a dry run. `blocked` needs a decision or access, and `waiting` an action of a person. */
   outcome: z.enum(['verified', 'planned', 'declined', 'blocked', 'waiting', 'failed', 'interrupted']),
   texts: z.array(displayText).readonly(),
+  /** A refused rolling restart can continue without the servers with these ids. */
+  without: z.array(z.number()).optional(),
 });
 export type RunEnding = z.infer<typeof runEnding>;
 
@@ -221,7 +233,7 @@ export const incidentCommands = {
     description:
       'Checks whether the hosts are safe to restart. Unless it only checks, it then waits for approval.',
     ...local,
-    input: hostsInput.extend({ onlyChecks: z.boolean() }),
+    input: hostsInput.extend({ onlyChecks: z.boolean(), selection: restartSelection.optional() }),
     output: incident,
   },
   'incident.readRestart': {
@@ -240,6 +252,8 @@ export const incidentCommands = {
   'incident.pause': {
     description: 'Interrupts the run of an incident, so that it can be continued later or from the CLI.',
     ...local,
+    // A server that was stopped for a restart is started first.
+    timeoutMinutes: 11,
     input: incident,
   },
   'incident.decide': {

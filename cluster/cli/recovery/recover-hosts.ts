@@ -6,11 +6,11 @@ import type { Outcome } from '../../api/errors.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
 import { catchFileErrors } from '../../control/jobs/unusable-file.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';
-import {
-  recoverSources,
-  type Session,
-  type SessionEnd,
-} from '../../features/outage/incident/worker/run-on-hosts.ts';
+import { recoverSources } from '../../features/outage/incident/worker/run-on-hosts.ts';
+import type { Session, SessionEnd } from '../../features/outage/incident/worker/session.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { incidentMessages } from '../../i18n/messages/incident.en.ts';
+import { restartMessages } from '../../i18n/messages/restart.en.ts';
 import {
   exitCodes,
   type FormatOptions,
@@ -21,6 +21,7 @@ import {
 } from '../shared/outcome.ts';
 import { runtime } from '../shared/runtime.ts';
 import type { ConnectionOptions } from '../shared/select-connection.ts';
+import { stopSignals } from '../shared/stop-signals.ts';
 import { selectTarget } from './select-target.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
@@ -34,10 +35,10 @@ export interface HostsOptions extends FormatOptions, ConnectionOptions {
   readonly confirm?: string;
   readonly survivor?: string;
   readonly without?: readonly number[];
+  readonly only?: readonly string[];
+  readonly pending?: boolean;
   readonly verify?: readonly string[];
 }
-
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export async function recoverHosts(named: readonly string[], options: HostsOptions): Promise<void> {
   const target = selectTarget(named, options);
@@ -64,14 +65,16 @@ export async function runInTerminal(
   run: (session: Session) => Outcome<SessionEnd>,
 ): Promise<void> {
   const interruption = new AbortController();
-  const interrupt = () => interruption.abort();
-  // A second signal ends the process at once.
-  for (const name of signals) process.once(name, interrupt);
+  const signals = stopSignals();
+  void signals.requested.then(() => interruption.abort());
+  // During a question, Ctrl-C is a key and not a signal.
+  interruption.signal.addEventListener('abort', signals.interrupt);
   const operator = new TerminalOperator(options, interruption);
   const { survivor, without, confirm, verify } = options;
   const attempt = async (): Outcome<SessionEnd> => {
     const incident = open();
     if (!incident.ok) return incident;
+    signals.onForce(() => operator.report(describeForcedEnd(incident.value).join('\n')));
     for (const warning of incident.value.warnings) operator.report(warning);
     const ended = await catchFileErrors(() =>
       run({
@@ -98,9 +101,22 @@ export async function runInTerminal(
     if (ended.ok) printEnding(ended.value, incident.value, operator, options);
     return ended;
   };
-  const outcome = await catchFileErrors(attempt);
-  for (const name of signals) process.off(name, interrupt);
+  const outcome = await catchFileErrors(attempt).finally(signals.release);
   if (!outcome.ok) reportFailure(toCliFailure(outcome.error), formatOf(options));
+}
+
+/** What a second signal leaves behind. */
+function describeForcedEnd({ state, progress }: Incident): readonly DisplayText[] {
+  const current = state.restart?.current;
+  const stopped = progress.value.servers.flatMap(({ lastState, name, id }) =>
+    lastState === 'stopped' ? (name ?? id ?? []) : [],
+  );
+  return [
+    restartMessages.endedAtOnce,
+    ...(current?.hasReturned === false ? [restartMessages.mayBeStopped({ server: current.name })] : []),
+    ...(stopped.length > 0 ? [incidentMessages.remainStopped({ servers: stopped.join(', ') })] : []),
+    ...(Object.keys(state.platform).length > 0 ? [restartMessages.platformRemains] : []),
+  ];
 }
 
 function printEnding(
@@ -122,6 +138,7 @@ function printEnding(
       summary,
       phases: phases.map(({ name, text }) => ({ name, text })),
       paused,
+      ...(ending.without && { without: ending.without }),
       ...('check' in ending && { check: ending.check }),
     },
   });

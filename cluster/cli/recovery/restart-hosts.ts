@@ -22,6 +22,7 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
       if (options.new && !isDryRun)
         incident.update({
           restart: {
+            ...incident.state.restart,
             done: [],
             current: incident.isRecovery ? (incident.state.restart?.current ?? null) : null,
           },
@@ -32,11 +33,19 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
         {
           sources,
           sudo: options.sudo === true,
+          purpose: 'restart',
+          selection: {
+            only: options.only,
+            onlyPending: options.pending,
+            without: options.without && [...options.without],
+          },
           accept: async (id) =>
             choices.confirm?.includes(id) || (!isDryRun && (await operator.acceptLoss(id)) === id),
           show(check) {
             shown = check;
-            operator.report(`\n${restartCheckText({ ...check, risks: [] })}\n`);
+            // The other risks are the same with and without this restart.
+            const risks = check.risks.filter(({ risk }) => risk === 'upgrade');
+            operator.report(`\n${restartCheckText({ ...check, risks })}\n`);
           },
         },
       );

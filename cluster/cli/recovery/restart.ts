@@ -2,12 +2,13 @@
 import type { Command } from 'commander';
 import { controlMember, parseTarget } from '../member/members.ts';
 import { type TargetOptions, withTargetOptions } from '../shared/instance-connection.ts';
+import { integerParser } from '../shared/option-values.ts';
 import { formatOf, reportFailure, usageFailure } from '../shared/outcome.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 
 const help = `
-Servers are checked as by "muster doctor". If one is not safe to restart, none is stopped and the exit code is 1.
-They are restarted one at a time, the leader last. After an interruption, the same command continues.
+All servers are checked as by "muster doctor". If one is not safe to restart, none is stopped and the exit code is 1.
+They are restarted one at a time, the leader last. Ctrl-C first starts a stopped server, and the same command continues.
 
 Examples:
   $ muster restart 2
@@ -25,6 +26,13 @@ export function addRestartCommand(program: Command): void {
         ...earlier,
         isSource(word) ? word : String(parseTarget(word)),
       ],
+    )
+    .option('--only <servers>', 'with servers: restart only these ids or names, such as 2,zk-3', (text) =>
+      text.split(','),
+    )
+    .option('--pending', 'with servers: restart only those with pending changes')
+    .option('--without <ids>', 'with servers: continue without these absent servers, such as 4,5', (text) =>
+      text.split(',').map(integerParser({ min: 0 })),
     )
     .option('--dry-run', 'with servers: check them and show the order')
     .option('--yes', 'with servers: do not ask')

@@ -64,13 +64,15 @@ export class Runner {
   }
 
   #spawn([program = '', ...words]: Arguments, file?: number): ChildProcess {
+    // Ctrl-C reaches the whole process group. At other times, `docker` and `kubectl` may prompt on the terminal.
+    const leavesTerminal = program === 'ssh' || this.options.isUninterruptible?.() === true;
     const child = spawn(program, words, {
       env: { ...process.env, ...this.#variables },
       stdio: ['pipe', file ?? 'pipe', file ?? 'pipe'],
       signal: this.options.signal,
       windowsHide: true,
       // A server that a local script starts must not receive the signals of this terminal. A jump host would prompt on it.
-      detached: program === 'sh' || (program === 'ssh' && process.platform !== 'win32'),
+      detached: program === 'sh' || (leavesTerminal && process.platform !== 'win32'),
     });
     // A command may exit without reading its input. Its exit code tells whether that is a failure.
     child.stdin?.on('error', () => child.stdin?.destroy());

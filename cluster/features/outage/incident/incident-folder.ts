@@ -23,6 +23,8 @@ import { shortId } from '../repair-plan/losses.ts';
 import { Progress } from './progress.ts';
 
 const texts = z.array(z.string()).default([]);
+/** A value is absent if it is unknown. */
+export const serverVersions = z.object({ release: z.string().optional(), java: z.string().optional() });
 const baseline = z.object({
   /** What the verification compares with, by an id of its content. The paths are relative to the folder. */
   earlier: z.record(z.string(), z.string()).default({}),
@@ -57,6 +59,15 @@ const incidentState = baseline.extend({
     .object({
       done: texts,
       current: z.object({ name: z.string(), process: z.string(), hasReturned: z.boolean() }).nullable(),
+      /** The choice of servers to which `done` belongs. It is absent for all servers. */
+      selection: z.string().optional(),
+      /** By the name of each server that was stopped. */
+      versions: z
+        .record(
+          z.string(),
+          z.object({ before: serverVersions, expected: serverVersions, after: serverVersions.optional() }),
+        )
+        .optional(),
     })
     .nullable()
     .default(null),

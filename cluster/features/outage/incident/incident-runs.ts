@@ -20,8 +20,8 @@ export interface RunOptions extends Omit<JobRunnerOptions, 'dataFolder'> {
 
 const runsMax = 4;
 const runTimeoutMs = 24 * 3_600_000;
-/** An interrupted run still removes its helper containers. */
-const cleanUpMsMax = 70_000;
+/** An interrupted run still starts a server that it has stopped for a restart, and removes its helper containers. */
+const cleanUpMsMax = 10 * 60_000;
 
 class Run {
   readonly #replies: JobReplies = new EventEmitter();

@@ -1,5 +1,4 @@
 /** Tests the console's commands. Jobs run in this process, and one for hosts only asks about its first phase. */
-import { EventEmitter } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -7,7 +6,7 @@ import type { CommandInput, CommandName, CommandOutput } from '../../../api/comm
 import type { ConnectionView } from '../../../api/connections.ts';
 import { consoleWording, forConsole } from '../../../api/console-wording.ts';
 import { ok } from '../../../base/result.ts';
-import { type JobReplies, replyName } from '../../../control/jobs/jobs.ts';
+import type { JobReplies } from '../../../control/jobs/jobs.ts';
 import type { SpawnPort } from '../../../control/supervisor/spawn-port.ts';
 import { inChinese } from '../../../i18n/chinese.ts';
 import { concatText, LocalizedMessage } from '../../../i18n/message.ts';
@@ -18,6 +17,7 @@ import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { Incident } from './incident-folder.ts';
 import { IncidentService } from './incident-service.ts';
 import type { IncidentTask } from './jobs.ts';
+import { spawnInProcess } from './testing/in-process-jobs.ts';
 import { consoleOperator } from './worker/console-operator.ts';
 import { examineFiles } from './worker/examine-files.ts';
 import { fillSample } from './worker/sample-incident.ts';
@@ -56,22 +56,7 @@ function inProcessJobs(log: unknown[]): SpawnPort {
       incident.release();
     }
   }
-  return {
-    async spawn(_request, listener) {
-      const replies: JobReplies = new EventEmitter();
-      const send = async (message: unknown) => {
-        const { name, input } = Object(message);
-        if (name === replyName) return void replies.emit(replyName, input);
-        listener.message({ kind: 'progress', done: 0, total: 0 });
-        const result = await run(input, replies);
-        listener.message(
-          result.ok ? { kind: 'done', output: null } : { kind: 'failed', error: result.error },
-        );
-        listener.exited({ code: 0, signal: null });
-      };
-      return ok({ pid: process.pid, send: (message) => void send(message), signal: () => true });
-    },
-  };
+  return spawnInProcess(run);
 }
 
 function openService({ folder = writeEvidence({}), hasTerminal = true, connections = [production] } = {}) {

@@ -8,6 +8,7 @@ import type { ConnectionView } from '../../../api/connections.ts';
 import { copiesComparison } from '../../../api/data-copies.ts';
 import type { UploadTarget } from '../../../api/diagnosis-upload.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type { RestartSelection } from '../../../api/incidents.ts';
 import { outageDiagnosis } from '../../../api/outage-diagnosis.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { dispatchCommand, type Handlers } from '../../../control/console-server/handlers.ts';
@@ -75,8 +76,8 @@ export class IncidentService implements ConsoleIncidents {
         incident: incident ? this.#viewOf(incident) : null,
       });
     },
-    'incident.restart': ({ onlyChecks, ...input }) =>
-      this.#collect({ ...input, id: null }, onlyChecks ? 'check' : 'restart'),
+    'incident.restart': ({ onlyChecks, selection, ...input }) =>
+      this.#collect({ ...input, id: null }, onlyChecks ? 'check' : 'restart', selection),
     'incident.diagnosis': async ({ id, collection }) => {
       const diagnosis = readDerived(diagnosisFile(this.#folderOf(id), collection), outageDiagnosis);
       return diagnosis === undefined ? fail(incidentErrors.outdated()) : ok(diagnosis);
@@ -219,6 +220,7 @@ export class IncidentService implements ConsoleIncidents {
   async #collect(
     { key, id: given, sources, sudo, connection }: CommandInput<'incident.collect'>,
     purpose?: 'check' | 'restart',
+    selection?: RestartSelection,
   ): Outcome<CommandOutput<'incident.collect'>> {
     const { terminal, folder: parent } = this.#options;
     const access = purpose ? authorizeHosts(terminal, key) : this.#authorize(key, { sources, sudo });
@@ -264,6 +266,7 @@ export class IncidentService implements ConsoleIncidents {
       return ok({
         kind: 'hosts',
         purpose,
+        selection,
         connections: saved.value,
         sources,
         sudo,

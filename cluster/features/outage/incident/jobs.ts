@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { connectionSettings } from '../../../api/connections.ts';
 import { copiesComparison } from '../../../api/data-copies.ts';
-import { collectionName, incidentAnswer } from '../../../api/incidents.ts';
+import { collectionName, incidentAnswer, restartSelection } from '../../../api/incidents.ts';
 import { defineJobs } from '../../../control/jobs/jobs.ts';
 
 const rehearsalEnsemble = z.object({ url: z.string(), token: z.string(), dataFolder: z.string() });
@@ -18,6 +18,7 @@ const task = z.discriminatedUnion('kind', [
     sudo: z.boolean(),
     /** If this field is omitted, the job repairs the servers. */
     purpose: z.enum(['check', 'restart']).optional(),
+    selection: restartSelection.optional(),
     /** The saved connections, whose protection may apply. */
     connections: z.array(connectionSettings).readonly(),
     /** A saved connection whose credentials the servers require, and its secrets as environment variables. */

@@ -94,11 +94,15 @@ export class Progress {
     this.#changePhase(phase, { output: phase.output.with(-1, { ...step, output }) });
   }
 
-  end({ outcome, texts }: RunEnding): void {
+  end({ outcome, texts, without }: RunEnding): void {
     const phase = this.#runningPhase;
     if (phase !== undefined) this.setPhase(phase.name, outcome === 'verified' ? 'done' : 'failed');
     this.update(
-      { ending: { outcome, texts: texts.map(forConsole) }, question: null, activity: null },
+      {
+        ending: { outcome, texts: texts.map(forConsole), ...(without && { without }) },
+        question: null,
+        activity: null,
+      },
       outcome === 'verified' || outcome === 'failed' ? joinText(texts, ' ') : undefined,
     );
   }

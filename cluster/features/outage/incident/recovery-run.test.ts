@@ -6,6 +6,7 @@ import { temporaryFolder } from '../../../control/supervisor/testing/temporary-f
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { sampleDiagnosis } from '../diagnosis/report/testing/sample-diagnosis.ts';
 import { examineCollections } from '../diagnosis/worker/diagnose.ts';
+import { act } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { chooseRepair } from '../repair-plan/choose-repair.ts';
 import { phasesOf } from '../repair-plan/phases.ts';
@@ -18,6 +19,7 @@ import {
 } from '../repair-plan/testing/sample-situation.ts';
 import { SimulatedHosts } from '../runner/testing/simulated-hosts.ts';
 import { skipDelays } from '../runner/testing/simulated-run.ts';
+import { DeferredInterruption } from './deferred-interruption.ts';
 import { Incident } from './incident-folder.ts';
 import { type RecoveryEnvironment, type RecoveryOperator, RecoveryRun } from './recovery-run.ts';
 
@@ -82,13 +84,15 @@ function outage(sketches: readonly Sketch[], refused?: RegExp) {
       request: no,
       ...answers,
     };
+    const { signal = new AbortController().signal } = rest;
     const { outcome, texts } = await new RecoveryRun({
       incident,
       hosts,
       operator,
       examine,
       connection: undefined,
-      signal: new AbortController().signal,
+      signal,
+      interruption: new DeferredInterruption(signal),
       isDryRun: false,
       choices: {},
       collect: async () => [],
@@ -193,6 +197,37 @@ it('waits for a person, and continues in the next run', async () => {
     text: expect.stringContaining('On zk-3: Raise the heap.'),
   });
   expect((await run()).summary).toBe('verified start3');
+});
+
+it.each([
+  [undefined, 'interrupted stop3 start3', /^(?!.*remain stopped)/],
+  [/start3/, 'interrupted stop3', /remain stopped: .*3/],
+])('starts a server again that it has stopped only for a restart (%s)', async (refused, summary, text) => {
+  const interruption = new AbortController();
+  const { run, servers, examining } = outage([...quorum, follower], refused);
+  const approve: RecoveryOperator['approve'] = async () => {
+    if (servers.changes.includes('stop3')) interruption.abort();
+    return !interruption.signal.aborted;
+  };
+  const restarting = examining(({ context }) => {
+    const actions = (['stop', 'start', 'wait'] as const).flatMap((kind) =>
+      act(kind, context.members.slice(2)),
+    );
+    return {
+      repair: {
+        kind: 'repair',
+        decision: 'restart',
+        reasons: [],
+        confirm: null,
+        givenUp: [],
+        actions,
+      } as unknown as ChosenRepair,
+    };
+  });
+  expect(await run({ approve }, { ...restarting, signal: interruption.signal })).toEqual({
+    summary,
+    text: expect.stringMatching(text),
+  });
 });
 
 it('starts no step after an interruption', async () => {

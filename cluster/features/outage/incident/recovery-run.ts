@@ -9,6 +9,7 @@ import type { Result } from '../../../base/result.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
+import { restartMessages } from '../../../i18n/messages/restart.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { valuesOf } from '../hosts/collect-host.ts';
 import type { Host } from '../hosts/host.ts';
@@ -23,13 +24,15 @@ import { verdictText, verificationFailures } from '../repair-plan/verification.t
 import type { CommitResult } from '../runner/commit-test.ts';
 import type { Operator, RunnerEnvironment } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
-import { runPhases } from '../runner/run-phases.ts';
+import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
+import type { DeferredInterruption } from './deferred-interruption.ts';
 import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import type { Incident } from './incident-folder.ts';
 import { stepsWithoutFault } from './next-steps.ts';
 import { ownActions, requestsOf } from './proposal.ts';
 import { ServerStates } from './server-states.ts';
+import { onlyRestarted, startAgain } from './start-again.ts';
 
 export interface Proposal {
   readonly diagnosis: OutageDiagnosis;
@@ -52,6 +55,7 @@ type Collection = ReturnType<Incident['nextCollection']>;
 export interface RecoveryEnvironment extends RunnerEnvironment {
   readonly operator: RecoveryOperator;
   readonly incident: Incident;
+  readonly interruption: DeferredInterruption;
   readonly isDryRun: boolean;
   readonly choices: Choices;
   /** Returns the failures. */
@@ -310,6 +314,31 @@ export class RecoveryRun {
     return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
   }
 
+  /** An interruption does not leave a server stopped that the plan only restarts, if it can start by itself. */
+  #runPhases(phases: readonly Phase[], context: PlanContext): Promise<RunResult> {
+    const { incident, signal, interruption } = this.#environment;
+    const plan = phases.flatMap(({ actions }) => actions);
+    const done: Action[] = [];
+    const onDone = (action: Action) => {
+      done.push(action);
+      this.#servers.record(action);
+      incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
+    };
+    const environment = { ...this.#environment, onDone };
+    if (onlyRestarted(plan).length === 0) return runPhases(phases, context, environment);
+    const runOrStartAgain = async () => {
+      const result = await runPhases(phases, context, environment);
+      if (!signal.aborted) return result;
+      const problem = await startAgain({ plan, done }, context, {
+        ...environment,
+        signal: interruption.signal,
+      });
+      if (problem !== null) this.#report(problem);
+      return result;
+    };
+    return interruption.deferDuring(runOrStartAgain, () => this.#report(restartMessages.finishing));
+  }
+
   async #carryOut(
     repair: ChosenRepair,
     phases: readonly Phase[],
@@ -317,13 +346,7 @@ export class RecoveryRun {
   ): Promise<RecoveryEnd | null> {
     const { incident } = this.#environment;
     this.#previous = undefined;
-    const result = await runPhases(phases, context, {
-      ...this.#environment,
-      onDone: (action) => {
-        this.#servers.record(action);
-        incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
-      },
-    });
+    const result = await this.#runPhases(phases, context);
     if (result.outcome === 'failed') {
       this.#lastFailure = result.failure;
       this.#report(concatText`${result.failure} ${messages.planAgain}`);

@@ -45,6 +45,8 @@ export interface RunnerEnvironment extends Credentials {
     variables?: Credentials['variables'],
   ) => Promise<CommandResult>;
   readonly examineCollections: (folder: string) => Outcome<Examination>;
+  /** The caller has just passed `checkStarts` for these actions. */
+  readonly areStartsChecked?: boolean;
   /** Called for each action that has succeeded, or that a person has marked as done. */
   readonly onDone?: (action: Action) => void;
   readonly onProgress?: (text: DisplayText) => void;

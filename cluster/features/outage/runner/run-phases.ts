@@ -36,7 +36,7 @@ export async function runPhases(
   const operations = operationsOf(actions, context).filter(
     (it) => it.kind !== 'advice' || isAutomatic(it.step, it.fault, hostOf(it.target, hosts)),
   );
-  const obstacles = await checkStarts(actions, hosts);
+  const obstacles = environment.areStartsChecked ? [] : await checkStarts(actions, hosts);
   if (obstacles.length > 0) return { outcome: 'waiting', texts: [...obstacles, messages.repeatCommand] };
   const runner = new StepRunner(environment, operations);
   for (const phase of phases) {

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { RestartSelection } from '../../../../api/incidents.ts';
 import type { RestartObstacle } from '../../../../api/restart-check.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import { apiFailure } from '../../../../control/console-server/failures.ts';
@@ -6,10 +7,12 @@ import { writeEvidence } from '../../diagnosis/testing/outages.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import {
   type Sketch,
+  sampleMember,
   sampleSituation,
   siteWithout,
   sketchMembers,
 } from '../../repair-plan/testing/sample-situation.ts';
+import { DeferredInterruption } from '../deferred-interruption.ts';
 import { unfinishedRestart } from './restart-incident.ts';
 import { type RestartEnvironment, RollingRestart } from './rolling-restart.ts';
 
@@ -29,6 +32,11 @@ class Servers {
   obstaclesOf: (id: number | null) => readonly RestartObstacle[] = () => [];
   pendingChanges: (id: number | null) => readonly string[] = () => [];
   isIntact = true;
+  ids = [1, 2, 3];
+  /** Called after each change. */
+  onChange: (change: string) => unknown = () => undefined;
+  /** The release of a server after its restart. The check predicts 3.9.4. */
+  newRelease = '3.9.4';
   /** Overrides what the check finds on a server. */
   sketchOf: (id: number) => Sketch = () => ({});
   /** The number of calls that succeed before one fails. */
@@ -38,7 +46,7 @@ class Servers {
 
   readonly #check: RestartEnvironment['check'] = async () => {
     const members = sketchMembers(
-      [1, 2, 3].map((id) =>
+      this.ids.map((id) =>
         this.#count(`stop ${id}`) > this.#count(`start ${id}`)
           ? { zxid: 5, isIntact: this.isIntact, ...this.sketchOf(id) }
           : { zxid: 5, state: 'serving', isLeader: id === 2, ...this.sketchOf(id) },
@@ -64,9 +72,19 @@ class Servers {
 
   restart(overrides: Partial<RestartEnvironment> = {}) {
     const ignore = () => undefined;
+    const { signal = new AbortController().signal } = overrides;
     return new RollingRestart({
       incident: unfinishedRestart(this.#folder, ['ssh://zk-1.test']),
-      signal: new AbortController().signal,
+      signal,
+      interruption: new DeferredInterruption(signal),
+      selection: {},
+      versionsOf: (name) => ({
+        running: {
+          release: this.#count(`start ${name.at(-1)}`) > 0 ? this.newRelease : '3.8.4',
+          java: '17.0.9',
+        },
+        next: { release: '3.9.4', java: '17.0.9' },
+      }),
       isDryRun: false,
       check: this.#check,
       checkStarts: async () => [],
@@ -76,7 +94,8 @@ class Servers {
       accept: async () => false,
       approve: async () => true,
       testCommit: async () => (this.callsLeft-- === 0 ? 'No answer.' : null),
-      run: async (actions) => {
+      run: async (actions, _, control) => {
+        if (control.signal.aborted) return { outcome: 'interrupted', texts: [] };
         if (this.callsLeft-- === 0) return { outcome: 'failed', failure: 'No answer.' };
         this.changes.push(
           ...actions.flatMap(({ kind, member }) => (kind === 'wait' ? [] : `${kind} ${member?.id}`)),
@@ -84,7 +103,11 @@ class Servers {
         this.waits.push(
           actions.flatMap(({ kind, member }) => (kind === 'wait' ? `${member?.id}` : [])).join(''),
         );
-        return { outcome: 'done' };
+        for (const action of actions) {
+          control.onDone?.(action);
+          this.onChange(`${action.kind} ${action.member?.id}`);
+        }
+        return control.signal.aborted ? { outcome: 'interrupted', texts: [] } : { outcome: 'done' };
       },
       ...overrides,
     }).run();
@@ -148,12 +171,13 @@ it('does not apply a setting that was edited after the approval', async () => {
   expect([(await servers.restart()).outcome, servers.changes]).toEqual(['blocked', whole.slice(0, 2)]);
 });
 
-it.each([...Array(15).keys()])(
+// A commit test, and then for each server its stop, its start, two waits and a commit test.
+it.each([...Array(16).keys()])(
   'ends at a failure after %i calls, and a second run restarts only the rest',
   async (calls) => {
     const servers = new Servers();
     servers.callsLeft = calls;
-    expect([(await servers.restart()).outcome, servers.callsLeft]).toEqual(['failed', -1]);
+    expect((await servers.restart()).outcome).toBe('failed');
     expect([(await servers.restart()).outcome, servers.changes]).toEqual(['verified', whole]);
   },
 );
@@ -193,7 +217,7 @@ it('ends if a restarted server stops serving, and then only waits for its proces
     'failed',
     'failed',
   ]);
-  expect([servers.changes, servers.callsLeft]).toEqual([whole.slice(0, 2), 15]);
+  expect([servers.changes, servers.callsLeft]).toEqual([whole.slice(0, 2), 14]);
 });
 
 it('checks again after a slow answer', async () => {
@@ -210,7 +234,7 @@ it('checks again after a slow answer', async () => {
 
 it('restarts a server again that was edited after an interrupted run', async () => {
   const servers = new Servers();
-  servers.callsLeft = 5;
+  servers.callsLeft = 6;
   await servers.restart();
   servers.pendingChanges = (id) => (id === 1 ? ['tickTime'] : []);
   await servers.restart();
@@ -229,7 +253,7 @@ it.each([
 it('waits for the restarted server, and then for the others', async () => {
   const servers = new Servers();
   await servers.restart();
-  expect(servers.waits.filter(Boolean)).toEqual(['1', '23', '3', '12', '2', '13']);
+  expect(servers.waits.filter(Boolean)).toEqual([...'123312213']);
 });
 
 it('stops no further server after an interruption during a check', async () => {
@@ -241,3 +265,113 @@ it('stops no further server after an interruption during a check', async () => {
   const { outcome } = await servers.restart({ signal: interruption.signal });
   expect([outcome, servers.changes]).toEqual(['interrupted', whole.slice(0, 2)]);
 });
+
+it.each(['script', 'kubernetes'] as const)(
+  'with %s, starts the server that is stopped at an interruption',
+  async (supervisor) => {
+    const servers = new Servers();
+    const interruption = new AbortController();
+    servers.sketchOf = (id) => ({ site: { ...sampleMember(id).site, supervisor } });
+    servers.onChange = (change) => change === 'stop 3' && interruption.abort();
+    const { outcome, texts } = await servers.restart({ signal: interruption.signal });
+    expect([outcome, servers.changes]).toEqual(['interrupted', whole.slice(0, 4)]);
+    expect(String(texts)).not.toContain('may be stopped');
+    expect([(await servers.restart()).outcome, servers.changes]).toEqual(['verified', whole]);
+  },
+);
+
+it('stops nothing after an interruption during the commit test', async () => {
+  const servers = new Servers();
+  const interruption = new AbortController();
+  const testCommit = async () => {
+    interruption.abort();
+    return null;
+  };
+  await servers.restart({ signal: interruption.signal, testCommit });
+  expect(servers.changes).toEqual([]);
+});
+
+it('tests before each stop that the server can be started', async () => {
+  const servers = new Servers();
+  const checkStarts = async () => (servers.changes.length > 0 ? ['The unit is masked.'] : []);
+  expect([(await servers.restart({ checkStarts })).outcome, servers.changes]).toEqual([
+    'blocked',
+    whole.slice(0, 2),
+  ]);
+});
+
+it('shows the release and Java before and after, and fails if the check predicted others', async () => {
+  const servers = new Servers();
+  servers.newRelease = '3.8.4';
+  const { outcome, texts } = await servers.restart();
+  expect([outcome, servers.changes]).toEqual(['failed', whole.slice(0, 2)]);
+  expect(String(texts)).toContain('zk-1 runs ZooKeeper 3.8.4, but the check predicted 3.9.4');
+  servers.newRelease = '3.9.4';
+  expect(String((await servers.restart()).texts)).toContain(
+    'zk-3: ZooKeeper 3.8.4 → 3.9.4, Java 17.0.9 (unchanged).',
+  );
+  expect(servers.changes).toEqual([...whole.slice(0, 2), ...whole]);
+});
+
+it('names the dependent units in its plan', async () => {
+  const servers = new Servers();
+  servers.sketchOf = (id) => ({
+    site: { ...sampleMember(id).site, supervisor: 'systemd', dependentUnits: ['kafka.service'] },
+  });
+  expect(String((await servers.restart({ isDryRun: true })).texts)).toMatch(/On zk-2.*kafka\.service/);
+});
+
+const stopsIn = ({ changes }: Servers) => changes.flatMap((it) => /stop (\d)/.exec(it)?.[1] ?? []).join('');
+
+it.each<[RestartSelection, string, string]>([
+  [{ only: ['2', 'zk-3'] }, 'verified', '32'],
+  [{ onlyPending: true }, 'verified', '12'],
+  [{ only: ['1', '3'], onlyPending: true }, 'verified', '1'],
+  [{ only: ['3'], onlyPending: true }, 'verified', ''],
+  [{ without: [1] }, 'verified', '32'],
+  [{ only: ['1'], without: [1] }, 'blocked', ''],
+  [{ only: ['1', 'zk-9'] }, 'blocked', ''],
+  [{ without: [9] }, 'blocked', ''],
+])('with the selection %j, is %s after restarting "%s"', async (selection, outcome, stops) => {
+  const servers = new Servers();
+  servers.pendingChanges = (id) => (id === 3 || servers.changes.includes(`start ${id}`) ? [] : ['tickTime']);
+  expect([(await servers.restart({ selection })).outcome, stopsIn(servers)]).toEqual([outcome, stops]);
+});
+
+it.each<RestartSelection>([{ only: ['1'] }, { without: [3] }])(
+  'with %j, still checks every serving voter',
+  async (selection) => {
+    const servers = new Servers();
+    servers.obstaclesOf = (id) => (id === 3 ? [obstacle] : []);
+    const { outcome, without } = await servers.restart({ selection });
+    expect([outcome, without, servers.changes]).toEqual(['blocked', undefined, []]);
+  },
+);
+
+it('does not count a restart that belongs to another choice of servers', async () => {
+  const servers = new Servers();
+  servers.callsLeft = 6;
+  await servers.restart();
+  await servers.restart({ selection: { only: ['1'] } });
+  expect(stopsIn(servers)).toBe('11');
+});
+
+it.each<Sketch>([{ state: 'stopped' }, { state: 'unknown' }, { state: 'running' }, { role: 'observer' }])(
+  'offers to continue without a server that is %j, unless the others need it',
+  async (sketch) => {
+    const servers = new Servers();
+    servers.ids = [1, 2, 3, 4, 5];
+    servers.sketchOf = (id) => (id === 4 ? sketch : {});
+    servers.obstaclesOf = () => [obstacle];
+    const selection = { without: [4] };
+    expect(String((await servers.restart()).texts)).not.toContain('--without');
+    expect((await servers.restart({ selection })).outcome).toBe('blocked');
+    servers.obstaclesOf = (id) => (id === 4 ? [obstacle] : []);
+    expect([String((await servers.restart()).texts), servers.changes]).toEqual([
+      expect.stringContaining('`--without 4`'),
+      [],
+    ]);
+    expect([(await servers.restart({ selection })).outcome, stopsIn(servers)]).toEqual(['verified', '1352']);
+    expect(servers.waits.join()).not.toContain('4');
+  },
+);

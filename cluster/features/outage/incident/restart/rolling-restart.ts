@@ -1,9 +1,9 @@
 /** Restarts the servers of an ensemble one at a time. It checks all of them before each stop, and changes no data. */
 import type { Outcome } from '../../../../api/errors.ts';
-import type { RunEnding } from '../../../../api/incidents.ts';
-import type { RestartCheck } from '../../../../api/restart-check.ts';
+import type { RestartSelection, RunEnding } from '../../../../api/incidents.ts';
+import type { CheckedServer, RestartCheck } from '../../../../api/restart-check.ts';
 import { assert } from '../../../../base/assert.ts';
-import type { DisplayText } from '../../../../i18n/message.ts';
+import { type DisplayText, joinText } from '../../../../i18n/message.ts';
 import { incidentMessages } from '../../../../i18n/messages/incident.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
 import { type Action, act } from '../../repair-plan/actions.ts';
@@ -12,8 +12,13 @@ import type { PlanContext } from '../../repair-plan/plan.ts';
 import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/predicates.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import { startDifferences } from '../../repair-plan/start-check.ts';
+import { dependentUnitTexts } from '../../repair-plan/steps/supervisors.ts';
+import type { RunnerEnvironment } from '../../runner/environment.ts';
 import type { RunResult } from '../../runner/run-phases.ts';
+import type { DeferredInterruption } from '../deferred-interruption.ts';
 import type { Incident } from '../incident-folder.ts';
+import { type readVersions, unexpectedVersions, versionsText } from './releases.ts';
+import { idsToLeaveOut, isLeftOut, isSelected, selectionError } from './selection.ts';
 
 export interface CheckedEnsemble {
   readonly check: RestartCheck;
@@ -22,11 +27,19 @@ export interface CheckedEnsemble {
   readonly processes: ReadonlyMap<string, string>;
 }
 
+/** No step begins after `signal`. */
+type RunControl = Pick<RunnerEnvironment, 'signal' | 'onDone'>;
+
 export interface RestartEnvironment {
   readonly incident: Incident;
   readonly signal: AbortSignal;
   readonly isDryRun: boolean;
-  check(): Outcome<CheckedEnsemble>;
+  readonly interruption: DeferredInterruption;
+  readonly selection: RestartSelection;
+  /** It does not contact the hosts with these names, whose servers are then unknown. */
+  check(skipped: readonly string[]): Outcome<CheckedEnsemble>;
+  /** According to the last check. */
+  versionsOf(name: string): ReturnType<typeof readVersions>;
   /** Why Muster could not carry out these stops and starts, such as a missing permission. */
   checkStarts(actions: readonly Action[]): Promise<readonly DisplayText[]>;
   show(check: RestartCheck): void;
@@ -35,7 +48,7 @@ export interface RestartEnvironment {
   /** Whether a person accepts the obstacles that this id stands for. */
   accept(id: string): Promise<boolean>;
   approve(text: DisplayText, actions: readonly Action[], context: PlanContext): Promise<boolean>;
-  run(actions: readonly Action[], context: PlanContext): Promise<RunResult>;
+  run(actions: readonly Action[], context: PlanContext, control: RunControl): Promise<RunResult>;
   /** Opens and closes a session on that server. Returns the reason of a failure, or null. */
   testCommit(member: Member): Promise<DisplayText | null>;
 }
@@ -43,6 +56,8 @@ export interface RestartEnvironment {
 export interface RestartEnd extends RunEnding {
   readonly confirm?: string;
 }
+
+type RestartState = NonNullable<Incident['state']['restart']>;
 
 /** If a person takes longer to answer, the servers are checked again. */
 const answerMsMax = 10_000;
@@ -52,12 +67,16 @@ const end = (outcome: RunEnding['outcome'], ...texts: readonly DisplayText[]): R
   texts,
 });
 const startOf = (member: Member) => [...act('start', [member]), ...act('wait', [member])];
+const restartOf = (member: Member) => [...act('stop', [member]), ...startOf(member)];
 const namesOf = (members: readonly Member[]) => members.map(({ site }) => site.name).join(', ');
 
 export class RollingRestart {
   readonly #environment: RestartEnvironment;
   /** The pending changes and the obstacles that were shown with the approved plan. */
   #approved: readonly string[] | null = null;
+  /** The hosts that are left out and did not answer. Each later check would wait for them again. */
+  #unreachable: readonly string[] = [];
+  #hasReviewedDone = false;
 
   constructor(environment: RestartEnvironment) {
     this.#environment = environment;
@@ -85,67 +104,151 @@ export class RollingRestart {
 
   #describeState(): readonly DisplayText[] {
     const { done, current } = this.#state;
-    if (done.length === 0 && current === null) return [messages.noneStopped];
+    const hasStopped =
+      done.length > 0 || current !== null || this.#environment.incident.progress.value.hasChanges;
+    if (!hasStopped) return [messages.noneStopped];
     return [
       ...(done.length === 0 ? [] : [messages.alreadyDone({ servers: done.join(', ') })]),
+      ...this.#describeVersions(),
       ...(current === null || current.hasReturned ? [] : [messages.mayBeStopped({ server: current.name })]),
     ];
   }
 
-  #save(changes: Partial<NonNullable<Incident['state']['restart']>>): void {
+  #describeVersions(): readonly DisplayText[] {
+    const { done, versions = {} } = this.#state;
+    return Object.entries(versions).flatMap(([name, { before, after }]) =>
+      after !== undefined && done.includes(name) ? versionsText(name, before, after) : [],
+    );
+  }
+
+  #saveVersions(name: string, versions: NonNullable<RestartState['versions']>[string]): void {
+    this.#save({ versions: { ...this.#state.versions, [name]: versions } });
+  }
+
+  #saveReturn(hasReturned: boolean): void {
+    const { current } = this.#state;
+    this.#save({ current: current && { ...current, hasReturned } });
+  }
+
+  #save(changes: Partial<RestartState>): void {
     this.#environment.incident.update({ restart: { ...this.#state, ...changes } });
   }
 
   /** Returns null if another round must follow. */
   async #round(isFirst: boolean): Promise<RestartEnd | null> {
-    const checked = await this.#environment.check();
-    if (this.#environment.signal.aborted) return null;
+    const { selection, signal, show } = this.#environment;
+    const checked = await this.#environment.check(this.#unreachable);
+    if (signal.aborted) return null;
     if (!checked.ok) return end('failed', checked.error.what, checked.error.todo);
     const { check, context } = checked.value;
-    const current = context.members.find(({ site }) => site.name === this.#state.current?.name);
+    const error = isFirst ? selectionError(selection, context.members) : null;
+    if (error !== null) return end('blocked', error);
+    const current = context.members.find(
+      (member) => member.site.name === this.#state.current?.name && !isLeftOut(member, selection),
+    );
     if (current !== undefined && !isServing(current)) {
-      this.#environment.show(check);
+      show(check);
+      this.#saveReturn(false);
       return isFirst
-        ? this.#resume(current, context)
+        ? this.#resume(current, this.#withoutAbsent(context))
         : end('failed', messages.refused({ servers: current.site.name }));
     }
     const failure = current && (await this.#confirmReturn(current, checked.value, isFirst));
     if (failure) return failure;
-    // A server that was edited since an interrupted run needs another restart.
-    const isUpToDate = (name: string) =>
-      check.servers.some((it) => it.name === name && it.pendingChanges.length === 0);
-    if (isFirst) this.#save({ done: this.#state.done.filter(isUpToDate) });
-    return this.#proceed(checked.value);
+    if (!this.#hasReviewedDone) this.#forgetOutdated(check);
+    return this.#proceed(checked.value, current !== undefined && !isFirst);
   }
 
-  async #proceed(checked: CheckedEnsemble): Promise<RestartEnd | null> {
-    const [{ check, context }, { done }] = [checked, this.#state];
-    const remaining = leaderLast(context.members).filter(({ site }) => !done.includes(site.name));
-    const unsafe = check.servers.filter(({ obstacles }) => obstacles.some((it) => !it.isConfirmable));
-    if (unsafe.length > 0 || this.#approved === null) this.#environment.show(check);
-    if (unsafe.length > 0)
-      return end('blocked', messages.refused({ servers: unsafe.map(({ name }) => name).join(', ') }));
+  /** What an interrupted run has restarted does not count after an edit, or for another choice of servers. */
+  #forgetOutdated(check: RestartCheck): void {
+    const { only, onlyPending } = this.#environment.selection;
+    const selection =
+      only || onlyPending ? JSON.stringify([only?.toSorted(), onlyPending === true]) : undefined;
+    const isUpToDate = (name: string) =>
+      check.servers.some((it) => it.name === name && it.pendingChanges.length === 0);
+    const done = selection === this.#state.selection ? this.#state.done.filter(isUpToDate) : [];
+    this.#save({ done, selection });
+    this.#hasReviewedDone = true;
+  }
+
+  /** Null unless a server that counts has an obstacle which nobody can accept. */
+  #refusal({ check, context }: CheckedEnsemble): RestartEnd | null {
+    const { without = [] } = this.#environment.selection;
+    const idsOf = (server: CheckedServer) => idsToLeaveOut(server, context.members);
+    const ignored = check.servers.filter((server) => idsOf(server)?.every((id) => without.includes(id)));
+    this.#unreachable = [
+      ...new Set([...this.#unreachable, ...ignored.flatMap(({ id, name }) => (id === null ? name : []))]),
+    ];
+    const unsafe = check.servers.filter(
+      (server) => !ignored.includes(server) && server.obstacles.some((it) => !it.isConfirmable),
+    );
+    if (unsafe.length === 0) return null;
+    const refused = messages.refused({ servers: unsafe.map(({ name }) => name).join(', ') });
+    // If the quorum needs an absent server, the serving ones are unsafe too.
+    if (unsafe.some((server) => idsOf(server) === null)) return end('blocked', refused);
+    const ids = [...new Set([...without, ...unsafe.flatMap((server) => idsOf(server) ?? [])])];
+    return { ...end('blocked', refused, messages.offerWithout({ ids: ids.join(',') })), without: ids };
+  }
+
+  /** `hasCommitted`: the ensemble has committed a session since this check. */
+  async #proceed(checked: CheckedEnsemble, hasCommitted: boolean): Promise<RestartEnd | null> {
+    const { selection, incident, show, checkStarts } = this.#environment;
+    const { check } = checked;
+    const { done } = this.#state;
+    const refusal = this.#refusal(checked);
+    if (refusal !== null || this.#approved === null) show(check);
+    if (refusal !== null) return refusal;
+    const context = this.#withoutAbsent(checked.context);
+    const remaining = leaderLast(context.members).filter(
+      (member) => isSelected(member, selection, check) && !done.includes(member.site.name),
+    );
     const [next] = remaining;
-    if (next === undefined) return end('verified', messages.done({ servers: done.join(', ') }));
-    const waiting = check.servers.filter(({ name }) => !done.includes(name));
+    if (next === undefined) return this.#conclude(checked.context);
+    const waiting = check.servers.filter(({ name }) => remaining.some(({ site }) => site.name === name));
     const shown = waiting.flatMap(({ name, obstacles, pendingChanges }) =>
       [...obstacles.map(({ what }) => what), ...pendingChanges].map((text) => `${name} ${text}`),
     );
     if (this.#approved === null) {
       const askedAtMs = performance.now();
-      const id = shortId(...this.#environment.incident.state.hosts.toSorted(), ...shown.toSorted());
-      const refusal = await this.#ask(
-        remaining,
-        context,
-        waiting.every(({ safe }) => safe === 'yes') ? null : id,
-      );
-      if (refusal !== null) return refusal;
+      const id = shortId(...incident.state.hosts.toSorted(), ...shown.toSorted());
+      const needsConfirmation = waiting.some(({ safe }) => safe !== 'yes');
+      const declined = await this.#ask(remaining, context, needsConfirmation ? id : null);
+      if (declined !== null) return declined;
       this.#approved = shown;
       if (performance.now() - askedAtMs > answerMsMax) return null;
+    } else {
+      if (shown.some((text) => !this.#approved?.includes(text)))
+        return end('blocked', messages.changedMeanwhile);
+      const obstacles = await checkStarts(restartOf(next));
+      if (obstacles.length > 0) return end('blocked', ...obstacles);
     }
-    if (shown.some((text) => !this.#approved?.includes(text)))
-      return end('blocked', messages.changedMeanwhile);
-    return (await this.#testCommit(next)) ?? this.#restart(next, checked);
+    const failure = hasCommitted ? null : await this.#testCommit(next);
+    return failure ?? this.#restart(next, { ...checked, context }, done.length + remaining.length);
+  }
+
+  /** The majority stays that of the whole server list. */
+  #withoutAbsent(context: PlanContext): PlanContext {
+    const { selection } = this.#environment;
+    return {
+      ...context,
+      members: context.members.filter((it) => isServing(it) || !isLeftOut(it, selection)),
+    };
+  }
+
+  #conclude({ members }: PlanContext): RestartEnd {
+    const { selection } = this.#environment;
+    const { done } = this.#state;
+    if (done.length === 0)
+      return selection.onlyPending
+        ? end('verified', messages.nothingPending)
+        : end('blocked', messages.noneSelected);
+    const servers = done.join(', ');
+    const absent = members.filter((member) => !isServing(member));
+    const verdict =
+      absent.length === 0
+        ? messages.done({ servers })
+        : messages.doneWithout({ servers, absent: namesOf(absent) });
+    return end('verified', ...this.#describeVersions(), verdict);
   }
 
   async #ask(
@@ -154,16 +257,13 @@ export class RollingRestart {
     id: string | null,
   ): Promise<RestartEnd | null> {
     const { incident, accept, report } = this.#environment;
-    const plan = messages.plan({ servers: namesOf(members) });
+    const units = members.flatMap(({ site }) => dependentUnitTexts(site));
+    const plan = joinText([messages.plan({ servers: namesOf(members) }), ...units], ' ');
     if (this.#state.done.length > 0) report(messages.alreadyDone({ servers: this.#state.done.join(', ') }));
     incident.record('plan', { phases: [plan], confirm: id });
     if (id !== null && !(await accept(id)))
       return { ...end('blocked', messages.needsConfirmation({ id })), confirm: id };
-    return this.#approve(
-      plan,
-      members.flatMap((it) => [...act('stop', [it]), ...startOf(it)]),
-      context,
-    );
+    return this.#approve(plan, members.flatMap(restartOf), context);
   }
 
   async #approve(
@@ -178,17 +278,52 @@ export class RollingRestart {
     return (await approve(plan, actions, context)) ? null : end('declined', messages.notApproved);
   }
 
-  async #restart(member: Member, { context, processes }: CheckedEnsemble): Promise<RestartEnd | null> {
+  async #restart(
+    member: Member,
+    { context, processes }: CheckedEnsemble,
+    total: number,
+  ): Promise<RestartEnd | null> {
+    const { signal, report, versionsOf } = this.#environment;
+    if (signal.aborted) return null;
     const { name } = member.site;
-    this.#environment.report(messages.restarting({ server: name }));
+    report(messages.restarting({ server: name, number: this.#state.done.length + 1, total }));
+    const { running, next } = versionsOf(name);
+    this.#saveVersions(name, { before: running, expected: next });
     this.#save({ current: { name, process: processes.get(name) ?? '', hasReturned: false } });
-    const others = context.members.filter((it) => it !== member);
-    // Its data is current, so its start depends on no other server. They may be in an election.
-    return (
-      (await this.#run(act('stop', [member]), context)) ??
-      (await this.#run(startOf(member), { ...context, members: [member] })) ??
-      this.#run(act('wait', others), context)
+    const failure = await this.#withoutInterruption(async () => {
+      let hasStopped = false;
+      const stopFailure = await this.#run(act('stop', [member]), context, {
+        signal,
+        onDone: () => {
+          hasStopped = true;
+        },
+      });
+      // An interrupted stop may have run in part. A start script leaves a running server alone, but a pod's start does not.
+      const needsStart = hasStopped || (signal.aborted && member.site.supervisor !== 'kubernetes');
+      if (stopFailure !== null && !needsStart) return stopFailure;
+      // Its data is current, so its start depends on no other server. They may be in an election.
+      return this.#start(startOf(member), { ...context, members: [member] });
+    });
+    if (failure !== null || signal.aborted) return failure;
+    const others = context.members.filter(
+      (it) => it !== member && !isLeftOut(it, this.#environment.selection),
     );
+    const waits = await Promise.all(others.map((it) => this.#run(act('wait', [it]), context, { signal })));
+    return waits.find((it) => it !== null) ?? null;
+  }
+
+  #withoutInterruption(work: () => Promise<RestartEnd | null>): Promise<RestartEnd | null> {
+    const { interruption, warn } = this.#environment;
+    return interruption.deferDuring(work, () => warn(messages.finishing));
+  }
+
+  async #start(actions: readonly Action[], context: PlanContext): Promise<RestartEnd | null> {
+    const { signal, interruption, warn } = this.#environment;
+    const failure = await this.#run(actions, context, { signal: interruption.signal });
+    if (failure === null) this.#saveReturn(true);
+    // The ending of an interrupted run gives no other reason.
+    else if (signal.aborted) for (const text of failure.texts) warn(text);
+    return failure;
   }
 
   /** Anything beyond a plain start is a repair. */
@@ -199,12 +334,22 @@ export class RollingRestart {
     if (!canJoin) return end('blocked', messages.refused({ servers: member.site.name }));
     const actions = member.state === 'stopped' ? startOf(member) : act('wait', [member]);
     const plan = messages.resume({ server: member.site.name });
-    return (await this.#approve(plan, actions, context)) ?? this.#run(actions, context);
+    const refusal = await this.#approve(plan, actions, context);
+    if (refusal !== null) return refusal;
+    // The operator may have undone the change since the stop.
+    const { name } = member.site;
+    const { before = {} } = this.#state.versions?.[name] ?? {};
+    this.#saveVersions(name, { before, expected: this.#environment.versionsOf(name).next });
+    return this.#withoutInterruption(() => this.#start(actions, context));
   }
 
-  async #run(actions: readonly Action[], context: PlanContext): Promise<RestartEnd | null> {
+  async #run(
+    actions: readonly Action[],
+    context: PlanContext,
+    control: RunControl,
+  ): Promise<RestartEnd | null> {
     this.#environment.incident.progress.update({ hasChanges: true });
-    const result = await this.#environment.run(actions, context);
+    const result = await this.#environment.run(actions, context, control);
     return result.outcome === 'done'
       ? null
       : result.outcome === 'failed'
@@ -217,14 +362,24 @@ export class RollingRestart {
     { processes }: CheckedEnsemble,
     isFirst: boolean,
   ): Promise<RestartEnd | null> {
-    const [{ report }, { name }] = [this.#environment, member.site];
+    const { report, versionsOf } = this.#environment;
+    const { name } = member.site;
     const { process = '' } = this.#state.current ?? {};
     if (processes.get(name) === process) {
       this.#save({ current: null });
       // An earlier run may have ended before the stop.
       return isFirst ? null : end('failed', messages.sameProcess({ server: name }));
     }
-    this.#save({ current: { name, process, hasReturned: true } });
+    this.#saveReturn(true);
+    const { before = {}, expected = {} } = this.#state.versions?.[name] ?? {};
+    const after = versionsOf(name).running;
+    this.#saveVersions(name, { before, expected, after });
+    const unexpected = unexpectedVersions(name, expected, after);
+    if (unexpected.length > 0) {
+      // The next run restarts this server again.
+      this.#save({ current: null });
+      return end('failed', ...unexpected, versionsText(name, before, after));
+    }
     const differences = startDifferences(member.site);
     if (differences.some(({ losesSecurity }) => losesSecurity))
       return end('failed', ...differences.map(({ text }) => text));

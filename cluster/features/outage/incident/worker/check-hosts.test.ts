@@ -8,10 +8,9 @@ import { examinePaths } from '../../diagnosis/worker/diagnose.ts';
 import type { Host } from '../../hosts/host.ts';
 import { stepsWithoutFault } from '../next-steps.ts';
 import { readLastCheck } from '../restart/last-check.ts';
+import { type Files, soundFiles } from '../testing/sound-server.ts';
 import { checkHosts } from './check-hosts.ts';
-import { filesOf } from './sample-incident.ts';
 
-type Files = Record<string, string | Uint8Array>;
 type Change = (files: Files) => unknown;
 
 const certificate =
@@ -40,37 +39,6 @@ const edit = (...lines: string[]) => all(append('conf/zoo.cfg', lines), facts('e
 const expiresIn = (days: number) =>
   facts(`quorumCertificates=${certificate}`, `time=${new Date(expiryMs - days * 86_400_000).toISOString()}`);
 const corruptLog: Change = (files) => (files['data/version-2/log.100000001'] as Buffer).write('?', 4_000);
-
-/** The collection of a sound server. Server 3 is the leader. */
-function soundFiles(id: number): Files {
-  const entries = Object.entries(
-    filesOf({ id, writes: 120, damaged: null, role: id === 3 ? 'LEADING' : 'FOLLOWING' }),
-  );
-  const files = Object.fromEntries(
-    entries.map(([name, it]) => [name, it instanceof Uint8Array ? it : `${it.join('\n')}\n`]),
-  );
-  const running = [
-    'initLimit=10',
-    'dataDir=/var/lib/zookeeper/version-2',
-    'dataLogDir=/var/lib/zookeeper/version-2',
-    ...list(1, 2, 3),
-  ];
-  all(
-    replace('result.txt', /stopped/, 'running'),
-    append('conf/zoo.cfg', ['autopurge.purgeInterval=1']),
-    facts('pid=7', 'startedAt=1', 'startChecked=yes', 'zxidBefore=0x100000078', 'jvmFlags=-Xmx96m'),
-    facts(
-      'ownPorts=2181 3888 8080',
-      'listeningPorts=2181 3888 8080 9090',
-      `runningSettings=${running.join('\t')}`,
-    ),
-    write(
-      'srvr.txt',
-      `Zookeeper version: 3.9.4-a\nZxid: 0x100000078\nMode: ${id === 3 ? 'leader' : 'follower'}\n`,
-    ),
-  )(files);
-  return files;
-}
 
 async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) {
   const extents: (number | undefined)[] = [];

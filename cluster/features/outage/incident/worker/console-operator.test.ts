@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../../../control/supervisor/testing/temporar
 import { skipDelays } from '../../runner/testing/simulated-run.ts';
 import { Progress } from '../progress.ts';
 import { consoleOperator } from './console-operator.ts';
-import type { SessionOperator } from './run-on-hosts.ts';
+import type { SessionOperator } from './session.ts';
 
 it.each<[string, (operator: SessionOperator) => Promise<unknown>, unknown]>([
   ['stop', (it) => it.approve({ name: 'stop', text: '' }, []), 'ticked'],

@@ -6,7 +6,7 @@ import { type JobReplies, replyName } from '../../../../control/jobs/jobs.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { incidentReply } from '../jobs.ts';
 import type { Progress } from '../progress.ts';
-import type { SessionOperator } from './run-on-hosts.ts';
+import type { SessionOperator } from './session.ts';
 
 /** After this time the evidence is old, so the run ends and releases its servers. */
 const answerMinutesMax = 60;

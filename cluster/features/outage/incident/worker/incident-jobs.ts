@@ -19,8 +19,9 @@ import { consoleOperator } from './console-operator.ts';
 import { examineFiles } from './examine-files.ts';
 import { rehearsePlan } from './rehearse-plan.ts';
 import { restartSources } from './restart-sources.ts';
-import { recoverSources, type Session } from './run-on-hosts.ts';
+import { recoverSources } from './run-on-hosts.ts';
 import { fillSample } from './sample-incident.ts';
+import type { Session } from './session.ts';
 
 type Run = typeof incidentJobs.runIncident;
 type Compare = typeof incidentJobs.compareIncident;
@@ -37,7 +38,9 @@ export function runIncidentJob(
     const incident = opened.value;
     const interruption = new AbortController();
     replies.on(replyName, (reply) => reply === 'interrupt' && interruption.abort());
-    process.once('exit', () => interruption.abort());
+    const interrupt = () => interruption.abort();
+    // A service manager sends SIGTERM to every process of the console.
+    process.once('exit', interrupt).once('SIGTERM', interrupt);
     await reportProgress({ done: 0, total: 0 });
     const session = {
       incident,
@@ -47,7 +50,10 @@ export function runIncidentJob(
       isDryRun: false,
       choices: {},
     };
-    const ended = await runTask(task, session, replies).finally(() => incident.release());
+    const ended = await runTask(task, session, replies).finally(() => {
+      process.off('exit', interrupt).off('SIGTERM', interrupt);
+      incident.release();
+    });
     return ended.ok ? ok(null) : ended;
   });
 }
@@ -75,7 +81,8 @@ async function runTask(
         {
           sources,
           sudo,
-          onlyChecks: task.purpose === 'check',
+          purpose: task.purpose,
+          selection: task.selection ?? {},
           accept: async () =>
             (await operator.approve({ name: 'stop', text: restartMessages.accept }, [])) === true,
         },

@@ -9,12 +9,14 @@ import { apiFailure } from '../../../../control/console-server/failures.ts';
 import { restoreMessages } from '../../../../i18n/envelope.ts';
 import { incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
 import { rehearsalErrors } from '../../../../i18n/messages/rehearsal.en.ts';
+import { DeferredInterruption } from '../deferred-interruption.ts';
 import { decisionsOf } from '../examination.ts';
 import { Incident } from '../incident-folder.ts';
 import type { RehearsalEnsemble } from '../jobs.ts';
 import type { Progress } from '../progress.ts';
 import { memberHost } from './member-host.ts';
-import { hostOptions, runOnHosts, type Session, type SessionEnd } from './run-on-hosts.ts';
+import { runOnHosts } from './run-on-hosts.ts';
+import { hostOptions, type Session, type SessionEnd } from './session.ts';
 
 const startSecondsMax = 120;
 
@@ -61,11 +63,12 @@ async function rehearse(
     needsAllData: true,
     choices: { survivor, verify, without, isOneEnsemble: true },
   };
-  const options = hostOptions(session, false);
+  const interruption = new DeferredInterruption(session.signal);
+  const options = { ...hostOptions(session, false), signal: interruption.signal };
   const hosts = servers.flatMap(({ member }) =>
     without.includes(member) ? [] : memberHost(member, dataFolder, client, options),
   );
-  const ending = await runOnHosts(session, hosts);
+  const ending = { ...(await runOnHosts(session, { hosts, interruption })), paused: [] };
   if (ending.outcome === 'verified' && !progress.value.hasChanges) progress.notify(messages.notReproduced);
   else if (
     real.plan?.kind === 'repair' &&
