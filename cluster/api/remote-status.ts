@@ -120,6 +120,8 @@ export const remoteHealth = z.object({
   tolerance: z.number().nullable(),
   /** When the level was first observed. All levels of one outage have the time of its first failed probe. */
   sinceMs: z.number(),
+  /** The last observed change of the health, of a role or of a process. Absent if there has been none. */
+  changedAtMs: z.number().optional(),
   /** `outdated`: no recent poll has ended, as after system sleep. `offline`: the network or the SSH tunnel is down. */
   unknownReason: z.enum(['outdated', 'offline']).optional(),
 });

@@ -43,5 +43,9 @@ it.skipIf(!hasChromium || isZooKeeperMissing)(
     await page.getByText('Every server is serving, and the ensemble commits').waitFor(slowStep);
     await page.getByRole('button', { name: /Read-only/ }).waitFor();
     expect(readPids().filter((pid) => pids.includes(pid))).toEqual([]);
+
+    process.kill(Number(readPids()[0]), 'SIGKILL');
+    await page.getByText('has changed since this check').waitFor(slowStep);
+    expect(await page.getByRole('list', { name: 'Safe to restart?' }).textContent()).not.toContain('Yes');
   },
 );

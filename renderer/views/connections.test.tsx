@@ -46,6 +46,34 @@ describe('remote ensemble', () => {
     expect(screen.getByText('Transaction log is not available for this ensemble')).toBeDefined();
   });
 
+  it('restarts only the chosen servers', async () => {
+    const servers = [1, 2].map((id) => ({
+      name: `zk-${id}`,
+      id,
+      mode: 'follower',
+      safe: 'yes',
+      obstacles: [],
+      pendingChanges: [],
+    }));
+    const hosts = ['ssh://zk-1', 'ssh://zk-2'];
+    scripted.server.responses
+      .set('connection.list', [{ ...sampleRemote().connection, hosts, address: '', isAsked: true }])
+      .set('incident.readRestart', {
+        check: { checkedAtMs: 1, isSafe: true, servers, risks: [] },
+        incident: null,
+      })
+      .set('incident.restart', { id: 'a' });
+    await enter('#/overview');
+    await scripted.advance(0);
+    fireEvent.click(screen.getByRole('checkbox', { name: /Include in the restart.*zk-1/ }));
+    fireEvent.click(screen.getByRole('checkbox', { name: /pending changes/ }));
+    fireEvent.click(screen.getByRole('button', { name: 'Rolling restart…' }));
+    await scripted.advance(0);
+    expect(sent('incident.restart')).toMatchObject([
+      { input: { sources: hosts, selection: { only: ['zk-2'], onlyPending: true } } },
+    ]);
+  });
+
   it('shows the environment and the status of each server', async () => {
     await enter('#/overview');
     const [top] = screen.getAllByRole('banner');

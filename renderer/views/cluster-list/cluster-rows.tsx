@@ -4,11 +4,13 @@ import type { ReactNode } from 'react';
 import type { MonitoredCluster } from '../../../cluster/api/connections.ts';
 import type { IncidentSummary } from '../../../cluster/api/incidents.ts';
 import type { RunningInstance } from '../../../cluster/api/instances.ts';
+import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Tag } from '../../ui/tag.tsx';
 import { EnvironmentTag } from '../connections/environment-tag.tsx';
+import { isOutdated } from '../connections/outdated-check.ts';
 import { RemoteHealthLabel } from '../connections/remote-health-summary.tsx';
 import type { SavedConnection } from '../connections/use-connections.ts';
 import { useConnections } from '../connections/use-connections.ts';
@@ -61,6 +63,7 @@ export function ConnectionRow({
         ) : (
           <Tag tone="idle">{t(address === null ? 'clusters.notMonitored' : 'health.unknown')}</Tag>
         )}
+        {check && <RestartWarning servers={check.servers} />}
         {address === null && startProblem && (
           <p className="max-w-64 text-xs text-bad">
             <ServerText text={startProblem} />
@@ -71,7 +74,9 @@ export function ConnectionRow({
         {status?.checkedAtMs ? ageOf(status.checkedAtMs) : t('common.unknown')}
         {check && (
           <p className="text-xs text-ink-2">
-            {t('clusters.restartCheck', { age: ageOf(check.checkedAtMs) })}
+            {isOutdated(check, status?.health)
+              ? t('clusters.checkOutdated')
+              : t('clusters.restartCheck', { age: ageOf(check.checkedAtMs) })}
           </p>
         )}
       </td>
@@ -84,6 +89,18 @@ export function ConnectionRow({
         <ConnectionActions connection={connection} />
       </td>
     </tr>
+  );
+}
+
+/** A later change of the health does not correct a file, so this stays until the next check. */
+function RestartWarning({ servers }: Pick<RestartCheck, 'servers'>) {
+  const t = useIncidentTranslate();
+  if (servers.every(({ safe }) => safe === 'yes')) return null;
+  const isUnsafe = servers.some(({ safe }) => safe === 'no');
+  return (
+    <p className="mt-1">
+      <Tag tone={isUnsafe ? 'bad' : 'warn'}>{t(isUnsafe ? 'clusters.unsafe' : 'clusters.safetyUnknown')}</Tag>
+    </p>
   );
 }
 

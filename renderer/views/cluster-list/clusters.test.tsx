@@ -83,3 +83,15 @@ it('tests changed hosts, and saves one that fails only at the second request', a
   await click('Save anyway');
   expect(sent('connection.save')).toMatchObject([{ input: { connection: { hosts: ['ssh://zk3'] } } }]);
 });
+
+it('shows a "no" of the last restart check, also after the health has changed', async () => {
+  const server = { name: 'zk-1', id: 1, mode: 'leader', safe: 'no', obstacles: [], pendingChanges: [] };
+  const check = { checkedAtMs: noon - 60_000, isSafe: false, servers: [server], risks: [] };
+  const changed = { ...health, changedAtMs: noon - 1_000 };
+  scripted.server.responses
+    .set('connection.list', [{ ...connection, hosts: ['ssh://zk-1'], address: '', isAsked: false }])
+    .set('connection.health', [{ ...connection, address: '', checkedAtMs: noon, health: changed }])
+    .set('incident.readRestart', { check, incident: null });
+  await open('#/clusters');
+  expect(screen.getByRole('main').textContent).toMatch(/Not safe to restart.*Restart check: out of date/);
+});

@@ -1,12 +1,13 @@
 /** The check before a restart and the rolling restart, on the Overview of a connection with hosts. */
 import { useState } from 'react';
 import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
-import type { IncidentQuestion } from '../../../cluster/api/incidents.ts';
+import type { IncidentQuestion, RestartSelection } from '../../../cluster/api/incidents.ts';
 import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { BlockedProvider } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';
@@ -21,6 +22,7 @@ import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { useQuery } from '../use-query.ts';
+import { isOutdated } from './outdated-check.ts';
 import { useFormatMode } from './server-state.tsx';
 
 const verdicts = {
@@ -39,11 +41,21 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
     { sources },
     { everyMs: 2_000, isEnabled: sources.length > 0 },
   );
+  const [excluded, setExcluded] = useState<readonly string[]>([]);
+  const [onlyPending, setOnlyPending] = useState(false);
   if (sources.length === 0) return null;
   const { check, incident } = query.last?.value ?? {};
   const isBusy = state.kind === 'running' || (incident?.run ?? 'none') !== 'none';
-  const start = (onlyChecks: boolean) =>
-    void send({ key: readTerminalKey(), sources, sudo, connection, onlyChecks }).then(refetch);
+  const names = check?.servers.map(({ name }) => name) ?? [];
+  const chosen = names.filter((name) => !excluded.includes(name));
+  const isNoneChosen = names.length > 0 && chosen.length === 0;
+  const request = { sources, sudo, connection };
+  const start = (onlyChecks: boolean, selection?: RestartSelection) =>
+    void send({ ...request, key: readTerminalKey(), onlyChecks, selection }).then(refetch);
+  const restart = (without?: number[]) =>
+    start(false, { only: chosen.length < names.length ? chosen : undefined, onlyPending, without });
+  const isVoid = check != null && isOutdated(check, remote.health);
+  const without = incident?.progress.ending?.without;
   return (
     <Panel
       title={t('restart.title')}
@@ -52,7 +64,7 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
           <Button disabled={isBusy} onClick={() => start(true)}>
             {t('restart.check')}
           </Button>
-          <Button disabled={isBusy} onClick={() => start(false)}>
+          <Button disabled={isBusy || isNoneChosen} onClick={() => restart()}>
             {t('restart.begin')}
           </Button>
         </div>
@@ -67,8 +79,28 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
           </p>
         )}
         <p className="text-xs text-ink-2">{t('restart.help')}</p>
-        {check && <Verdicts servers={check.servers} />}
+        {isVoid && !isBusy && (
+          <p role="status" className="font-medium text-warn">
+            {t('restart.outdated')}
+          </p>
+        )}
+        {check && (
+          <Verdicts servers={check.servers} isVoid={isVoid} choice={{ excluded, setExcluded, isBusy }} />
+        )}
+        <Checkbox
+          label={t('restart.onlyPending')}
+          checked={onlyPending}
+          disabled={isBusy}
+          onChange={setOnlyPending}
+        />
         {incident && <Run incident={incident} />}
+        {without && !isBusy && (
+          <div>
+            <Button disabled={isNoneChosen} onClick={() => restart(without)}>
+              {t('restart.without', { ids: without.join(', ') })}
+            </Button>
+          </div>
+        )}
         {query.kind === 'failed' && <FailureText failure={query.failure} />}
         <CommandError state={state} />
         {check && check.risks.length > 0 && <Risks risks={check.risks} />}
@@ -92,7 +124,17 @@ function Run({ incident }: IncidentProps) {
   );
 }
 
-function Verdicts({ servers }: Pick<RestartCheck, 'servers'>) {
+interface VerdictsProps extends Pick<RestartCheck, 'servers'> {
+  readonly isVoid: boolean;
+  readonly choice: {
+    /** The names of the servers that a restart leaves alone. */
+    readonly excluded: readonly string[];
+    readonly setExcluded: (names: readonly string[]) => void;
+    readonly isBusy: boolean;
+  };
+}
+
+function Verdicts({ servers, isVoid, choice: { excluded, setExcluded, isBusy } }: VerdictsProps) {
   const formatMode = useFormatMode();
   const t = useIncidentTranslate();
   return (
@@ -100,10 +142,29 @@ function Verdicts({ servers }: Pick<RestartCheck, 'servers'>) {
       {servers.map(({ name, id, mode, safe, obstacles, pendingChanges }) => (
         <li key={`${name} ${id}`} className="flex flex-col gap-1 border-t border-line py-2">
           <p className="flex flex-wrap items-center gap-x-2">
-            <Tag tone={verdicts[safe][0]}>{t(verdicts[safe][1])}</Tag>
+            {isVoid ? (
+              <Tag tone="idle">{t('restart.void')}</Tag>
+            ) : (
+              <Tag tone={verdicts[safe][0]}>{t(verdicts[safe][1])}</Tag>
+            )}
             <span className="font-medium break-all">{name}</span>
             {id !== null && <span className="text-ink-2">{t('restart.server', { id })}</span>}
-            {mode !== null && <span className="text-ink-2">{formatMode(mode)}</span>}
+            {mode !== null && !isVoid && <span className="text-ink-2">{formatMode(mode)}</span>}
+            <span className="ml-auto text-ink-2">
+              <Checkbox
+                label={
+                  <>
+                    {t('restart.include')}
+                    <span className="sr-only">: {name}</span>
+                  </>
+                }
+                checked={!excluded.includes(name)}
+                disabled={isBusy}
+                onChange={(isChosen) =>
+                  setExcluded(isChosen ? excluded.filter((it) => it !== name) : [...excluded, name])
+                }
+              />
+            </span>
           </p>
           <Texts texts={obstacles.map(({ what }) => what)} />
           <Texts texts={pendingChanges} className="text-xs text-ink-2" />

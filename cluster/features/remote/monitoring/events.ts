@@ -16,6 +16,10 @@ export interface Observation {
 /** After a longer pause between polls, events state the period in which they happened. */
 const pauseMsMin = 15_000;
 
+/** The first poll reports the health as an event. Servers that are all serving then show no change. */
+export const isChange = ({ kind, level, facts }: NewEvent): boolean =>
+  kind !== 'healthChanged' || level !== 'info' || facts['before'] !== null;
+
 export class EventDetector {
   #before: Observation | null = null;
   /** The last known leader. Fields are null if the polled servers did not reveal them. */

@@ -65,6 +65,19 @@ describe('health', () => {
     expect((await poll()).health).toMatchObject({ level: 'noQuorum', sinceMs: 60_000 });
   });
 
+  it('has the time of the last change, also if its level stays the same', async () => {
+    vi.useFakeTimers({ toFake: ['Date'], now: 1_000 });
+    onTestFinished(() => void vi.useRealTimers());
+    const { server, poll } = await monitorOf(three);
+    expect((await poll()).health.changedAtMs).toBeUndefined();
+    vi.setSystemTime(3_000);
+    server(1).responses = { srvr: srvrText('follower') };
+    server(2).responses = { srvr: srvrText('leader') };
+    await poll();
+    vi.setSystemTime(5_000);
+    expect((await poll()).health).toMatchObject({ level: 'healthy', changedAtMs: 3_000 });
+  });
+
   it('does not count an observer as a voter', async () => {
     const { server, poll } = await monitorOf([...three, 'observer']);
     await server(4).stop();

@@ -10,7 +10,7 @@ import { MetricHistory } from '../../metrics/history.ts';
 import type { ConnectionTarget } from '../connection-target.ts';
 import type { ServerPoller } from '../server-poller.ts';
 import { epochOf, servingStats } from '../server-stats.ts';
-import { EventDetector } from './events.ts';
+import { EventDetector, isChange } from './events.ts';
 import { diagnose, recentMinutes } from './findings.ts';
 import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
@@ -102,13 +102,16 @@ export class EnsembleMonitor {
     const health = this.network?.isDown(servers, atMs)
       ? this.#unknown('offline')
       : assessHealth({ ...this.matched, votersSeen: this.#votersSeen, haveTreesDiverged });
+    const events = this.#detector.next({ servers, health, atMs });
     const { level, sinceMs } = this.#health;
+    const changedAtMs = events.some(isChange) ? atMs : this.#health.changedAtMs;
     const isContinued = health.level === level || (isOutage(health.level) && isOutage(level));
     this.#health = {
       ...health,
+      ...(changedAtMs !== undefined && { changedAtMs }),
       sinceMs: isContinued ? sinceMs : Math.max(...servers.map((it) => it.atMs ?? atMs)),
     };
-    for (const event of this.#detector.next({ servers, health, atMs })) this.timeline.add(event);
+    for (const event of events) this.timeline.add(event);
     // Faster polling does not add samples. The margin allows for varying response times.
     if (this.#updatedMs - this.#sampledMs < defaultPollIntervalMs * 0.9) return;
     this.#sampledMs = this.#updatedMs;
