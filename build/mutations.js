@@ -1,8 +1,9 @@
-// `npm run mutations -- [GROUP]...`: Stryker changes the code that guards production, and reports each change
-// that the quick tests accept. It is installed in `.cache` on first use, because it would add over 100 packages.
+// `npm run mutations -- [GROUP | PATH]...`: Stryker changes the code that guards production, and reports each
+// change that the quick tests accept. It is installed in `.cache` on first use, because it would add over 100 packages.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isBelow, testFile, testSupportFile } from './layers.js';
 import { repositoryRoot } from './make.js';
 
 /** The last major version that runs on Node 20. */
@@ -11,39 +12,33 @@ const folder = join(repositoryRoot, '.cache/stryker');
 const packages = join(folder, 'node_modules/@stryker-mutator');
 const outage = 'cluster/features/outage';
 
-/** Each group loads only its own tests, which keeps a run short. @type {Record<string, { mutate: string[], tests: string[] }>} */
+/** The tests that drive `recover` and `restart` from the CLI and the console. */
+const entryTests = 'cluster/cli/recovery/refusals.test.ts';
+
+/**
+ * Each group mutates all source in its folders, and loads their tests and the further ones in `tests`.
+ * @type {Record<string, { folders: string[], tests: string[] }>}
+ */
 const groups = {
-  consent: {
-    mutate: ['cluster/cli/recovery/terminal-operator.ts', `${outage}/incident/worker/console-operator.ts`],
-    tests: ['cluster/**/{terminal,console}-operator.test.ts'],
+  commands: { folders: ['cluster/cli/recovery'], tests: [] },
+  incident: { folders: [`${outage}/incident`], tests: [entryTests] },
+  hosts: { folders: [`${outage}/hosts`], tests: [entryTests, `${outage}/incident/admit-hosts.test.ts`] },
+  runner: { folders: [`${outage}/runner`], tests: [`${outage}/incident/recovery-run.test.ts`] },
+  plan: { folders: [`${outage}/repair-plan`], tests: [`${outage}/runner/*.test.ts`] },
+  check: {
+    folders: [`${outage}/diagnosis/next-start`],
+    tests: [`${outage}/incident/worker/check-hosts.test.ts`],
   },
-  protection: {
-    mutate: ['cluster/cli/recovery/select-target.ts', `${outage}/incident/admit-hosts.ts`],
-    tests: ['cluster/**/{select-target,admit-hosts}.test.ts'],
-  },
-  steps: {
-    mutate: [
-      `${outage}/runner/{run-phases,step-runner,server-probe,start-watch,problem,member-client}.ts`,
-      `${outage}/repair-plan/checks.ts`,
-    ],
-    tests: [`${outage}/*/{run-phases,server-probe,member-client,checks}.test.ts`],
-  },
-  verification: {
-    mutate: [`${outage}/incident/recovery-run.ts`, `${outage}/repair-plan/verification.ts`],
-    tests: [`${outage}/*/{recovery-run,verification}.test.ts`],
-  },
-  restart: {
-    mutate: [`${outage}/incident/restart/rolling-restart.ts`],
-    tests: [`${outage}/incident/restart/rolling-restart.test.ts`],
-  },
-  backups: {
-    mutate: [
-      `${outage}/incident/offer-backup.ts`,
-      'cluster/features/remote-backups/{backup-folders,worker/read-server}.ts',
-    ],
-    tests: ['cluster/features/**/{offer-backup,take-backup,read-server}.test.ts'],
-  },
+  // It decides which inputs are foreign.
+  inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
+  backups: { folders: ['cluster/features/remote-backups'], tests: [] },
 };
+
+/** @param {string} folder */
+const filesBelow = (folder) =>
+  readdirSync(join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' })
+    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+    .filter((file) => file.endsWith('.ts') && !testSupportFile.test(file));
 
 /** @param {readonly string[]} args @param {NodeJS.ProcessEnv} [env] */
 function run(args, env) {
@@ -55,8 +50,15 @@ function run(args, env) {
   if (status !== 0) process.exit(1);
 }
 
-/** @param {string} name @param {{ mutate: string[], tests: string[] }} group */
-function runGroup(name, { mutate, tests }) {
+/** @param {string} name @param {{ folders: string[], tests: string[] }} group */
+function runGroup(name, group) {
+  const files = group.folders.flatMap(filesBelow);
+  const isChosen = (/** @type {string} */ file) =>
+    names.length === 0 || names.some((it) => it === name || isBelow(file, it));
+  const mutate = files.filter((file) => !testFile.test(file) && isChosen(file));
+  if (mutate.length === 0) return;
+  // A further suffix, as in `x.process.test.ts`, marks a slow test.
+  const tests = [...files.filter((file) => /\/[\w-]+\.test\.ts$/.test(file)), ...group.tests];
   const configuration = {
     mutate,
     testRunner: 'vitest',
@@ -106,9 +108,11 @@ function runGroup(name, { mutate, tests }) {
 const args = process.argv.slice(2);
 const [names, options] = [args.filter((it) => !it.startsWith('-')), args.filter((it) => it.startsWith('-'))];
 const npm = process.env['npm_execpath'];
-if (npm === undefined || names.some((name) => !(name in groups))) {
+const mutable = Object.values(groups).flatMap(({ folders }) => folders.flatMap(filesBelow));
+const isKnown = (/** @type {string} */ name) => name in groups || mutable.some((file) => isBelow(file, name));
+if (npm === undefined || !names.every(isKnown)) {
   console.error(
-    `Usage: npm run mutations -- [${Object.keys(groups).join(' | ')}]... [--STRYKER_OPTION=VALUE]...`,
+    `Usage: npm run mutations -- [${Object.keys(groups).join(' | ')} | PATH]... [--STRYKER_OPTION=VALUE]...`,
   );
   process.exit(2);
 }
@@ -118,5 +122,4 @@ if (!existsSync(manifest) || JSON.parse(readFileSync(manifest, 'utf8')).version 
   // Without its peer dependencies, it uses the project's Vitest.
   run([npm, 'install', '--prefix', folder, '--no-save', '--ignore-scripts', '--legacy-peer-deps', ...wanted]);
 }
-for (const [name, group] of Object.entries(groups))
-  if (names.length === 0 || names.includes(name)) runGroup(name, group);
+for (const [name, group] of Object.entries(groups)) runGroup(name, group);
