@@ -309,7 +309,12 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'certificateName', on: ['Failed to verify', 'subject alternative', 'No name matching'] },
     {
       name: 'plainOnTlsPort',
-      on: ['not an SSL/TLS record', 'unrecognized SSL message', 'Unrecognized SSL message'],
+      on: [
+        'not an SSL/TLS record',
+        'unrecognized SSL message',
+        'Unrecognized SSL message',
+        'Blocked insecure connection',
+      ],
     },
     { name: 'cipherSuites', on: ['cipher suites', 'protocol_version', 'No available authentication scheme'] },
     { name: 'tlsHandshake', others: ['orCertificateDates'] },
@@ -323,6 +328,7 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'jaasSection', on: ['JAAS configuration', 'saslServer'], others: ['orWithoutSasl'] },
     { name: 'rejectedTicket', on: ['saslToken is null…GSSAPI'], others: ['orKerberosClock'] },
     { name: 'kerberos', on: ['GSS', 'Kerberos', 'Krb'], others: ['orKerberosClock', 'orWithoutSasl'] },
+    { name: 'quorumLogin', on: ['authenticate using SASL…EOFException', 'not trying to authenticate'] },
     { name: 'serverLogin', on: ['authenticate itself properly'] },
     { name: 'authenticationFailed', others: ['orServerSasl', 'orWithoutSasl'] },
   ],

@@ -126,6 +126,8 @@ export const fixMessages = defineMessages('fix', {
     'Give each server line one address, or add `-Dzookeeper.multiAddress.enabled=true` to every server’s JVM options. All addresses of one server need the same role.',
   sessionTimeouts:
     'Set `maxSessionTimeout` to at least `minSessionTimeout` in `{config}`. Their defaults are 20 and 2 times `tickTime`.',
+  quorumLogin:
+    'Its peers require a SASL login, and it does not log in. Give it the same `quorum.auth.*` settings and JAAS file as the running servers have.',
   quorumSasl:
     'Enable `quorum.auth.enableSasl`, then `quorum.auth.learnerRequireSasl`, then `quorum.auth.serverRequireSasl`. Each needs the previous one, and a running ensemble needs a rolling restart after each.',
   authScheme:

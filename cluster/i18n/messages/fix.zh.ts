@@ -116,6 +116,8 @@ export const fix: Translation<typeof fixMessages> = {
     '每个服务器行只写一个地址，或在每台服务器的 JVM 选项中加入 `-Dzookeeper.multiAddress.enabled=true`。同一服务器的所有地址必须角色相同。',
   sessionTimeouts:
     '在 `{config}` 中把 `maxSessionTimeout` 设为不小于 `minSessionTimeout`。它们的默认值分别是 `tickTime` 的 20 倍和 2 倍。',
+  quorumLogin:
+    '其他服务器要求 SASL 登录，而它没有登录。请为它配置与运行中的服务器相同的 `quorum.auth.*` 设置和 JAAS 文件。',
   quorumSasl:
     '依次启用 `quorum.auth.enableSasl`、`quorum.auth.learnerRequireSasl` 和 `quorum.auth.serverRequireSasl`。每一项都依赖前一项，运行中的集群在每一步之后都需要滚动重启。',
   authScheme:

@@ -256,9 +256,16 @@ function peerOf(
   const ids = ensemble.voters.filter(
     (id) => host !== undefined && normalName(hostOf(ensemble, id) ?? '') === normalName(host),
   );
+  const withAddress = ensemble.servers.flatMap(({ id, manifest }) =>
+    id !== null &&
+    !host?.startsWith('127.') &&
+    manifest?.values['addresses']?.split(' ').includes(host || '-')
+      ? id
+      : [],
+  );
   // Servers on one host differ in their ports.
   const onPort = ids.filter((id) => reporter.settings.get(`server.${id}`)?.server?.ports[0] === Number(port));
-  return [ids, onPort].find(({ length }) => length === 1)?.[0] ?? null;
+  return [ids, onPort, withAddress].find(({ length }) => length === 1)?.[0] ?? null;
 }
 
 /** The only server whose last role before that time was leader. */

@@ -550,6 +550,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
           `${tlsProbe.source}|Socket closed|Connection reset|Broken pipe|Read timed out|NettyServerCnxn`,
         ),
       }),
+      // Some releases log a failed handshake only as a session without a protocol. A port scan can cause a single one.
+      ...withPeer('Accepted TLS connection from', {
+        pattern: /from \S*\/(?<host>\S+):\d+ - NONE - /,
+        sufficesAlone: () => false,
+      }),
+      ...withPeer('Blocked insecure connection attempt', { sufficesAlone: () => false }),
       ...withPeer(
         ['Failed to verify hostname', 'Failed to verify host address', 'Failed to verify both host address'],
         { isTolerated: true },
@@ -602,6 +608,11 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
           unless: /EOFException|Connection reset/,
         },
       ),
+      // A server without SASL ends each connection instead of logging in. One that is stopped does that once.
+      ...withPeer('Failed to authenticate using SASL', {
+        pattern: /EOFException/,
+        sufficesAlone: () => false,
+      }),
       ...atStartup([
         'SASL configuration did not allow the',
         'Failed to initialize authentication mechanism',

@@ -5,6 +5,7 @@ export const serverLine = (message: string, second = 0, level = 'ERROR'): string
   `${new Date(Date.UTC(2025, 2, 4, 9, 0, second)).toISOString().slice(0, -1)} [myid:1] - ${level} [main:QuorumPeer@1] - ${message}\n`;
 export const failure = (exception: string, ...frames: readonly string[]) =>
   `${serverLine('Unexpected exception, exiting abnormally')}${exception}\n${frames.map((frame) => `\tat ${frame}(Native Method)\n`).join('')}`;
+const thrice = (message: string) => [0, 1, 2].map((second) => serverLine(message, second)).join('');
 const failedWrite = (text: string) =>
   failure(
     `java.io.IOException: ${text}`,
@@ -21,6 +22,33 @@ const unresolved = client("Unable to canonicalize address zk/<unresolved>:2181 b
 const chown = "chown: changing ownership of '/var/lib/zookeeper/data': Operation not permitted\n";
 
 export const excerpts: readonly (readonly [name: string, cause: OutageCause | null, text: string])[] = [
+  [
+    'a peer without SASL',
+    'authenticationFailed',
+    thrice('Failed to authenticate using SASL\njava.io.EOFException'),
+  ],
+  [
+    'a peer that stops during its login',
+    null,
+    serverLine('Failed to authenticate using SASL\njava.io.EOFException'),
+  ],
+  [
+    'a peer without TLS',
+    'tlsHandshake',
+    thrice(
+      'Exception reading or writing challenge\njava.io.IOException: Blocked insecure connection attempt',
+    ),
+  ],
+  [
+    'a TLS session without a protocol',
+    'tlsHandshake',
+    thrice('Accepted TLS connection from /10.0.0.2:59926 - NONE - TLS_AES_256_GCM_SHA384'),
+  ],
+  [
+    'a TLS session',
+    null,
+    thrice('Accepted TLS connection from /10.0.0.2:59926 - TLSv1.3 - TLS_AES_256_GCM_SHA384'),
+  ],
   ['Go, refused', 'clientCannotConnect', refusedInGo.repeat(2)],
   [
     'Go, reconnected',
