@@ -119,6 +119,12 @@ it('ends a wait at an interruption, and for a container without a process', asyn
   expect(await simulatedRun('wait3', undefined, { supervisor: 'docker' }).run()).toContain('has exited');
 });
 
+it('reads the files of a stopped container only once it has given it up', async () => {
+  const { servers, run } = simulatedRun('wait3', undefined, { supervisor: 'docker' });
+  await run();
+  expect(servers.calls.join(' ')).toBe('state3 state3 state3 log3');
+});
+
 it('ends a wait if the probe succeeds in a container that then exits', async () => {
   const { servers, run } = simulatedRun('wait3', [serving, serving, serving], { supervisor: 'docker' });
   servers.intercept = (call) => {

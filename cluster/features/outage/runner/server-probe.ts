@@ -122,8 +122,9 @@ export class ServerProbe {
     const { incident, signal, onProgress } = this.#environment;
     const server = memberName(this.#member);
     const startedMs = performance.now();
-    const watch = new StartWatch(server, secondsMax, (question) =>
-      inspectStart(this.#environment, { ...question, host: this.#host, start: this.#start }),
+    const watch = new StartWatch(
+      { server, secondsMax, isContainer: this.#host.container !== null },
+      (question) => inspectStart(this.#environment, { ...question, host: this.#host, start: this.#start }),
     );
     let seconds = 0;
     while (!signal.aborted) {

@@ -10,6 +10,12 @@ export interface Observation {
   readonly process: 'running' | 'pending' | 'absent';
 }
 
+interface Wait {
+  readonly server: DisplayText;
+  readonly secondsMax: number;
+  readonly isContainer: boolean;
+}
+
 type Inspect = (question: {
   readonly hasExited: boolean;
   readonly asksPeers: boolean;
@@ -25,6 +31,7 @@ const synchronizationSecondsMax = 6 * 3_600;
 
 export class StartWatch {
   readonly #server: DisplayText;
+  readonly #isContainer: boolean;
   readonly #inspect: Inspect;
   #limit: number;
   #absences = 0;
@@ -36,7 +43,8 @@ export class StartWatch {
   /** The synchronization for which the limit was raised. */
   #awaitedSynchronization: string | undefined;
 
-  constructor(server: DisplayText, secondsMax: number, inspect: Inspect) {
+  constructor({ server, secondsMax, isContainer }: Wait, inspect: Inspect) {
+    this.#isContainer = isContainer;
     this.#server = server;
     this.#limit = secondsMax;
     this.#inspect = inspect;
@@ -54,6 +62,8 @@ export class StartWatch {
     this.#hasRun ||= process === 'running';
     const isAbsent = status === null && (process === 'absent' || (process === 'pending' && this.#hasRun));
     if (isAbsent) this.#absences += 1;
+    // Only a second container can read the files of a stopped one, and a healthy start must not create one.
+    if (isAbsent && this.#isContainer && this.#absences < absencesMax) return null;
     const hasExpired = seconds >= this.#limit;
     const isDue =
       seconds <= logPeriodSeconds ||
