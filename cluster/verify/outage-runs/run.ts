@@ -16,6 +16,8 @@ import { fixedCases, seededCase } from './repair/cases.ts';
 import { leaderCrashes, ordinaryCase } from './repair/ordinary.ts';
 import { type RepairMode, type RepairResult, repairModes, runRepair } from './repair/run-repair.ts';
 import { type RestartTrials, runRestarts } from './restart/run-restarts.ts';
+import { layouts, runTraced, type TracedTrials } from './restart/traced/run-traced.ts';
+import { namedHost, sandboxHost } from './restart/traced/trial-hosts.ts';
 import { namespaces, prepareSandbox } from './sandbox.ts';
 import { appliesTo, runScenario, type Scenario } from './scenario.ts';
 
@@ -24,6 +26,9 @@ interface Arguments {
   readonly only: string;
   readonly parallel: number;
   readonly restarts?: number;
+  readonly traced?: number;
+  readonly layout?: (typeof layouts)[number];
+  readonly changes: string;
   readonly repair?: true;
   readonly seeds?: number;
   readonly ordinary?: number;
@@ -38,6 +43,7 @@ interface Job {
   readonly release: string;
   readonly mode?: RepairMode;
   readonly restarts?: RestartTrials;
+  readonly traced?: TracedTrials;
   readonly output: string;
   readonly mounts: Readonly<Record<'lib' | 'client' | 'cache', string>>;
 }
@@ -99,6 +105,10 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   assert(release !== undefined, 'unknown release');
   prepareSandbox(job.mounts);
   if (job.restarts !== undefined) return runRestarts(release, job.restarts, job.output);
+  if (job.traced !== undefined) {
+    if (await runTraced(await sandboxHost(release), job.traced, job.output)) return;
+    throw new Error('`muster doctor` said "yes" for a server that did not rejoin.');
+  }
   const scenario = scenarios.find(({ name }) => name === job.scenario);
   if (scenario !== undefined) return runScenario(scenario, release, job.output);
   const repair = repairCase(job.scenario ?? '');
@@ -109,19 +119,31 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   await zk.stop(3);
 }
 
-async function runRestartJobs(restarts: RestartTrials, only: string, output: string): Promise<number> {
-  const selected = releases.filter(({ name }) => new RegExp(only || 'debian').test(name));
+async function runRestartJobs(
+  trials: Pick<Job, 'restarts' | 'traced'>,
+  only: string,
+  output: string,
+): Promise<number> {
+  const selected = releases.filter(({ name }) => new RegExp(only).test(name));
   if (selected.length === 0) throw new Error(`No release matches ${only}`);
   for (const release of selected)
-    if (!(await spawnJob({ ...(await prepareRelease(release, output)), restarts }))) return 1;
+    if (!(await spawnJob({ ...(await prepareRelease(release, output)), ...trials }))) return 1;
   return 0;
 }
 
-/** Returns the exit code. */
-export async function runOutages(scenarios: readonly Scenario[]): Promise<number> {
-  const job = process.env[jobVariable];
-  if (job !== undefined) return runJob(JSON.parse(job), scenarios).then(() => 0);
-  const options = new Command('outages')
+/** Debian's jars load others from outside the copy, so the sandbox uses Apache's. */
+async function runTracedJobs(
+  { from, layout, changes, only, output }: Arguments,
+  count: number,
+): Promise<number> {
+  const traced = { seed: from, count, layouts: layout ? [layout] : layouts, changes };
+  const target = process.env['MUSTER_TEST_TARGET'];
+  if (!target) return runRestartJobs({ traced }, only || '3.9.3$', output);
+  return (await runTraced(namedHost(target), traced, output)) ? 0 : 1;
+}
+
+const parseArguments = () =>
+  new Command('outages')
     .description('Break Apache ZooKeeper servers and save the files that an operator would collect.')
     .requiredOption('--output <folder>', 'folder for the cases', (folder) => resolve(folder))
     .option('--only <pattern>', 'regular expression for SCENARIO-RELEASE, such as "diskFull.*3.9"', '')
@@ -139,6 +161,15 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
       'test muster doctor on seeded changes; 0 tests muster restart',
       integerParser({ min: 0 }),
     )
+    .option(
+      '--traced <count>',
+      'test muster doctor on changes to the files that a traced start reads',
+      integerParser({ min: 1 }),
+    )
+    .addOption(
+      new Option('--layout <layout>', 'with --traced, only this way to start a server').choices(layouts),
+    )
+    .option('--changes <pattern>', 'with --traced, regular expression for "PATH CHANGE"', '')
     .option('--from <seed>', 'the first seed', integerParser({ min: 0 }), randomInt(900_000_000))
     .addOption(
       new Option('--with <way>', 'the printed plan, muster recover, or that command killed in each phase')
@@ -147,8 +178,16 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
     )
     .parse()
     .opts<Arguments>();
+
+/** Returns the exit code. */
+export async function runOutages(scenarios: readonly Scenario[]): Promise<number> {
+  const job = process.env[jobVariable];
+  if (job !== undefined) return runJob(JSON.parse(job), scenarios).then(() => 0);
+  const options = parseArguments();
+  if (options.traced !== undefined) return runTracedJobs(options, options.traced);
   const { output, only, parallel, restarts, from, with: mode } = options;
-  if (restarts !== undefined) return runRestartJobs({ seed: from, count: restarts }, only, output);
+  if (restarts !== undefined)
+    return runRestartJobs({ restarts: { seed: from, count: restarts } }, only || 'debian', output);
   const repairs = selectRepairs(options);
   const queue: Job[] = [];
   for (const release of releases) {

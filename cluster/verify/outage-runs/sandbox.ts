@@ -34,13 +34,17 @@ export const hostsFile = hosts.map((host) => `${address(host)} ${hostName(host)}
 
 export const systemPath = '/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** `onHost NAME USER COMMAND...` runs a command with the folders of a host, and shows it only that user's processes. */
+/**
+ * `onHost NAME USER COMMAND...` runs a command with the folders of a host, and shows it only that user's processes. The
+ * host's script `mounts` can add further folders.
+ */
 export const onHost = '/srv/bin/on-host';
 const onHostScript = `#!/bin/sh
 exec unshare --mount --uts sh -ec 'hostname $0; user=$1; shift; mount --rbind /srv/opt /opt; cd /opt/zookeeper
   mount --bind /srv/$0/conf conf; mount --bind /srv/$0/logs logs; mount -t proc -o hidepid=2 proc /proc
   mount --bind /srv/$0/data /var/lib/zookeeper; mount --bind /srv/$0/txlog /var/lib/zookeeper-log
   mount --bind /srv/$0/passwd /etc/passwd; mount --bind /srv/$0/tmp /tmp
+  [ ! -f /srv/$0/mounts ] || . /srv/$0/mounts
   exec setpriv --reuid $user --regid 1000 --clear-groups "$@"' "$@"
 `;
 
