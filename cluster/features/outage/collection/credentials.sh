@@ -61,7 +61,8 @@ run_keytool() {
 read_java_store() {
   have keytool || { store_state=unread && return 0; }
   if ! store_entries=$(run_keytool -list -rfc); then
-    case $store_entries in 'keytool error'*) store_state=unusable ;; *) store_state=unread ;; esac
+    # This `keytool` can be older than the server's Java, and lack an algorithm.
+    case $store_entries in *NoSuchAlgorithm* | *parseAlgParameters*) store_state=unread ;; 'keytool error'*) store_state=unusable ;; *) store_state=unread ;; esac
     return 0
   fi
   certificates=$(printf '%s\n' "$store_entries" | sed -n "/^Entry type: $1/,/^[*][*]/p" | certificate_words)
