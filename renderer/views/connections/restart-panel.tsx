@@ -46,7 +46,8 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
   if (sources.length === 0) return null;
   const { check, incident } = query.last?.value ?? {};
   const isBusy = state.kind === 'running' || (incident?.run ?? 'none') !== 'none';
-  const names = check?.servers.map(({ name }) => name) ?? [];
+  // A server without a role cannot be restarted, and a host that was not reached is not known to be a server.
+  const names = check?.servers.flatMap(({ name, mode }) => (mode === null ? [] : name)) ?? [];
   const chosen = names.filter((name) => !excluded.includes(name));
   const isNoneChosen = names.length > 0 && chosen.length === 0;
   const request = { sources, sudo, connection };
@@ -158,8 +159,8 @@ function Verdicts({ servers, isVoid, choice: { excluded, setExcluded, isBusy } }
                     <span className="sr-only">: {name}</span>
                   </>
                 }
-                checked={!excluded.includes(name)}
-                disabled={isBusy}
+                checked={mode !== null && !excluded.includes(name)}
+                disabled={isBusy || mode === null}
                 onChange={(isChosen) =>
                   setExcluded(isChosen ? excluded.filter((it) => it !== name) : [...excluded, name])
                 }

@@ -348,6 +348,18 @@ it.each<RestartSelection>([{ only: ['1'] }, { without: [3] }])(
   },
 );
 
+it.each<RestartSelection>([{ only: ['1'] }, { onlyPending: true }])(
+  'keeps its progress after a dry run with %j',
+  async (selection) => {
+    const servers = new Servers();
+    servers.callsLeft = 6;
+    await servers.restart();
+    await servers.restart({ selection, isDryRun: true });
+    await servers.restart();
+    expect(servers.changes).toEqual(whole);
+  },
+);
+
 it('does not count a restart that belongs to another choice of servers', async () => {
   const servers = new Servers();
   servers.callsLeft = 6;

@@ -77,6 +77,8 @@ export class RollingRestart {
   /** The hosts that are left out and did not answer. Each later check would wait for them again. */
   #unreachable: readonly string[] = [];
   #hasReviewedDone = false;
+  /** A dry run leaves the saved progress of an unfinished restart as it is. */
+  #dryRunState: RestartState | undefined;
 
   constructor(environment: RestartEnvironment) {
     this.#environment = environment;
@@ -85,11 +87,11 @@ export class RollingRestart {
   get #state() {
     const { restart } = this.#environment.incident.state;
     assert(restart !== null, 'the incident is a restart');
-    return restart;
+    return this.#dryRunState ?? restart;
   }
 
   async run(): Promise<RestartEnd> {
-    const { incident, signal } = this.#environment;
+    const { incident, signal, isDryRun } = this.#environment;
     let result: RestartEnd | null = null;
     for (let round = 0; result === null && !signal.aborted; round += 1)
       result = await this.#round(round === 0);
@@ -98,7 +100,7 @@ export class RollingRestart {
       result = { ...result, texts: [...result.texts, ...this.#describeState()] };
     incident.record('result', result);
     incident.progress.end(result);
-    if (result.outcome === 'verified') incident.update({ isClosed: true });
+    if (result.outcome === 'verified' && !isDryRun) incident.update({ isClosed: true });
     return result;
   }
 
@@ -131,7 +133,9 @@ export class RollingRestart {
   }
 
   #save(changes: Partial<RestartState>): void {
-    this.#environment.incident.update({ restart: { ...this.#state, ...changes } });
+    const restart = { ...this.#state, ...changes };
+    if (this.#environment.isDryRun) this.#dryRunState = restart;
+    else this.#environment.incident.update({ restart });
   }
 
   /** Returns null if another round must follow. */
