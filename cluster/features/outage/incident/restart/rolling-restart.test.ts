@@ -31,6 +31,8 @@ class Servers {
   readonly #folder = writeEvidence({});
   obstaclesOf: (id: number | null) => readonly RestartObstacle[] = () => [];
   pendingChanges: (id: number | null) => readonly string[] = () => [];
+  /** The hosts that the last check was not to contact. */
+  skipped: readonly string[] = [];
   isIntact = true;
   ids = [1, 2, 3];
   /** Called after each change. */
@@ -44,7 +46,8 @@ class Servers {
 
   #count = (change: string) => this.changes.filter((it) => it === change).length;
 
-  readonly #check: RestartEnvironment['check'] = async () => {
+  readonly #check: RestartEnvironment['check'] = async (skipped) => {
+    this.skipped = skipped;
     const members = sketchMembers(
       this.ids.map((id) =>
         this.#count(`stop ${id}`) > this.#count(`start ${id}`)
@@ -385,5 +388,6 @@ it.each<Sketch>([{ state: 'stopped' }, { state: 'unknown' }, { state: 'running' 
     ]);
     expect([(await servers.restart({ selection })).outcome, stopsIn(servers)]).toEqual(['verified', '1352']);
     expect(servers.waits.join()).not.toContain('4');
+    expect(servers.skipped).toEqual(sketch.state === 'unknown' ? ['zk-4'] : []);
   },
 );

@@ -75,7 +75,7 @@ export class RollingRestart {
   /** The pending changes and the obstacles that were shown with the approved plan. */
   #approved: readonly string[] | null = null;
   /** The hosts that are left out and did not answer. Each later check would wait for them again. */
-  #unreachable: readonly string[] = [];
+  readonly #unreachable = new Set<string>();
   #hasReviewedDone = false;
   /** A dry run leaves the saved progress of an unfinished restart as it is. */
   #dryRunState: RestartState | undefined;
@@ -141,7 +141,7 @@ export class RollingRestart {
   /** Returns null if another round must follow. */
   async #round(isFirst: boolean): Promise<RestartEnd | null> {
     const { selection, signal, show } = this.#environment;
-    const checked = await this.#environment.check(this.#unreachable);
+    const checked = await this.#environment.check([...this.#unreachable]);
     if (signal.aborted) return null;
     if (!checked.ok) return end('failed', checked.error.what, checked.error.todo);
     const { check, context } = checked.value;
@@ -180,9 +180,9 @@ export class RollingRestart {
     const { without = [] } = this.#environment.selection;
     const idsOf = (server: CheckedServer) => idsToLeaveOut(server, context.members);
     const ignored = check.servers.filter((server) => idsOf(server)?.every((id) => without.includes(id)));
-    this.#unreachable = [
-      ...new Set([...this.#unreachable, ...ignored.flatMap(({ id, name }) => (id === null ? name : []))]),
-    ];
+    const wasReached = (name: string) =>
+      context.members.some(({ site, state }) => site.name === name && state !== 'unknown');
+    for (const { name } of ignored) if (!wasReached(name)) this.#unreachable.add(name);
     const unsafe = check.servers.filter(
       (server) => !ignored.includes(server) && server.obstacles.some((it) => !it.isConfirmable),
     );
