@@ -5,7 +5,7 @@ export const securityMessages = defineMessages('security', {
   skippedStage:
     'With `{next}`, it cannot connect to server {id}, whose process is in another stage of quorum {protocol}. Undo the change, or first restart every server with `{step}`.',
   stageUnknown:
-    'The configuration of server {id} was edited, and neither its log nor its AdminServer shows whether its process uses quorum {protocol}. Check that it works with `{next}`.',
+    'The configuration of server {id} was edited, and its log no longer shows the stage of quorum {protocol} in its process. Check that it works with `{next}`.',
   missingStore: 'TLS needs a key store, but the next start has none. Set `{name}`.',
   unusableStore:
     'ZooKeeper cannot load {file}. Check that it is readable and has a certificate, and check its type and password. A PEM key must be an RSA or EC key in PKCS #8.',

@@ -6,7 +6,7 @@ export const security: Translation<typeof securityMessages> = {
   skippedStage:
     '使用 `{next}` 时，它无法连接服务器 {id}，因为后者的进程处于服务器间 {protocol} 的另一个阶段。请撤销此更改，或先用 `{step}` 重启每台服务器。',
   stageUnknown:
-    '服务器 {id} 的配置已被修改，而它的日志和 AdminServer 都未显示其进程是否使用服务器间 {protocol}。请确认它能与 `{next}` 配合工作。',
+    '服务器 {id} 的配置已被修改，而它的日志已不再显示其进程处于服务器间 {protocol} 的哪个阶段。请确认它能与 `{next}` 配合工作。',
   missingStore: 'TLS 需要密钥库，但下次启动没有密钥库。请设置 `{name}`。',
   unusableStore:
     'ZooKeeper 无法加载 {file}。请确认它可读且含有证书，并检查其类型和密码。PEM 密钥必须是 PKCS #8 格式的 RSA 或 EC 密钥。',

@@ -9,23 +9,21 @@ is_true() { case $1 in [Tt][Rr][Uu][Ee]) ;; *) return 1 ;; esac; }
 
 is_readable_file() { [ -f "$1" ] && [ -r "$1" ] && ! is_denied "$1"; }
 
-# From 3.6, the AdminServer returns the configuration that the process read. Only a port of that process is asked.
-read_initial_config() {
+# ZooKeeper turns its TLS settings into system properties, which the AdminServer lists from 3.6. Only a port of the
+# server's process is asked.
+read_system_properties() {
   admin_port=$(next_setting admin.serverPort) admin_host=$(next_setting admin.serverAddress) line_end=$(printf '\r')$newline
   case " $(listening_ports own_sockets)" in *" ${admin_port:=8080} "*) ;; *) return 0 ;; esac
   ! grep -Eq "^(server[.].*[:;]|[A-Za-z]*[cC]lientPort.)$admin_port([^0-9]|\$)" "$config" "${dynamic:-$config}" || return 0
   case $admin_host in '' | 0.0.0.0 | ::) admin_host=localhost ;; esac
-  # A configuration with backslashes would need a JSON parser, so it is left out.
-  initial_config=$(ask "$admin_host" "$admin_port" "GET /commands/initial_configuration HTTP/1.0$line_end$line_end" |
-    grep -vF '\\' | sed -n 's/^ *"initial_configuration" *: *"\(.*\)".*/\1/p' | sed "s/\\\\r//g; s/\\\\t/ /g; s/\\\\n/\\$newline/g")
+  system_properties=$(ask "$admin_host" "$admin_port" "GET /commands/system_properties HTTP/1.0$line_end$line_end" |
+    sed -En 's/^ *"(java[.]version|zookeeper[.]ssl[.][A-Za-z.]*)" *: *"(.*)".*/\1=\2/p')
 }
 
-initial_setting() { (config_text=$initial_config && read_plain_settings && setting "$1"); }
-
-# Without the initial configuration, the process is taken to have read the value that the file has now.
+# Without the system properties, the process is taken to have read the value that the configuration has now.
 running_setting() {
-  configured=$(if [ -n "$initial_config" ]; then initial_setting "$1"; else setting "$1"; fi)
-  printf %s "${configured:-$(property "zookeeper.$1")}"
+  if [ -n "$system_properties" ]; then printf '%s\n' "$system_properties" | sed -n "s/^zookeeper[.]$1=//p" && return; fi
+  configured=$(setting "$1") && printf %s "${configured:-$(property "zookeeper.$1")}"
 }
 
 # describe_file NAME PATH RUNNING_PATH STATE. The state is `usable`, `unusable`, `unread` or `unverified`.
@@ -195,9 +193,9 @@ print_jaas() {
 }
 
 print_credentials() {
-  unread_stores= initial_config=
-  if is_edited "$config"; then read_initial_config; fi
-  [ -z "$initial_config" ] || echo "initialSettings=$(for switch in $compared_settings; do printf '%s\t' "$switch=$(initial_setting "$switch")"; done)"
+  unread_stores= system_properties=
+  if is_edited "$config"; then read_system_properties; fi
+  [ -z "$system_properties" ] || echo "tlsProperties=$(for compared in $compared_settings; do printf '%s\t' "$compared=$(running_setting "$compared")"; done)"
   if is_true "$(setting sslQuorum)" || is_true "$(setting portUnification)"; then
     print_store quorum ssl.quorum.keyStore
     print_store quorumTrust ssl.quorum.trustStore

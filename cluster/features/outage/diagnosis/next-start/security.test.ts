@@ -68,15 +68,11 @@ describe.each(Object.entries(protocols))('the stages of %s', (name, { files, lin
     log: [...log(stage), ...(name === 'TLS' ? [] : protocols.TLS.log(0))],
   });
 
-  it.each(stages)('accepts only the neighbours of stage %i, by any kind of evidence', (running) => {
-    const initial = facts(
-      `initialSettings=${[...protocols.TLS.lines(0), ...lines(running)].slice(name === 'TLS' ? 2 : 0).join('\t')}`,
-    );
+  it.each(stages)('accepts only the neighbours of stage %i, by the log or an unedited peer', (running) => {
     for (const next of stages) {
       const expected = Math.abs(next - running) <= 1 ? /^yes/ : /^no.*first restart every server with/;
       const [edit, unedited] = [merge(edited, config(...lines(next))), config(...lines(running))];
       expect(judge(merge(files, edit, logged(running)))).toMatch(expected);
-      expect(judge(merge(files, edit, initial))).toMatch(expected);
       expect(judge(files, edit, unedited, unedited)).toMatch(expected);
     }
   });
@@ -89,6 +85,13 @@ describe.each(Object.entries(protocols))('the stages of %s', (name, { files, lin
     expect(judge(merge(files, edited))).toMatch(new RegExp(`^unknown.*quorum ${name}`));
     expect(judge(merge(files, config(...lines(2))), edited, {}, edited)).toBe('yes');
   });
+});
+
+it('knows from the system properties that a process has no quorum TLS', () => {
+  const reported = (path: string) =>
+    facts(`tlsProperties=ssl.quorum.keyStore.location=${path}\tssl.quorum.context.supplier.class=`);
+  expect(judge(merge(edited, reported('')))).toBe('yes');
+  expect(judge(merge(edited, reported('/conf/quorum')))).toMatch(/^unknown/);
 });
 
 const withTls = merge(stores, config('sslQuorum=true'));

@@ -9,10 +9,10 @@ import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { clientCertificateObstacles, quorumCertificateObstacles } from './security/certificates.ts';
 import { loginObstacles } from './security/logins.ts';
 import {
-  initialSetting,
   isTrue,
   negotiatedSettings,
   nextSetting,
+  reportedSetting,
   servingPeers,
 } from './security/settings.ts';
 import { connectingStage, nextStage, sasl, stageObstacles, tls } from './security/stages.ts';
@@ -39,7 +39,7 @@ export function securityObstacles(server: Participant, ensemble: Ensemble): Obst
 /** Undefined if it is unknown, and empty if the process does not have the setting. */
 function runningValue(server: Participant, name: string): string | undefined {
   const configured = isConfigurationEdited(server)
-    ? initialSetting(server, name)
+    ? reportedSetting(server, name)
     : (server.settings.get(name)?.value ?? '');
   return configured === '' ? (flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`) ?? '') : configured;
 }

@@ -11,17 +11,17 @@ export const negotiatedSettings = [
   'quorum.auth.kerberos.servicePrincipal',
 ];
 
-export const tlsSwitches = ['sslQuorum', 'portUnification'];
-export const saslSwitches = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map(
-  (name) => `quorum.auth.${name}`,
+/** A process cannot use quorum TLS without one of these. */
+export const keySources = ['ssl.quorum.keyStore.location', 'ssl.quorum.context.supplier.class'];
+
+/** The collection reports these from the process, if the AdminServer lists its system properties. */
+export const comparedSettings = [...new Set([...keySources, ...negotiatedSettings])].filter((name) =>
+  name.startsWith('ssl.'),
 );
 
-/** The collection reports these from the configuration that the process read, if the AdminServer returns it. */
-export const comparedSettings = [...tlsSwitches, ...saslSwitches, ...negotiatedSettings];
-
-/** Empty for a setting that the process did not have, and undefined if its initial configuration is unknown. */
-export const initialSetting = (server: Participant, name: string): string | undefined =>
-  collected(server, 'initialSettings')
+/** Empty for a setting that the process does not have, and undefined if it has not reported that. */
+export const reportedSetting = (server: Participant, name: string): string | undefined =>
+  collected(server, 'tlsProperties')
     ?.split('\t')
     .find((line) => line.startsWith(`${name}=`))
     ?.slice(name.length + 1);

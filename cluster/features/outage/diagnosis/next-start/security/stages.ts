@@ -5,7 +5,7 @@ import type { Ensemble, Participant } from '../../servers/ensemble.ts';
 import { versionOf } from '../../servers/queries.ts';
 import { collected, flagOf, isConfigurationEdited, runsAtLeast } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
-import { initialSetting, isTrue, saslSwitches, servingPeers, tlsSwitches } from './settings.ts';
+import { isTrue, keySources, reportedSetting, servingPeers } from './settings.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
 
@@ -27,7 +27,7 @@ const equals = (value: string | undefined, on: string) => (value === undefined ?
 
 export const tls: Protocol = {
   name: 'TLS',
-  switches: tlsSwitches,
+  switches: ['sslQuorum', 'portUnification'],
   stages: [
     [false, false],
     [false, true],
@@ -35,12 +35,14 @@ export const tls: Protocol = {
     [true, false],
   ],
   logged: (fact) => [equals(fact('quorumTransport'), 'TLS'), equals(fact('portUnification'), 'enabled')],
-  isUnavailable: (server) => versionOf(server) !== undefined && !runsAtLeast(server, '3.5.5'),
+  isUnavailable: (server) =>
+    (versionOf(server) !== undefined && !runsAtLeast(server, '3.5.5')) ||
+    keySources.every((name) => reportedSetting(server, name) === ''),
 };
 
 export const sasl: Protocol = {
   name: 'SASL',
-  switches: saslSwitches,
+  switches: ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map((name) => `quorum.auth.${name}`),
   stages: [
     [false, false, false],
     [true, false, false],
@@ -81,13 +83,9 @@ function ownStages(server: Participant, protocol: Protocol): readonly number[] {
   const configured = nextStage(protocol, server);
   if (!isConfigurationEdited(server) && configured !== undefined) return [configured];
   if (protocol.isUnavailable(server)) return [0];
-  const logged = protocol.logged((name) => factOfLastRun(server, name));
   return stagesWith(
     protocol,
-    protocol.switches.map((name, index) => {
-      const initial = initialSetting(server, name);
-      return initial === undefined ? logged[index] : isTrue(initial);
-    }),
+    protocol.logged((name) => factOfLastRun(server, name)),
   );
 }
 
