@@ -1,4 +1,4 @@
-/** Compares `muster recover`, `doctor` and `restart` with the same work by hand, on ensembles with 100,000 znodes. */
+/** Compares `muster recover`, `doctor` and `restart` with the same work by hand. */
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,9 +13,9 @@ import type { Hosts } from './hosts.ts';
 const rounds = 3;
 const transferLog = '/srv/ssh-transfers.log';
 
-async function fill({ zk }: Hosts): Promise<void> {
+async function fill({ zk }: Hosts, znodes: number): Promise<void> {
   const client = createZkClient({ servers: `${address(zk.leader)}:2181` });
-  for (let parent = 0; parent < 100; parent += 1) {
+  for (let parent = 0; parent < znodes / 1_000; parent += 1) {
     const parts = Array.from({ length: 1_000 }, (_, index) =>
       createPart({
         path: `/large-${parent}${index === 0 ? '' : `/${index}`}`,
@@ -45,7 +45,7 @@ const followerBenchmark: RepairCase = {
   observers: 1,
   configure: (zk) => zk.configure(zk.ids, { preAllocSize: null }),
   async breakServers(hosts) {
-    await fill(hosts);
+    await fill(hosts, 100_000);
     const id = hosts.zk.leader === 1 ? 2 : 1;
     for (let round = 0; round < rounds; round += 1) {
       const [manual] = await measure(hosts, id, `ssh ${hostName(id)} /opt/zookeeper/bin/zkServer.sh start`);
@@ -120,7 +120,8 @@ const maintenanceBenchmark: RepairCase = {
   hasLogVolume: true,
   configure: (zk) => zk.configure(zk.ids, { preAllocSize: null, snapCount: 1_000 }),
   async breakServers(hosts) {
-    await fill(hosts);
+    // Thirty snapshots must fit on a host's volume of 512 MiB.
+    await fill(hosts, 30_000);
     await addSnapshots(hosts, 2);
     const few = await measureDoctor(hosts);
     await addSnapshots(hosts, 27);
