@@ -36,6 +36,7 @@ import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
+import { nextStart } from './messages/next-start.zh.ts';
 import { plan, planCheck } from './messages/plan.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { rehearsal } from './messages/rehearsal.zh.ts';
@@ -114,6 +115,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   incidentConsole,
   restart,
   security,
+  nextStart,
   recovery,
   rehearsal,
   remote,

@@ -27,8 +27,6 @@ export const restartMessages = defineMessages('restart', {
     'The configuration was edited after the start, and Muster cannot tell whether the server rejoins with `{line}`. Check that setting.',
   untestedFiles:
     'These files changed after the start, and Muster cannot predict the effect: {files}. Check them.',
-  unusableFiles:
-    'A start needs these files, but they are missing, are invalid or have another password: {files}. Restore them.',
   smallHeap:
     'The next start would have a heap of {heap}, but needs at least {needed} for its tree and `-Xms`. Raise `-Xmx`.',
   largeHeap: 'The next start would have a heap of {heap}, but the host has {memory} of memory. Lower `-Xmx`.',

@@ -22,7 +22,6 @@ export const restart: Translation<typeof restartMessages> = {
     '它自己的服务器行使用了 `0.0.0.0`，此版本可能无法重新加入（ZOOKEEPER-2164）。请改用其主机名并设置 `quorumListenOnAllIPs=true`。',
   untestedSetting: '配置在启动后被修改过，Muster 无法判断服务器使用 `{line}` 能否重新加入。请检查该设置。',
   untestedFiles: '这些文件在启动后发生了变化，Muster 无法预测其影响：{files}。请检查它们。',
-  unusableFiles: '启动需要这些文件，但它们缺失、无效或密码不符：{files}。请恢复它们。',
   smallHeap: '下次启动的堆为 {heap}，但它的树和 `-Xms` 至少需要 {needed}。请调高 `-Xmx`。',
   largeHeap: '下次启动的堆为 {heap}，但主机只有 {memory} 内存。请调低 `-Xmx`。',
   dataUnknown: '无法检查它的数据文件。{reason}',

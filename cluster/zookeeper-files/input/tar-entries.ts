@@ -4,7 +4,12 @@
  */
 
 export type TarEntry =
-  | { readonly kind: 'file'; readonly name: string; readonly chunks: AsyncIterable<Buffer> }
+  | {
+      readonly kind: 'file';
+      readonly name: string;
+      readonly chunks: AsyncIterable<Buffer>;
+      permissions(): { readonly mode: number; readonly uid: number; readonly gid: number };
+    }
   | { readonly kind: 'link' | 'special'; readonly name: string };
 
 /** The records of pax headers and GNU long names, in order. A name can occur several times. */
@@ -97,9 +102,13 @@ function* entryOf(member: Member, reader: ByteReader): Generator<TarEntry> {
       ? (named.get('GNU.sparse.realsize') ?? named.get('GNU.sparse.size'))
       : numberAt(header, 483);
   if (type === '5' || name.endsWith('/')) return;
+  const shortNumberAt = (start: number) => Number.parseInt(textAt(header, start, 8), 8) || 0;
+  const permissions = () => ({ mode: shortNumberAt(100), uid: shortNumberAt(108), gid: shortNumberAt(116) });
   if (!'07S'.includes(type)) yield { kind: '12'.includes(type) ? 'link' : 'special', name };
-  else if (fullSize === undefined) yield { kind: 'file', name, chunks: reader.stream(end - reader.position) };
-  else yield { kind: 'file', name, chunks: withHoles(member, checked(Number(fullSize)), reader) };
+  else if (fullSize === undefined)
+    yield { kind: 'file', name, permissions, chunks: reader.stream(end - reader.position) };
+  else
+    yield { kind: 'file', name, permissions, chunks: withHoles(member, checked(Number(fullSize)), reader) };
 }
 
 /** Null at the end. Blocks of zeros end an archive, but another archive may have been appended to it. */

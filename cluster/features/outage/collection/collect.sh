@@ -169,16 +169,6 @@ is_newly_installed() {
   [ -f "$marker" ] && [ ! "$data_dir/version-2" -nt "$marker" ] && [ ! "$data_log_dir/version-2" -nt "$marker" ]
 }
 
-find_installation() {
-  home=${config%/*/*}
-  case $config in
-    /etc/zookeeper/*) start_script=/usr/share/zookeeper/bin/zkServer.sh ;;
-    *.properties) start_script=$home/bin/zookeeper-server-start.sh ;;
-    *) start_script=$home/bin/zkServer.sh ;;
-  esac
-  [ -x "$start_script" ] || start_script=
-}
-
 add_manifest() {
   owned=$data_dir
   if [ -n "$pid" ] && [ -d /proc/self ]; then owned=/proc/$pid; fi
@@ -202,6 +192,8 @@ dataLink=$(link_target "$data_dir")
 dataLogLink=$(link_target "$data_log_dir")
 newlyInstalled=$(is_newly_installed && echo yes)
 startScript=$start_script
+startConfig=$start_config
+startFolder=$start_folder
 pidFile=$([ ! -f "$data_dir/zookeeper_server.pid" ] || echo yes)
 supervisor=$supervisor
 user=$user
@@ -288,11 +280,10 @@ find_renamed_file() {
   done
 }
 
-# In a container, root lacks the capability to read these links of another user.
-open_files() {
-  { ls -l "/proc/$pid/fd/" || chroot --userspec="$(stat -c %u:%g "/proc/$pid")" / ls -l "/proc/$pid/fd/"; } 2>/dev/null |
-    sed -n 's/^[^>]* -> //p'
-}
+# In a container, root lacks the capability to inspect a process of another user.
+as_owner() { "$@" || chroot --userspec="$(stat -c %u:%g "/proc/$pid")" / "$@"; } 2>/dev/null
+
+open_files() { as_owner ls -l "/proc/$pid/fd/" | sed -n 's/^[^>]* -> //p'; }
 
 # A server keeps writing to a transaction log that was deleted or moved.
 find_open_files() {
@@ -464,7 +455,7 @@ main() {
     echo "muster collect: This host has several servers. Choose one with --config: $choices" >&2
     return 2
   fi
-  config=${config:+$(absolute "$config" "$PWD")}
+  find_start_path
   read_plain_settings
   find_folders
   find_installation

@@ -17,14 +17,14 @@ match_processes() {
   for candidate in $candidates; do
     argument=$(arguments_of "$candidate" | sed -n -e '/^org\.apache\..*\.QuorumPeerMain$/{n;p;}' \
       -e '/^org\.apache\..*\.ZooKeeperServerMain$/{n;p;}')
-    [ -n "$argument" ] || continue
+    case $argument in '' | */muster-trial.*) continue ;; esac
     folder=$(cd -P "/proc/$candidate/cwd" 2>/dev/null && pwd)
     found=$(absolute "$argument" "$folder")
     "$1" || continue
     [ -z "$pid" ] || [ "$config" = "$found" ] || choices="${choices:-$config} $found"
     # A wrapper, such as sudo, has the same arguments as its JVM.
     [ -z "$pid" ] || [ "$(program_of "$candidate")" = java ] || continue
-    pid=$candidate config=$found directory=$folder
+    pid=$candidate config=$found directory=$folder start_config=$argument
   done
 }
 
@@ -40,7 +40,7 @@ has_wanted_data() {
 
 # A supervisor may write the configuration to a new folder at each start, so the data folder identifies the server too.
 find_process() {
-  candidates=$(server_processes) wanted=${config:-$seen_config} wanted_data=${has_source:+$data_dir}
+  candidates=$(server_processes) wanted=${config:-$seen_config} start_config= wanted_data=${has_source:+$data_dir}
   wanted=${wanted:+$(absolute "$wanted" "$PWD")}
   if [ -n "$wanted" ] || [ -z "$wanted_data" ]; then match_processes has_wanted_config; fi
   [ -z "$pid" ] && [ -n "$candidates" ] || return 0
@@ -49,13 +49,15 @@ find_process() {
 }
 
 # Of several files, those that list servers are preferred, then those whose dataDir is in use, and then a peer's path.
+# A link that selects one of several releases is preferred to the folders of those releases.
 find_configuration() {
+  if [ -f "$seen_start_config" ]; then config=$seen_start_config && return; fi
   if [ -f "$seen_config" ] || [ "${seen_config:+$mode}" = volumes ]; then config=$seen_config && return; fi
   best=-1 folders_from=search
   on_path=$(command -v zkServer.sh)
   in_units=$(unit_files | while read -r file; do grep -h '^ExecStart=' "$file"; done 2>/dev/null | tr "= '\"" '\n\n\n\n' |
     sed 's|/bin/zkServer\.sh$|/conf/zoo.cfg|' | grep -E '^/.*/(zoo[^/]*\.cfg|zookeeper[^/]*\.properties)$')
-  for file in "$peer_config" "${ZOOCFGDIR-}/zoo.cfg" "${ZOOKEEPER_HOME-}/conf/zoo.cfg" "${KAFKA_HOME-}/config/zookeeper.properties" \
+  for file in "$peer_start_config" "$peer_config" "${ZOOCFGDIR-}/zoo.cfg" "${ZOOKEEPER_HOME-}/conf/zoo.cfg" "${KAFKA_HOME-}/config/zookeeper.properties" \
     "${on_path%/*}/../conf/zoo.cfg" conf/zoo.cfg $in_units $usual_configurations; do
     [ -f "$file" ] || continue
     found=$(absolute "$file" "$PWD")
@@ -63,10 +65,11 @@ find_configuration() {
     [ -z "${has_source:+$data_dir}" ] || [ "$folder" -ef "$data_dir" ] || continue
     score=0
     if [ "$file" = "$peer_config" ]; then score=1; fi
-    if [ -d "$folder/version-2" ]; then score=$((score + 2)); fi
-    if grep -Eqs '^(server\.|dynamicConfigFile)' "$found"; then score=$((score + 4)); fi
+    if [ -L "${file%/*/*}" ]; then score=$((score + 2)); fi
+    if [ -d "$folder/version-2" ]; then score=$((score + 4)); fi
+    if grep -Eqs '^(server\.|dynamicConfigFile)' "$found"; then score=$((score + 8)); fi
     if [ "$score" -gt "$best" ]; then
-      best=$score config=$found best_folder=$folder choices=
+      best=$score config=$file best_folder=$folder choices=
     elif [ "$score" -eq "$best" ] && [ ! "$found" -ef "$config" ]; then
       # Generated files with one data folder are versions of one configuration.
       case $folder:$mode$found in
@@ -75,6 +78,68 @@ find_configuration() {
       esac
     fi
   done
+}
+
+# logical PATH BASE removes `.` and `NAME/..` from a path, and keeps its links.
+logical() {
+  case $1 in /*) path=$1 ;; *) path=$2/$1 ;; esac
+  short=$(printf '%s\n' "$path" | sed -E ':a
+s#/\.?/#/#; ta
+s#/[^/]*[^/.][^/]*/\.\./#/#; ta')
+  if [ "$short" -ef "$path" ] || [ ! -e "$path" ]; then printf %s "$short"; else printf %s "$path"; fi
+}
+
+process_variable() { printf '%s\n' "$process_environment" | sed -n "s/^$1=//p"; }
+
+# An upgrade switches a link such as /opt/zookeeper, so a start must use the path with that link and not its target.
+find_start_path() {
+  start_folder=$directory
+  if [ -n "$pid" ]; then
+    process_environment=$(as_owner cat "/proc/$pid/environ" | tr '\000' '\n')
+    shell_folder=$(process_variable PWD)
+    if [ -d "$shell_folder" ] && [ "$(physical "$shell_folder")" != "$shell_folder" ]; then start_folder=$shell_folder; fi
+    start_config=$(logical "$start_config" "$start_folder")
+    [ ! -f "$start_config" ] || config=$start_config
+  else
+    start_folder=$seen_start_folder start_config=${config:+$(logical "$config" "$PWD")}
+    [ ! "$seen_start_config" -ef "$config" ] || start_config=$seen_start_config
+  fi
+  config=${config:+$(absolute "$config" "$PWD")}
+}
+
+# The start scripts put their own folder on the class path, as in /opt/zookeeper/bin/../lib/zookeeper.jar.
+find_inner_script() {
+  inner_script=
+  [ -n "$pid" ] || return 0
+  folder=$({ arguments_of "$pid" | sed -En '/^-(cp|classpath)$/{n;p;}' && process_variable CLASSPATH; } |
+    tr : '\n' | sed -n 's|bin/\.\./.*|bin|p' | head -n 1)
+  for file in zkServer.sh zookeeper-server-start.sh; do
+    if [ -n "$folder" ] && [ -e "$(logical "$folder/$file" "$start_folder")" ]; then inner_script=$(logical "$folder/$file" "$start_folder"); fi
+  done
+}
+
+script_beside() {
+  case $1 in
+    /etc/zookeeper/*) echo /usr/share/zookeeper/bin/zkServer.sh ;;
+    *.properties) echo "${1%/*/*}/bin/zookeeper-server-start.sh" ;;
+    *) echo "${1%/*/*}/bin/zkServer.sh" ;;
+  esac
+}
+
+# `expected_script` is also set if the script has been removed since it started this process.
+find_installation() {
+  home=${config%/*/*} start_script=$(script_beside "$start_config")
+  [ -d "${start_script%/*}" ] || start_script=$(script_beside "$config")
+  find_inner_script
+  if [ -x "$start_script" ] && [ -x "${inner_script:-$seen_start_script}" ]; then start_script=${inner_script:-$seen_start_script}; fi
+  expected_script=$start_script
+  if [ -x "$start_script" ]; then
+    # A package has its jars elsewhere, but its script sets this property too.
+    [ -z "$(property zookeeper.log.dir)" ] || : "${inner_script:=$start_script}"
+    return
+  fi
+  start_script=
+  [ -e "${expected_script%/*}/zkEnv.sh" ] && grep -qsx "$pid" "$data_dir/zookeeper_server.pid" || expected_script=
 }
 
 property() { [ -z "$pid" ] || arguments_of "$pid" | sed -n "s/^-D$1=//p" | tail -n 1; }

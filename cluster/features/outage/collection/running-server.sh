@@ -1,13 +1,10 @@
-# Describes what a running server uses, and what has changed on its host since it started. It changes no file.
+# Describes what a running server uses, and what has changed on its host since it started.
 
 # The JVM creates its second thread at once. The process is older if an entry point has written the configuration first.
 jvm_start_time() {
   ticks=$(cat "/proc/$pid"/task/*/stat | sed 's/.*) //' | cut -d ' ' -f 20 | sort -n | head -n 2 | tail -n 1)
   [ -z "$ticks" ] || echo $(($(sed -n 's/^btime //p' /proc/stat) + ticks / 100 + 1))
 }
-
-# Unlike the modification time, the change time also shows that an older file was moved into place.
-is_edited() { [ -e "$1" ] && [ "$(stat -Lc %Z "$1")" -gt "$started" ]; }
 
 # listening_ports FILTER... prints the ports whose lines in the socket table pass the filter.
 listening_ports() {
@@ -18,49 +15,31 @@ listening_ports() {
 
 is_denied() { [ "${user_id:-0}" -ne 0 ] && [ -n "$(denied_path r "$1")" ]; }
 
-# The file is not executed. Only sizes are reported, because any other word may be a secret.
-read_environment_file() {
-  edited="$edited $1"
-  case $1 in *.env | *.sh) ! have bash || bash -n "$1" || unusable="$unusable $1" ;; esac
-  words=$(sed -E 's/^[[:space:]]*(#.*|export |Environment=|\[Service\])//; s/[$][{]?[A-Z_]*(JVMFLAGS|_OPTS)[}]?//g
-    s/[A-Z_]*(JVMFLAGS|_OPTS)=//; s/ZK_SERVER_HEAP="?([0-9]+)/-Xmx\1m/' "$1" | tr -d "\"'" | tr -s ' \t' '\n')
-  sizes='-Xm[sx][0-9]+[kKmMgG]?|-Djute[.]maxbuffer=[0-9]+'
-  next_flags="$next_flags $(printf '%s\n' "$words" | grep -Ex -e "$sizes" | tr '\n' ' ')"
-  if printf '%s\n' "$words" | grep -Evx -e "$sizes" | grep -Fvx -e "$(arguments_of "$pid" | grep '^-X\|^-D[^=]*=\(true\|false\)$')" | grep -q .; then
-    untested="$untested $1"
-  fi
-}
-
-# Prints the first open jar that was deleted, replaced or moved.
-changed_jar() {
-  {
-    printf '%s\n' "$descriptors" | sed -n "s/^\(.*[.]jar\) (deleted)\$/$((started + 1)) \1/p"
-    printf '%s\n' "$descriptors" | grep '[.]jar$' | tr '\n' '\000' | xargs -0 stat -c '%Z %n'
-  } | while read -r changed jar; do
-    if [ "$changed" -gt "$started" ]; then echo " $jar" && break; fi
-  done
+find_server_ids() {
+  check_permissions >/dev/null
+  set -- $group_ids
+  group_id=$1 other_groups=$(echo "$@" | tr ' ' ,)
+  process_key=$(as_server cat "/proc/$pid/auxv" | od -An -tx1)
+  have sha256sum || process_key=
 }
 
 print_changed_files() {
-  edited='' untested='' unusable='' next_flags=''
-  # This sets the ids of the server's user.
-  check_permissions >/dev/null
-  for file in "$config" "$dynamic"; do
-    if is_edited "$file"; then edited="$edited $file" && echo editedConfig=yes; fi
+  edited='' untested='' unusable='' unread_inputs='' fingerprints='' is_config_changed='' judged=$config$newline$dynamic
+  find_server_ids
+  for file in "$start_config" "$dynamic"; do
+    if [ -n "$file" ] && has_changed "$file"; then add_edited "$file" && is_config_changed=yes; fi
   done
-  if is_edited "$data_dir/myid"; then echo editedMyid=yes; fi
+  # This text is what a replaced mount will show.
+  if [ -n "$config_text" ]; then add_edited "$config" && is_config_changed=yes; fi
+  if has_changed "$data_dir/myid"; then echo editedMyid=yes; fi
   # ZooKeeper does not trim the line.
   if head -n 1 "$data_dir/myid" | grep -q '[[:blank:]]\|^$'; then echo paddedMyid=yes; fi
-  for file in "${config%/*}/java.env" "${config%/*}/zookeeper-env.sh" "${config%/*}/environment" \
-    "${unit:+/etc/default/$unit}" "/etc/systemd/system/$unit.service" "/etc/systemd/system/$unit.service.d"/*.conf; do
-    if is_edited "$file"; then read_environment_file "$file" && echo editedEnvironment=yes; fi
-  done
-  for file in "$home/bin/zkServer.sh" "$home/bin/zkEnv.sh"; do
-    if is_edited "$file"; then edited="$edited $file" untested="$untested $file"; fi
-  done
-  untested="$untested$(changed_jar)"
-  printf '%s\n' "editedFiles=${edited# }" "untestedFiles=${untested# }" "unusableFiles=${unusable# }" \
-    "nextFlags=${next_flags# }"
+  print_next_start
+  echo "editedConfig=$is_config_changed"
+  print_list editedFiles "$edited"
+  print_list untestedFiles "$untested"
+  print_list unusableFiles "$unusable"
+  print_list unreadFiles "$unread_inputs"
 }
 
 unresolved_hosts() {
@@ -81,7 +60,7 @@ running_state() {
   echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
   echo "listeningPorts=$(listening_ports cat)"
   echo "ownPorts=$(listening_ports own_sockets)"
-  echo "memoryKiB=$(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo)"
+  echo "memoryKiB=$(memory_kib MemTotal limit)"
   echo "unresolvedHosts=$(unresolved_hosts)"
   if [ -n "$zxid_before" ]; then
     echo "runningSettings=$(ask "$host" "$port" conf | grep '=' | tr '\n' '\t')"
@@ -90,7 +69,6 @@ running_state() {
         -e 's/^zk_max_quorum_ack_latency[[:space:]]*/quorumAckMsMax=/p'
   fi
   print_changed_files
-  print_credentials
 } 2>/dev/null
 
 own_sockets() {

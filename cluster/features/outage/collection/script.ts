@@ -4,17 +4,47 @@ import { shellQuote } from '../../../base/command-text.ts';
 import { secretSettingPattern } from '../../../base/secrets.ts';
 import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
+import { asUser } from '../repair-plan/steps/shell-script.ts';
 import units from '../repair-plan/steps/units.sh?raw';
 import body from './collect.sh?raw';
 import credentials from './credentials.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
+import nextStart from './next-start.sh?raw';
 import runningServer from './running-server.sh?raw';
 import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
+import startInputs from './start-inputs.sh?raw';
+import startUnit from './start-unit.sh?raw';
 import textLogs from './text-logs.sh?raw';
+import traceStart from './trace-start.sh?raw';
+import trialServer from './trial-server.sh?raw';
+
+/** A file of a container whose source on the host may have been replaced. */
+export interface MountedFile {
+  readonly path: string;
+  /** Null if it cannot be read from the host. */
+  readonly next: {
+    readonly text: string;
+    readonly mode: number;
+    readonly uid: number;
+    readonly gid: number;
+  } | null;
+  /** The running container sees the same content. */
+  readonly isSame: boolean;
+}
+
+/** Also traces and tries the next start of a running server. */
+export interface StartCheck {
+  /** `host` if the evidence must show the supervisor. */
+  readonly supervisor: 'host' | 'script' | 'other';
+  /** Of the files that an earlier check has seen in use. */
+  readonly fingerprints: readonly string[];
+  readonly mountedFiles?: readonly MountedFile[];
+}
 
 export interface CollectSettings {
+  readonly startCheck?: StartCheck | undefined;
   readonly withData?: boolean;
   /**
    * For a backup: only this many snapshots and the transaction logs that they need. It also omits the text logs and the
@@ -57,22 +87,33 @@ const functionsOf = (script: string, names: readonly string[]) =>
  */
 const comparisonKey = randomUUID();
 
+const mountedLine = ({ path, next, isSame }: MountedFile) =>
+  [isSame ? 'same' : 'other', next?.mode ?? 0o777, next?.uid ?? 0, next?.gid ?? 0, path].join(' ');
+
 export function collectScript(settings: CollectSettings): string {
   const { withData, name, config, configText, dataDir, dataLogDir, unit, knownFiles = [] } = settings;
   const usual = Object.values(deployments).flatMap(({ configurations }) => configurations);
-  const { seen, peer } = settings;
+  const { seen, peer, startCheck } = settings;
   const variables = [
     ['has_source', settings.hasSource ? 'yes' : ''],
     ['volumes', settings.volumes?.join('\n')],
     ['seen_unit', seen?.get('unit')],
     ['seen_output_file', seen?.get('outputFile')],
+    ['seen_start_script', seen?.get('startScript')],
+    ['seen_start_folder', seen?.get('startFolder')],
     ['seen_supervisor', seen?.get('supervisor')],
     ...Object.entries({ seen, peer }).flatMap(([prefix, values]) => [
       [`${prefix}_config`, values?.get('config')],
+      [`${prefix}_start_config`, values?.get('startConfig')],
       [`${prefix}_data`, values?.get('dataDir')],
       [`${prefix}_logs`, values?.get('dataLogDir')],
       [`${prefix}_log_folder`, values?.get('logFolder')],
     ]),
+    ['checked_start', startCheck?.supervisor],
+    ['known_inputs', startCheck?.fingerprints.join(' ')],
+    ['mounted_files', startCheck?.mountedFiles?.map(mountedLine).join('\n')],
+    ['trace_program', startCheck && traceStart.replace(/^ *#.*\n/gm, '')],
+    ['as_user', asUser],
     ['with_data', withData ? 'yes' : ''],
     ['newest_snapshots', settings.newestSnapshots?.toString()],
     ['start_snapshots', settings.startSnapshots?.toString()],
@@ -106,6 +147,10 @@ export function collectScript(settings: CollectSettings): string {
     functionsOf(units, ['unit_property', 'dependent_units']),
     startFacts,
     runningServer,
+    startInputs,
+    startUnit,
+    nextStart,
+    trialServer,
     credentials,
     '# The shell reads this script from standard input, which no command may consume.',
     'main "$@" </dev/null\n',

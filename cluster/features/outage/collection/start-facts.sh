@@ -1,14 +1,16 @@
 # Records how the server was started, and what would keep it from starting. It runs none of the server's programs.
 
 # Only the properties of ZooKeeper and Java keep their values, unless those may be secret.
-jvm_flags() {
-  flags=$({
-    tr '\000' '\n' <"/proc/$pid/environ" | sed -En 's/^(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS=//p' | tr ' ' '\n'
-    arguments_of "$pid"
-  } 2>/dev/null | grep -E '^-(D|X|javaagent:)')
+without_secrets() {
+  flags=$(grep -E '^-(D|X|javaagent:)')
   kept=$(printf '%s\n' "$flags" | grep -Einv -e "$secret_setting" |
     sed -En 's/^([0-9]+):-(D(zookeeper|jute|javax?)\.[^ ]*|[^=]*=(true|false)|X[^=]*=[0-9.]+[kKmMgG]?)$/\1b/p')
   printf '%s\n' "$flags" | sed "$kept${newline}s/[= ].*/=[removed]/" | tr '\n' ' '
+}
+
+java_arguments() {
+  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do process_variable "$variable"; done | tr -s ' \t' '\n\n'
+  arguments_of "$pid" | sed 1d
 }
 
 # denied_path PERMISSIONS PATH... prints the first path whose mode denies them to the server's user. An ACL may allow more.
@@ -47,6 +49,9 @@ is_absent() {
 
 check_unit() {
   echo "dependentUnits=$(dependent_units "$unit.service")"
+  echo "stoppedUnits=$(for other in $(cat "/run/muster-dependents-$unit.service" 2>/dev/null); do
+    [ "$(unit_property "$other" ActiveState)" = active ] || printf '%s ' "$other"
+  done)"
   file=$(unit_files | grep -F "/$unit.service" | head -n 1)
   if [ "$file" -ef /dev/null ]; then echo "missingProgram=$unit.service"; fi
   program=$(sed -n 's/^ExecStart=[-@+]*\(\/[^ %$]*\)\( .*\)*$/\1/p' "$file" "/etc/systemd/system/$unit.service.d"/*.conf 2>/dev/null | tail -n 1)
@@ -58,7 +63,7 @@ start_facts() {
   echo startChecked=yes
   login_file=$(property java.security.auth.login.config)
   if [ -n "$pid" ]; then
-    printf 'jvmFlags=%s\n' "$(jvm_flags)"
+    printf 'jvmFlags=%s\n' "$(java_arguments | without_secrets)"
     java=$(arguments_of "$pid" | head -n 1)
     case $java in java) have java || java=$(readlink "/proc/$pid/exe" 2>/dev/null) ;; esac
     if is_absent "${java% (deleted)}"; then printf 'missingJava=%s\n' "${java% (deleted)}"; fi

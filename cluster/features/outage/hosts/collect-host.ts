@@ -11,7 +11,7 @@ import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { renameDurably } from '../../../engine/runtime/durable-file.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { manifestLines } from '../../../zookeeper-files/input/collection.ts';
-import { type CollectSettings, collectScript } from '../collection/script.ts';
+import { type CollectSettings, collectScript, type StartCheck } from '../collection/script.ts';
 import type { Arguments } from '../repair-plan/steps/operation.ts';
 import { type KnownFiles, readKnownFiles, unpack } from './archive.ts';
 import type { Host } from './host.ts';
@@ -142,12 +142,13 @@ class Collection {
       .map(valuesOf)
       .findLast((it) => it.has('pid') || it.get('foldersFrom') === 'volumes');
     const { config, unit, dataDir, dataLogDir } = source;
-    const settings = { config, unit, dataDir, dataLogDir, seen, peer: this.#request.peer, hasSource: true };
+    const located = { config, unit, dataDir, dataLogDir, seen, peer: this.#request.peer, hasSource: true };
+    const settings = { ...located, startCheck: this.#startCheck() };
     if (container === null) return this.#runScript(shell([]), settings);
     const before = await container.status(runner);
     if (!before.ok) return before.error;
     if (before.value.startedAt !== null) {
-      const error = await this.#runScript(shell([]), settings);
+      const error = (await this.#runScript(shell([]), settings)) ?? (await this.#applyMounts(settings));
       if (error === null) return null;
       // A helper reports the server as stopped, which is true only if a crash has ended the script.
       if (!(await hasEnded(container, before.value.startedAt, runner))) return error;
@@ -160,6 +161,32 @@ class Collection {
       isShared ? posix.resolve('/', path) : [],
     );
     return this.#runScript([...helper.value, '-s', 'volumes'], { ...settings, ...copied, volumes });
+  }
+
+  #startCheck(): StartCheck | undefined {
+    const { seenInputs: fingerprints, withData } = this.#request;
+    const { container, source } = this.#platform;
+    if (fingerprints === undefined || !withData) return undefined;
+    if (container !== null || source.supervisor === 'manual') return { fingerprints, supervisor: 'other' };
+    return { fingerprints, supervisor: source.supervisor === 'script' ? 'script' : 'host' };
+  }
+
+  /** Repeats a check with the files that the next start will mount, if those are not the ones that it has read. */
+  async #applyMounts({ startCheck, ...settings }: CollectSettings): Promise<ApiError | null> {
+    const { container, shell } = this.#platform;
+    if (startCheck === undefined) return null;
+    const values = valuesOf(this.#staging);
+    const inputs = values.get('startInputs')?.match(/[^\t]+/g) ?? [];
+    const mountedFiles = (await container?.readMountedFiles?.(inputs)) ?? [];
+    const stale = values.get('staleMounts')?.split('\t') ?? [];
+    if (mountedFiles.every(({ isSame, path }) => isSame && !stale.includes(path))) return null;
+    const configText = mountedFiles.find(({ path, isSame }) => path === values.get('config') && !isSame)?.next
+      ?.text;
+    return this.#runScript(shell([]), {
+      ...settings,
+      ...(configText && { configText }),
+      startCheck: { ...startCheck, mountedFiles },
+    });
   }
 
   async #runScript(command: Arguments, settings: CollectSettings): Promise<ApiError | null> {

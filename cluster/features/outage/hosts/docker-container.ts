@@ -1,11 +1,13 @@
 /** A server in a Docker container. */
 import { randomUUID } from 'node:crypto';
+import { posix } from 'node:path';
 import { z } from 'zod';
 import type { Outcome } from '../../../api/errors.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
+import type { MountedFile } from '../collection/script.ts';
 import { deployments } from '../repair-plan/deployments.ts';
 import {
   dockerCommands,
@@ -226,18 +228,40 @@ class DockerContainer implements Container {
       image ? configurations : [],
     );
     for (const config of path === undefined ? usual : [path]) {
-      let configText = '';
-      const { exitCode } = await this.#runner.run(
-        [...this.#docker, 'cp', '-L', `${this.#latest.Name}:${config}`, '-'],
-        {
-          async read(chunks) {
-            for await (const entry of archiveEntries(chunks)) configText = await readText(entry.chunks);
-          },
-        },
-      );
-      if (exitCode === 0) return { config, configText };
+      const file = await this.#copyFile(config);
+      if (file !== null) return { config, configText: file.text };
     }
     return {};
+  }
+
+  /** `docker cp` mounts the volumes again, so it shows a file that was replaced on the host. `docker exec` does not. */
+  async readMountedFiles(paths: readonly string[]): Promise<readonly MountedFile[]> {
+    const points = this.#latest.Mounts.flatMap(({ Type, Destination }) =>
+      Type === 'bind' ? Destination : [],
+    );
+    const mounted = paths.filter((path) => points.some((it) => `${path}/`.startsWith(posix.join(it, '/'))));
+    const files = mounted.map(async (path): Promise<MountedFile> => {
+      const [next, now] = await Promise.all([
+        this.#copyFile(path),
+        this.#runner.ask([...this.#commands.exec(), 'cat', path]),
+      ]);
+      return { path, next, isSame: now.exitCode === 0 && now.answer === next?.text.trim() };
+    });
+    return Promise.all(files);
+  }
+
+  async #copyFile(path: string): Promise<MountedFile['next']> {
+    let file: MountedFile['next'] = null;
+    const { exitCode } = await this.#runner.run(
+      [...this.#docker, 'cp', '-L', `${this.#latest.Name}:${path}`, '-'],
+      {
+        async read(chunks) {
+          for await (const entry of archiveEntries(chunks))
+            file = { ...entry.permissions(), text: await readText(entry.chunks) };
+        },
+      },
+    );
+    return exitCode === 0 ? file : null;
   }
 
   async release(): Promise<readonly DisplayText[]> {

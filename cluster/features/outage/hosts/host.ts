@@ -57,6 +57,8 @@ export interface Host {
     readonly newestSnapshots?: number | undefined;
     readonly startSnapshots?: number | undefined;
     readonly logSeconds?: number | undefined;
+    /** Also checks the next start. These are the `fingerprints` of `StartCheck`. */
+    readonly seenInputs?: readonly string[] | undefined;
     readonly peer?: ReadonlyMap<string, string> | undefined;
     /** Whether the operator has given this server up, so that it must not delay the others. */
     readonly isGivenUp?: () => boolean;

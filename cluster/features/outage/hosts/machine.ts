@@ -1,6 +1,7 @@
 /** A server on a host that `ssh` reaches, or on this computer. */
 import { shellQuote } from '../../../base/command-text.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
+import { asUser } from '../repair-plan/steps/shell-script.ts';
 import type { HostOptions } from './host.ts';
 import type { Platform } from './platform.ts';
 import { Runner } from './runner.ts';
@@ -13,14 +14,6 @@ const sshOptions = [
   'ServerAliveInterval=30',
   'ClearAllForwardings=yes',
 ];
-
-/** Runs its arguments as the user `$0`, who may have no access to the login's home folder. */
-const asUser = [
-  'case $0 in "$(id -un 2>/dev/null)" | "$(id -u)") exec "$@";; *[!0-9]*) user=$0;; *) user="#$0";; esac',
-  'cd /',
-  'command -v sudo >/dev/null || [ "$(id -u)" -gt 0 ] || exec runuser -u "$0" -- "$@"',
-  'exec sudo -n -u "$user" "$@"',
-].join('; ');
 
 /** The login shell may be csh or fish, which interpret `!`, a backslash or a line break even within single quotes. */
 function forLoginShell(command: readonly string[]): string {

@@ -1,7 +1,7 @@
 /** What differs between a machine, a Docker container and a pod. */
 import type { Outcome } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
-import type { CollectSettings } from '../collection/script.ts';
+import type { CollectSettings, MountedFile } from '../collection/script.ts';
 import type { Arguments } from '../repair-plan/steps/operation.ts';
 import type { ContainerControl } from './control.ts';
 import type { HostOptions, PublishedPort } from './host.ts';
@@ -32,6 +32,8 @@ export interface Container extends Pick<ContainerControl, 'stop' | 'start' | 'de
   /** The generated configuration, if the platform can read it without a process. */
   readConfiguration?(path: string | undefined): Promise<Pick<CollectSettings, 'config' | 'configText'>>;
   publishedPorts(): Outcome<readonly PublishedPort[]>;
+  /** Those of these files that its next start will mount from the host again, as that start will see them. */
+  readMountedFiles?(paths: readonly string[]): Promise<readonly MountedFile[]>;
   release(): Promise<readonly DisplayText[]>;
 }
 

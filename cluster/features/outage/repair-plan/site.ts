@@ -18,6 +18,8 @@ export interface StartFacts {
       | string
       | undefined;
   };
+  /** The environment in which the check has traced its start script. */
+  readonly launcher?: 'env' | 'with_profile' | undefined;
   readonly freeBytes: number | undefined;
   readonly process: ServerProcess | undefined;
   /** How a new process should run: as the first one in the evidence, or else as all running peers do. */
@@ -42,6 +44,8 @@ export interface Site {
   readonly engineFolder: string | undefined;
   readonly home: string | undefined;
   readonly config: string | undefined;
+  /** The paths through which it was started, with their links. `home` and `config` are the targets of those. */
+  readonly startPaths?: { readonly [Kind in 'script' | 'config' | 'folder']: string | undefined } | undefined;
   readonly dataDir: string | undefined;
   readonly dataLogDir: string | undefined;
   /** Each assignment of these two in `config`, as `name=value`. */

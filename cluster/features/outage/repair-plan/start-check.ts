@@ -61,6 +61,12 @@ export const effectiveFlags = (flags: readonly string[]): readonly string[] => [
   ...new Map(flags.filter((it) => !isIncidental(it)).map((it) => [flagName(it), it])).values(),
 ];
 
+/** The flags with which the server rejected clients or peers that it admits after this change. */
+export const lostSecurityFlags = (before: readonly string[], after: readonly string[]): readonly string[] => [
+  ...before.filter((flag) => isSecurityFlag(flag) && !after.some((it) => it.startsWith(requiredPart(flag)))),
+  ...after.filter((flag) => flag === '-Dzookeeper.skipACL=yes' && !before.includes(flag)),
+];
+
 /** Compares the server's process with `before`. Empty if either is unknown. */
 export function startDifferences(
   { name: server, start }: Site,
@@ -70,12 +76,7 @@ export function startDifferences(
   if (now === undefined || before === undefined) return [];
   const removed = before.flags.filter((flag) => !now.flags.includes(flag));
   const added = now.flags.filter((flag) => !before.flags.includes(flag));
-  const lost = [
-    ...removed.filter(
-      (flag) => isSecurityFlag(flag) && !now.flags.some((it) => it.startsWith(requiredPart(flag))),
-    ),
-    ...added.filter((flag) => flag === '-Dzookeeper.skipACL=yes'),
-  ];
+  const lost = lostSecurityFlags(before.flags, now.flags);
   const list = (flags: readonly string[]) => flags.filter((it) => !lost.includes(it)).join(' ');
   const others = [
     list(removed) && messages.lacksFlags({ server, flags: list(removed) }),

@@ -1,9 +1,8 @@
-/** Checks the configuration, `myid` and JVM options that a running server will read at its next start. */
+/** Checks the configuration and `myid` that a running server will read at its next start. */
 import { posix } from 'node:path';
 import { escapeControls } from '../../../../base/command-text.ts';
-import { sizeText } from '../../../../base/size-text.ts';
+import { nextStartMessages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
-import { parseSize } from '../input/documents.ts';
 import { announcedWildcard } from '../rules/deductions.ts';
 import { invalidSettings } from '../rules/invalid-settings.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
@@ -12,19 +11,17 @@ import {
   collected,
   collectedWords,
   flagOf,
-  heapBytesOf,
   isConfigurationEdited,
+  nextFlagOf,
   nextList,
+  nextSettingOf,
   runningSettings,
   runsAtLeast,
-  treeBytesOf,
 } from '../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
 
-/** What an empty server needs. */
-const heapBytesMin = 2 ** 25;
 /** A shorter `initLimit` or `syncLimit` can end before a follower has synchronized. */
 const limitMsMin = 2_000;
 
@@ -36,9 +33,8 @@ export const configurationObstacles = (server: Participant, ensemble: Ensemble):
     checkConflicts,
     checkPorts,
     checkAddresses,
-    checkSecurity,
-    checkFiles,
-    checkHeap,
+    checkDependentSettings,
+    checkDynamicFile,
   ].flatMap((check) => check(server, ensemble));
 
 const valueIn = ({ settings }: Participant, name: string) => settings.get(name)?.value;
@@ -116,8 +112,6 @@ function checkConflicts(server: Participant): Obstacles {
     'quorum.auth.learnerRequireSasl',
     'quorum.auth.serverRequireSasl',
   ];
-  const dynamic = server.settings.get('dynamicConfigFile');
-  const [inStaticFile] = [...server.settings].find(([, it]) => it.server && it.file === dynamic?.file) ?? [];
   const conflicts: readonly (readonly [string, string, unknown])[] = [
     [
       set('minSessionTimeout'),
@@ -127,7 +121,6 @@ function checkConflicts(server: Participant): Obstacles {
     [asLearner, sasl, isOn(server, asLearner) && !isOn(server, sasl)],
     [asServer, asLearner, isOn(server, asServer) && !isOn(server, asLearner)],
     ['clientPort', own, client && number('clientPort', client.port) !== client.port],
-    [inStaticFile ?? '', 'dynamicConfigFile', inStaticFile],
     ...['secureClientPort', 'admin.serverPort', 'metricsProvider.httpPort'].flatMap((name) => [
       [name, 'clientPort', number(name) === number('clientPort')] as const,
       [name, own, ports.includes(number(name))] as const,
@@ -148,11 +141,29 @@ function checkConflicts(server: Participant): Obstacles {
   ];
 }
 
+/** ZooKeeper rejects a file that has both `dynamicConfigFile` and lines that belong in the dynamic file. */
+function checkDynamicFile(server: Participant): Obstacles {
+  const folder = collected(server, 'unwritableFolder');
+  if (folder !== undefined)
+    return unsafe(nextStartMessages.reconfigFolder({ folder: escapeControls(folder) }));
+  const staticFile = server.settings.get('dynamicConfigFile')?.file;
+  const misplaced = documentsOf(server, 'configuration')
+    .filter(({ file }) => file === staticFile)
+    .flatMap(({ assignments }) => assignments)
+    .find(({ name }) => /^(?:server|group|weight)\./.test(name));
+  return misplaced === undefined
+    ? []
+    : unsafe(nextStartMessages.linesBesideDynamicFile({ name: escapeControls(misplaced.name) }));
+}
+
 /** A port that the process does not listen on yet can be in use, or can need a library or a key store. */
 function checkPorts(server: Participant): Obstacles {
-  if (!isConfigurationEdited(server)) return [];
-  const effective = (name: string) =>
-    valueIn(server, name) ?? flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`);
+  const hasNewFlags = ['admin.serverPort', 'admin.enableServer'].some(
+    (name) =>
+      flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`) !== nextFlagOf(server, `-Dzookeeper.${name}=`),
+  );
+  if (!isConfigurationEdited(server) && !hasNewFlags) return [];
+  const effective = (name: string) => nextSettingOf(server, name);
   const hasAdmin = runsAtLeast(server, '3.5') && effective('admin.enableServer') !== 'false';
   const hasMetrics = valueIn(server, 'metricsProvider.className')?.includes('Prometheus');
   const ports = {
@@ -165,8 +176,10 @@ function checkPorts(server: Participant): Obstacles {
   };
   return Object.entries(ports).flatMap(([name, port]) => {
     if (!port || !Number(port) || collectedWords(server, 'ownPorts').includes(port)) return [];
+    // A member of an ensemble only logs that its AdminServer cannot start.
+    const isOptional = name === 'admin.serverPort' && isReplicated(server);
     if (collectedWords(server, 'listeningPorts').includes(port))
-      return unsafe(messages.portInUse({ name, port }));
+      return isOptional ? [] : unsafe(messages.portInUse({ name, port }));
     const isFree = name === 'admin.serverPort' && Number(port) > 1023 && Number(port) < 65_536;
     return isFree ? [] : untested(messages.untestedSetting({ line: lineOf(server, name) }));
   });
@@ -191,7 +204,7 @@ const dependentSetting =
   /^(?:enforce\.auth\.enabled|sessionRequireClientSASLAuth|admin\.(?:forceHttps|portUnification)|oraclePath|(?:group|weight)\.\d+)$/;
 
 /** A value is known to work if this process reports it, or if a peer has started with it. */
-function checkSecurity(server: Participant, { servers }: Ensemble): Obstacles {
+function checkDependentSettings(server: Participant, { servers }: Ensemble): Obstacles {
   if (!isConfigurationEdited(server)) return [];
   const peers = servers.filter((it) => hasResponded(it) && !isConfigurationEdited(it));
   const names = [...server.settings].flatMap(([name, { value }]) =>
@@ -207,23 +220,4 @@ function checkSecurity(server: Participant, { servers }: Ensemble): Obstacles {
       ? []
       : untested(messages.untestedSetting({ line: lineOf(server, name) }));
   });
-}
-
-function checkFiles(server: Participant): Obstacles {
-  const [unusable, changed] = [collected(server, 'unusableFiles'), collected(server, 'untestedFiles')];
-  if (unusable) return unsafe(messages.unusableFiles({ files: escapeControls(unusable) }));
-  return changed ? untested(messages.untestedFiles({ files: escapeControls(changed) })) : [];
-}
-
-function checkHeap(server: Participant): Obstacles {
-  if (!collected(server, 'editedEnvironment')) return [];
-  const heap = parseSize(flagOf(server, 'nextFlags', '-Xmx') ?? String(heapBytesOf(server)));
-  const initial = parseSize(flagOf(server, 'nextFlags', '-Xms') ?? flagOf(server, 'jvmFlags', '-Xms') ?? '0');
-  const needed = Math.max(
-    initial,
-    heap >= heapBytesOf(server) ? 0 : 1.5 * treeBytesOf(server) + heapBytesMin,
-  );
-  const memory = 1024 * Number(collected(server, 'memoryKiB'));
-  if (heap < needed) return unsafe(messages.smallHeap({ heap: sizeText(heap), needed: sizeText(needed) }));
-  return heap > memory ? unsafe(messages.largeHeap({ heap: sizeText(heap), memory: sizeText(memory) })) : [];
 }

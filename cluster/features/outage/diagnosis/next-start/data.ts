@@ -8,7 +8,7 @@ import { unknownReasons } from '../../../../zookeeper-files/input/data-state.ts'
 import type { Participant } from '../servers/ensemble.ts';
 import { deletedFilesEvidence } from '../servers/memory.ts';
 import { dataOf, documentsOf, statusOf } from '../servers/queries.ts';
-import { collected, flagOf, maxBufferOf } from '../servers/running-state.ts';
+import { isNextStartKnown, maxBufferOf, nextFlagOf } from '../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 
 const { unsafe, unknown, untested } = obstaclesOfKind('data');
@@ -29,8 +29,8 @@ export function dataObstacles(server: Participant): Obstacles {
   }
   const file = data.invalidFiles.find((name) => name.startsWith('log.'));
   if (file !== undefined) return unsafe(messages.emptyLog({ file: escapeControls(file) }));
-  const limit = collected(server, 'editedEnvironment')
-    ? Number(flagOf(server, 'nextFlags', '-Djute.maxbuffer=') ?? clientFrameBytesMax)
+  const limit = isNextStartKnown(server)
+    ? Number(nextFlagOf(server, '-Djute.maxbuffer=')) || clientFrameBytesMax
     : maxBufferOf(server);
   if (data.oversized && data.oversized.bytes > limit)
     return unsafe(messages.oversized({ bytes: data.oversized.bytes }));

@@ -2,16 +2,20 @@
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { ServerSetting } from '../../../../base/server-setting.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
+import { nextStartMessages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
+import { flagName } from '../../repair-plan/start-check.ts';
 import type { Participant } from '../servers/ensemble.ts';
+import { versionOf } from '../servers/queries.ts';
 import {
   collected,
-  flagOf,
+  collectedPaths,
   isConfigurationEdited,
   nextList,
   runningList,
   runningSettings,
 } from '../servers/running-state.ts';
+import { changedFlags } from './command.ts';
 
 /** `conf` reports these in another form than the configuration has. */
 const incomparable = /^(?:server\.|data|peerType|version)/;
@@ -27,19 +31,36 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
     .filter(([name]) => !incomparable.test(name))
     .map(([name, running]) => [name, running, server.settings.get(name)?.value]);
   const list = ['server.N', idsIn(runningList(server)), idsIn(nextList(server))];
-  const flags = ['-Xms', '-Xmx', '-Djute.maxbuffer='].map((flag) => [
-    flag.replace('=', ''),
-    flagOf(server, 'jvmFlags', flag),
-    flagOf(server, 'nextFlags', flag),
-  ]);
-  const files = collected(server, 'editedFiles');
+  const versions = [
+    ['ZooKeeper', versionOf(server), collected(server, 'nextRelease')],
+    ['Java', collected(server, 'javaVersion'), collected(server, 'nextJavaVersion')],
+  ];
+  const files = collectedPaths(server, 'editedFiles');
   return [
-    ...(files ? [messages.pendingFiles({ files: escapeControls(files) })] : []),
-    ...[...(isConfigurationEdited(server) ? [...settings, list] : []), ...flags].flatMap(
+    ...(files ? [messages.pendingFiles({ files })] : []),
+    ...[...versions, ...(isConfigurationEdited(server) ? [...settings, list] : [])].flatMap(
       ([name, running, next]) =>
         running && next && running !== next
           ? messages.pendingSetting({ name, running: escapeControls(running), next: escapeControls(next) })
           : [],
     ),
+    ...(collected(server, 'changedJars') ? [nextStartMessages.pendingJars] : []),
+    ...pendingFlags(server),
   ];
+}
+
+function pendingFlags(server: Participant): readonly DisplayText[] {
+  const { removed, added } = changedFlags(server);
+  const valueIn = (flags: readonly string[], name: string) =>
+    flags
+      .find((flag) => flagName(flag) === name)
+      ?.slice(name.length)
+      .replace(/^=/, '');
+  return [...new Set([...removed, ...added].map(flagName))].map((name) => {
+    const running = valueIn(removed, name);
+    const next = valueIn(added, name);
+    if (running !== undefined && next !== undefined) return messages.pendingSetting({ name, running, next });
+    const flag = [...removed, ...added].find((it) => flagName(it) === name) ?? name;
+    return (next === undefined ? nextStartMessages.removedFlag : nextStartMessages.addedFlag)({ flag });
+  });
 }

@@ -208,7 +208,7 @@ it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
     'new cipher suites',
     /^unknown.*ciphersuites/,
     withTls,
-    facts('nextFlags=-Dzookeeper.ssl.quorum.ciphersuites=A'),
+    facts('nextStart=launched', 'nextFlags=-Dzookeeper.ssl.quorum.ciphersuites=A'),
   ],
   ['a secure port without Netty', /^no.*Netty/, {}, merge(edited, config('secureClientPort=2281'))],
   ['two addresses', /^no.*multiAddress/, {}, { list: ['server.1=zk-1:2888:3888|b:2888:3888'] }],

@@ -4,14 +4,20 @@ import { restartMessages } from '../../../../i18n/messages/restart.en.ts';
 import { securityMessages as messages } from '../../../../i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { versionOf } from '../servers/queries.ts';
-import { collected, flagOf, isConfigurationEdited, nextList, runsAtLeast } from '../servers/running-state.ts';
+import {
+  collected,
+  flagOf,
+  isConfigurationEdited,
+  nextList,
+  nextSettingOf,
+  runsAtLeast,
+} from '../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { clientCertificateObstacles, quorumCertificateObstacles } from './security/certificates.ts';
 import { loginObstacles } from './security/logins.ts';
 import {
   isTrue,
   negotiatedSettings,
-  nextSetting,
   reportedSetting,
   servingPeers,
 } from './security/settings.ts';
@@ -50,7 +56,7 @@ function checkNegotiation(server: Participant, ensemble: Ensemble): Obstacles {
   return negotiatedSettings
     .filter((name) => (nextStage(name.startsWith('ssl.') ? tls : sasl, server) ?? 0) >= connectingStage)
     .flatMap((name) => {
-      const next = nextSetting(server, name) ?? '';
+      const next = nextSettingOf(server, name) ?? '';
       const running = servers.flatMap((it) => runningValue(it, name) ?? []);
       const isKnownToWork = running.includes(next) || (next === '' && running.length === 0);
       return isKnownToWork
@@ -61,7 +67,7 @@ function checkNegotiation(server: Participant, ensemble: Ensemble): Obstacles {
 
 /** The default factory throws an exception for a secure port. */
 function checkClientPort(server: Participant): Obstacles {
-  const factory = nextSetting(server, 'serverCnxnFactory') ?? 'NIOServerCnxnFactory';
+  const factory = nextSettingOf(server, 'serverCnxnFactory') ?? 'NIOServerCnxnFactory';
   const hasFlags = collected(server, 'jvmFlags') !== undefined;
   const hadFlag = flagOf(server, 'jvmFlags', '-Dzookeeper.serverCnxnFactory=') !== undefined;
   const mayBeNew = hasFlags && (isConfigurationEdited(server) || hadFlag);
@@ -73,7 +79,7 @@ function checkClientPort(server: Participant): Obstacles {
 /** With this switch, a server opens elections with a message that releases before 3.6 cannot read. */
 function checkMultiAddress(server: Participant, ensemble: Ensemble): Obstacles {
   if (!runsAtLeast(server, '3.6.1')) return [];
-  if (!isTrue(nextSetting(server, 'multiAddress.enabled')))
+  if (!isTrue(nextSettingOf(server, 'multiAddress.enabled')))
     return nextList(server).some(({ hosts }) => hosts.length > 1) && collected(server, 'jvmFlags')
       ? unsafe(messages.needsMultiAddress)
       : [];

@@ -8,12 +8,14 @@ import { startProblems } from '../../repair-plan/start-check.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { dataOf, hasResponded, statusOf } from '../servers/queries.ts';
 import { collected } from '../servers/running-state.ts';
+import { commandObstacles } from './command.ts';
 import { configurationObstacles } from './configuration.ts';
 import { dataObstacles, epochObstacles } from './data.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { pendingChanges } from './pending-changes.ts';
 import { leadersOf, membershipObstacles, quorumObstacles } from './quorum.ts';
 import { securityObstacles } from './security.ts';
+import { upgradeObstacles } from './upgrade.ts';
 
 interface Diagnosed {
   readonly ensemble: Ensemble;
@@ -34,6 +36,8 @@ function ownObstacles(server: Participant, diagnosed: Diagnosed): Obstacles {
   const leader = leadersOf(ensemble).find((it) => statusOf(it)?.mode === 'leader');
   return [
     ...configurationObstacles(server, ensemble),
+    ...commandObstacles(server),
+    ...upgradeObstacles(server),
     ...securityObstacles(server, ensemble),
     ...(site ? startProblems(site, dataOf(server)?.snapshotBytes) : []).flatMap(({ text }) =>
       host.unsafe(text),
@@ -55,7 +59,8 @@ function obstaclesOf(server: Participant, diagnosed: Diagnosed): Obstacles {
     !ownObstacles(peer, diagnosed).some(({ kind, safe }) => safe === 'no' && kind !== 'configuration');
   const reliable = ensemble.servers.filter((it) => hasResponded(it) && (!isLeader || survivesElection(it)));
   const isInspected =
-    collected(server, 'startedAt') !== undefined && siteOf(server, diagnosed)?.start !== undefined;
+    ['startedAt', 'nextStart'].every((name) => collected(server, name) !== undefined) &&
+    siteOf(server, diagnosed)?.start !== undefined;
   // Whatever else is wrong often follows from the first certain obstacle.
   const certain = own.filter(({ safe }) => safe === 'no');
   if (certain.length > 0) return certain.filter(({ kind }) => kind === certain[0]?.kind);

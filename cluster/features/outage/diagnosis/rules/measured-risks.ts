@@ -2,15 +2,18 @@
 import { escapeControls } from '../../../../base/command-text.ts';
 import { sizeText } from '../../../../base/size-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
+import { nextStartMessages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { dataOf, statusOf } from '../servers/queries.ts';
+import { dataOf, statusOf, versionOf } from '../servers/queries.ts';
 import {
   certificatesOf,
   collected,
   collectedWords,
   heapBytesOf,
+  isAtLeast,
   maxBufferOf,
+  nextSettingOf,
   runsAtLeast,
   treeBytesOf,
 } from '../servers/running-state.ts';
@@ -87,6 +90,29 @@ export const measuredRisks: Readonly<Record<string, (server: Participant) => rea
       )
       .filter(isClosed)
       .map((file) => ({ urgency: 0.5, what: messages.corruptSnapshot({ file: escapeControls(file) }) }));
+  },
+  upgrade(server) {
+    const next = collected(server, 'nextRelease');
+    const gainsAllowList =
+      versionOf(server) && !runsAtLeast(server, '3.5.3') && next && isAtLeast(next, '3.5.3');
+    const hasAllowList = nextSettingOf(server, '4lw.commands.whitelist') !== undefined;
+    return gainsAllowList && !hasAllowList
+      ? [{ urgency: 0.45, what: nextStartMessages.allowList({ next }) }]
+      : [];
+  },
+  stoppedUnits(server) {
+    const units = collected(server, 'stoppedUnits');
+    return units
+      ? [{ urgency: 1, what: nextStartMessages.stoppedUnits({ units: escapeControls(units) }) }]
+      : [];
+  },
+  adminPort(server) {
+    const port = nextSettingOf(server, 'admin.serverPort') ?? '8080';
+    const isEnabled = runsAtLeast(server, '3.5') && nextSettingOf(server, 'admin.enableServer') !== 'false';
+    const isTaken =
+      collectedWords(server, 'listeningPorts').includes(port) &&
+      !collectedWords(server, 'ownPorts').includes(port);
+    return isEnabled && isTaken ? [{ urgency: 0, what: nextStartMessages.adminPort({ port }) }] : [];
   },
   releaseDefect(server) {
     const { version, mode } = statusOf(server) ?? {};

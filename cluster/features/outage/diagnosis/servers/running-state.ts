@@ -1,5 +1,6 @@
 /** What the process of a server uses, which can differ from what its next start will read. */
 import { X509Certificate } from 'node:crypto';
+import { escapeControls } from '../../../../base/command-text.ts';
 import { clientFrameBytesMax } from '../../../../base/limits.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
 import { parseSize } from '../input/documents.ts';
@@ -19,11 +20,14 @@ export const collectedWords = (server: Participant, name: string): readonly stri
 export const isConfigurationEdited = (server: Participant): boolean =>
   collected(server, 'editedConfig') !== undefined;
 
+export const isAtLeast = (version: string, release: string): boolean =>
+  version.localeCompare(release, 'en', { numeric: true }) >= 0;
+
 /** False if its release is unknown. */
 export const runsAtLeast = (server: Participant, release: string): boolean =>
-  (versionOf(server) ?? '0').localeCompare(release, 'en', { numeric: true }) >= 0;
+  isAtLeast(versionOf(server) ?? '0', release);
 
-/** The settings that it has logged, or has reported in `conf` or `/zookeeper/config`. */
+/** The settings that it has logged, has reported in `conf` or `/zookeeper/config`, or had at an earlier check. */
 export const runningSettings = cached((server: Participant): ReadonlyMap<string, string> => {
   const logged = [
     'tickTime',
@@ -35,7 +39,7 @@ export const runningSettings = cached((server: Participant): ReadonlyMap<string,
     'autopurge.snapRetainCount',
   ].map((name) => `${name}=${factOf(server, name.replace('autopurge.', '')) ?? ''}`);
   const transport = factOf(server, 'quorumTransport');
-  const reported = ['runningSettings', 'runningServers'].flatMap(
+  const reported = ['recordedSettings', 'runningSettings', 'runningServers'].flatMap(
     (name) => collected(server, name)?.split('\t') ?? [],
   );
   return new Map(
@@ -65,7 +69,7 @@ export function runningList(server: Participant): readonly ServerSetting[] | nul
   return next.length > 0 && (hasSameHosts || !isConfigurationEdited(server)) ? next : null;
 }
 
-/** The value of a flag of the process (`jvmFlags`), or of one in an edited environment file (`nextFlags`). */
+/** The value of a flag of the process (`jvmFlags`), or of its next start (`nextFlags`). */
 export const flagOf = (
   server: Participant,
   list: 'jvmFlags' | 'nextFlags',
@@ -74,6 +78,23 @@ export const flagOf = (
   collectedWords(server, list)
     .findLast((flag) => flag.startsWith(prefix))
     ?.slice(prefix.length);
+
+/** Only the check before a restart traces the next start. Without it, the flags are taken to stay as they are. */
+export const isNextStartKnown = (server: Participant): boolean =>
+  collected(server, 'nextStart') !== undefined && collected(server, 'startFailure') === undefined;
+
+export const nextFlagOf = (server: Participant, prefix: string): string | undefined =>
+  flagOf(server, isNextStartKnown(server) ? 'nextFlags' : 'jvmFlags', prefix);
+
+/** ZooKeeper turns a setting that it does not know into the property with that name, which replaces a flag. */
+export const nextSettingOf = (server: Participant, name: string): string | undefined =>
+  server.settings.get(name)?.value ?? nextFlagOf(server, `-Dzookeeper.${name}=`);
+
+/** The paths in one of the collection's lists, for display. */
+export const collectedPaths = (server: Participant, name: string): string | undefined => {
+  const paths = collected(server, name)?.split('\t');
+  return paths?.map(escapeControls).join(', ');
+};
 
 export const maxBufferOf = (server: Participant): number =>
   Number(collected(server, 'maxBuffer')) || clientFrameBytesMax;

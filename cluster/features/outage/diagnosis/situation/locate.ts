@@ -63,10 +63,12 @@ export function configOf(server: Participant | undefined): string | undefined {
 
 function recognize(server: Participant | undefined): DeploymentName | null {
   const programs = `${server?.manifest?.values['startScript']} ${server && factOf(server, 'classPath')}`;
-  const [name = null] =
-    Object.entries(deployments).find(
-      ([, { config, program }]) => config.test(configOf(server) ?? '') && (program?.test(programs) ?? true),
-    ) ?? [];
+  // The folder `conf` of an installation can be a link to a folder with any name.
+  const [[name = null] = []] = [configOf(server), server?.manifest?.values['startConfig']].flatMap((path) =>
+    Object.entries(deployments).filter(
+      ([, { config, program }]) => config.test(path ?? '') && (program?.test(programs) ?? true),
+    ),
+  );
   return name as DeploymentName | null;
 }
 
@@ -270,6 +272,11 @@ export function locate(located: Located, options: SiteOptions): Site {
     engineFolder: options.engineFolder,
     home: deployment?.config.exec(config ?? '')?.groups?.['home'],
     config,
+    startPaths: {
+      script: asPath(own?.['startScript']),
+      config: asPath(own?.['startConfig']),
+      folder: asPath(own?.['startFolder']),
+    },
     // The containers of one image differ only in their ids.
     ...foldersOf(
       deployment?.image && foldersOf(server).dataLogDir === undefined ? (complete ?? server) : server,

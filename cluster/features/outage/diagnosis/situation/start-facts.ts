@@ -63,6 +63,7 @@ export function startFactsOf(
       permissions: user === values['user'] ? shown(values['deniedPath']) : undefined,
       readOnly: shown(values['readOnly']),
     },
+    launcher: (['env', 'with_profile'] as const).find((it) => it === values['launcher']),
     freeBytes: values['freeKiB'] === undefined ? undefined : Number(values['freeKiB']) * 1_024,
     process,
     expected: expected && { ...expected, flags: expected.flags.filter((it) => !isInConfiguration(it)) },

@@ -2,6 +2,7 @@
 import { parseServerSetting } from '../../../../base/server-setting.ts';
 import type { Obstacles } from '../next-start/obstacle.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import type { ServerData } from '../servers/server-data.ts';
 import { signs } from '../servers/signs.ts';
 
 export interface ServerEvidence {
@@ -11,6 +12,7 @@ export interface ServerEvidence {
   readonly log?: readonly string[];
   readonly list?: readonly string[];
   readonly version?: string;
+  readonly data?: Partial<ServerData>;
 }
 
 export const serverLines = (...ids: number[]): string[] => ids.map((id) => `server.${id}=zk-${id}:2888:3888`);
@@ -34,7 +36,10 @@ function participantOf(id: number, evidence: ServerEvidence): Participant {
     manifest: {
       values: valuesOf(['time=2026-01-01T00:00:00Z', 'startedAt=1', 'jvmFlags=-Xmx96m', ...facts]),
     },
-    documents: [{ kind: 'status', mode: id === 3 ? 'leader' : 'follower', version }],
+    documents: [
+      { kind: 'status', mode: id === 3 ? 'leader' : 'follower', version },
+      ...(evidence.data ? [{ kind: 'data', state: { kind: 'known' }, ...evidence.data }] : []),
+    ],
     history: { state: 'serving' },
     observations: log.flatMap((line) =>
       signs

@@ -23,6 +23,8 @@ export function soundFiles(id: number): Files {
     'startChecked=yes',
     'zxidBefore=0x100000078',
     'jvmFlags=-Xmx96m',
+    'nextStart=launched',
+    'nextFlags=-Xmx96m',
     'ownPorts=2181 3888 8080',
     'listeningPorts=2181 3888 8080 9090',
     `runningSettings=${running.join('\t')}`,

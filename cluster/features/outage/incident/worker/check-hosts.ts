@@ -23,6 +23,7 @@ import { type Credentials, withMemberClient } from '../../runner/member-client.t
 import { hostOf } from '../../runner/step-runner.ts';
 import { saveCheck } from '../restart/last-check.ts';
 import type { CheckedEnsemble } from '../restart/rolling-restart.ts';
+import { SeenInputs } from '../restart/seen-inputs.ts';
 import { addTlsResponses } from '../use-connection.ts';
 
 interface CheckRequest extends Credentials {
@@ -74,7 +75,13 @@ async function checkOnce(
 ): Outcome<CheckedEnsemble> {
   const { folder, earlier, signal, onProgress } = request;
   const checkedAtMs = Date.now();
-  const failures = await collectHosts(hosts, { folder, earlier, withData: true, startSnapshots });
+  const seen = new SeenInputs(request.home, request.sources);
+  const seenInputs = seen.fingerprints;
+  const failures = await collectHosts(hosts, { folder, earlier, withData: true, startSnapshots, seenInputs });
+  seen.update(
+    folder,
+    hosts.map(({ name }) => name),
+  );
   const onDataProgress = () => onProgress?.(messages.checkingData);
   const examine = () => examineCollections(folder, { signal, onDataProgress });
   let examined = await examine();

@@ -31,6 +31,14 @@ const functions = new Map(
 );
 const call = new RegExp(`(?<![\\w/.-])(?:${[...functions.keys()].join('|')})(?![\\w/.-])`, 'g');
 
+/** Runs its arguments as the user `$0`, who may have no access to the login's home folder. */
+export const asUser = [
+  'case $0 in "$(id -un 2>/dev/null)" | "$(id -u)") exec "$@";; *[!0-9]*) user=$0;; *) user="#$0";; esac',
+  'cd /',
+  'command -v sudo >/dev/null || [ "$(id -u)" -gt 0 ] || exec runuser -u "$0" -- "$@"',
+  'exec sudo -n -u "$user" "$@"',
+].join('; ');
+
 export const refuseUnless = (test: string, reason: string): string =>
   `${test} || refuse ${shellQuote(reason)}`;
 

@@ -4,7 +4,7 @@ import { concatText, type DisplayText, joinText } from '../../../../i18n/message
 import { hostsMessages } from '../../../../i18n/messages/hosts.en.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { startMessages } from '../../../../i18n/messages/start.en.ts';
-import type { Site } from '../site.ts';
+import type { Site, StartFacts } from '../site.ts';
 import { isSecurityFlag, requiredPart } from '../start-check.ts';
 import { dockerCommands, folderVariables, stoppedStatuses } from './docker.ts';
 import { PodCommands, stoppedImage } from './kubernetes.ts';
@@ -60,10 +60,13 @@ const createFolders = ({ start, dataDir, dataLogDir }: Site): readonly string[] 
     : [];
 
 /** The command names no value that may be secret, because the collection has removed those. */
-function chooseLauncher(script: string, flags: readonly string[] = []): string {
+function chooseLauncher(script: string, { expected, launcher }: StartFacts): string {
+  const flags = expected?.flags ?? [];
+  // The check has judged the flags that this launcher gives, and a person may have changed them on purpose.
+  if (launcher !== undefined) return `choose_launcher ${script} '' '' ${launcher}`;
   const required = flags.filter(isSecurityFlag).map(requiredPart);
-  const expected = flags.map((flag) => flag.replace('[removed]', ''));
-  return `choose_launcher ${script} ${quote(required.join(' '))} ${quote(expected.join(' '))}`;
+  const shown = flags.map((flag) => flag.replace('[removed]', ''));
+  return `choose_launcher ${script} ${quote(required.join(' '))} ${quote(shown.join(' '))}`;
 }
 
 function onHost(site: Site): Supervisor {
@@ -90,8 +93,10 @@ function onHost(site: Site): Supervisor {
 
 function withScripts(site: Site): Supervisor {
   const host = onHost(site);
-  const { home, config, sharesHost, deployment } = site;
+  const { sharesHost, deployment, startPaths } = site;
   const scripts = deployment?.scripts;
+  const config = startPaths?.config ?? site.config;
+  const home = /^(.+)\/bin\/[^/]+$/.exec(startPaths?.script ?? '')?.[1] ?? site.home;
   if (
     scripts === undefined ||
     config === undefined ||
@@ -101,7 +106,9 @@ function withScripts(site: Site): Supervisor {
   const filled = (template: string) =>
     template.replace(/\{(home|config)\}/g, (_, name) => quote(name === 'home' ? (home ?? '') : config));
   const name = filled(scripts.start.replace(/ .*/, ''));
-  const checkStart = site.start && chooseLauncher(name, site.start.expected?.flags);
+  // Relative paths in its settings depend on the folder in which it was started.
+  const enterFolder = startPaths?.folder ? `cd ${quote(startPaths.folder)} 2>/dev/null || cd /; ` : '';
+  const checkStart = site.start && `${enterFolder}${chooseLauncher(name, site.start)}`;
   const cleanUp = site.dataDir === undefined ? [] : ['remove_stale_pid_file'];
   const kill = (signal: string) =>
     host.isSameProcess ? `! ${host.isSameProcess} || kill ${signal}${site.pid}` : ':';

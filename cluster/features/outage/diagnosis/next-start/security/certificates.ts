@@ -12,11 +12,12 @@ import {
   collectedAtMs,
   collectedWords,
   isConfigurationEdited,
+  nextSettingOf,
   runsAtLeast,
 } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
 import { asPresenter, asVerifier, type Exchange } from './exchange.ts';
-import { credentialFile, isTrue, nextSetting, type StoreName, servingPeers } from './settings.ts';
+import { credentialFile, isTrue, type StoreName, servingPeers } from './settings.ts';
 import { connectingStage, nextStage, runningStages, tls } from './stages.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
@@ -76,13 +77,13 @@ function namesOf(server: Participant, observer: Participant, ensemble: Ensemble)
 
 function nameObstacles(presenter: Participant, verifier: Participant, ensemble: Ensemble): Obstacles {
   const [certificate] = storeOf(presenter, 'quorum');
-  const isFips = isTrue(nextSetting(verifier, 'fips-mode') ?? String(runsAtLeast(verifier, '3.9')));
+  const isFips = isTrue(nextSettingOf(verifier, 'fips-mode') ?? String(runsAtLeast(verifier, '3.9')));
   // In FIPS mode, which is their default, releases 3.9.0 to 3.9.4 do not verify the names of peers.
   const skipsNames = isFips && runsAtLeast(verifier, '3.9') && !runsAtLeast(verifier, '3.9.5');
   if (
     !certificate ||
     skipsNames ||
-    !isTrue(nextSetting(verifier, 'ssl.quorum.hostnameVerification') ?? 'true')
+    !isTrue(nextSettingOf(verifier, 'ssl.quorum.hostnameVerification') ?? 'true')
   )
     return [];
   const { host = '', address, reverse } = namesOf(presenter, verifier, ensemble);

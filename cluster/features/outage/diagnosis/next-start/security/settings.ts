@@ -1,7 +1,7 @@
 /** The security settings and credential files of a server, as the collection describes them. */
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
 import { hasResponded } from '../../servers/queries.ts';
-import { collected, flagOf } from '../../servers/running-state.ts';
+import { collected } from '../../servers/running-state.ts';
 
 /** Peers must agree on these for a TLS handshake or a Kerberos login, and only a connection shows whether they do. */
 export const negotiatedSettings = [
@@ -25,11 +25,6 @@ export const reportedSetting = (server: Participant, name: string): string | und
     ?.split('\t')
     .find((line) => line.startsWith(`${name}=`))
     ?.slice(name.length + 1);
-
-/** A setting in the configuration overrides the system property. */
-export const nextSetting = (server: Participant, name: string): string | undefined =>
-  server.settings.get(name)?.value ??
-  flagOf(server, collected(server, 'nextFlags') ? 'nextFlags' : 'jvmFlags', `-Dzookeeper.${name}=`);
 
 export const isTrue = (value: string | undefined): boolean => value?.toLowerCase() === 'true';
 

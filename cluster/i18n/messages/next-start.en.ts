@@ -1,0 +1,41 @@
+/** English messages about the command, the files and the release of a server's next start. */
+import { defineMessages } from '../message.ts';
+
+export const nextStartMessages = defineMessages('nextStart', {
+  startFails: 'Its start command would fail. Correct this error: {output}',
+  scriptFails:
+    'Its start script would fail, with or without the login profile. If you start it in another way, append `?supervisor=manual` to its source. Otherwise correct this error: {output}',
+  reloadPending:
+    'The files of {unit} differ from what systemd has loaded, so a restart and a reboot would run different commands. Run `systemctl daemon-reload`.',
+  unusableInputs:
+    'Its start needs these paths, but they are missing or its user lacks permission: {files}. Restore them.',
+  unreadInputs: 'Its start depends on these files, which Muster could not read: {files}. Use `--sudo`.',
+  untriedFlags:
+    'These options name a file or a port, or run other code, so Muster does not try them beside the running server: {flags}. Check them.',
+  trialFailed:
+    'An empty server does not start with its next Java, flags, libraries and settings. Correct this error: {output}',
+  trialNeedsMemory:
+    'Its Java, flags, libraries or settings have changed, but less than 256 MiB of memory is free to try them. Check them.',
+  trialImpossible:
+    'Its Java, flags, libraries or settings have changed, but Muster could not try them. That needs Bash, `timeout`, a writable `/tmp` and at most 90 seconds.',
+  losesSecurity:
+    'Its next start changes these flags for authentication or TLS, so it may admit clients that it now rejects: {flags}. Restore them, unless that is intended.',
+  reconfigFolder:
+    'With `reconfigEnabled`, ZooKeeper rewrites its configuration at the start, but its user cannot write to {folder}. Correct the owner of that folder.',
+  linesBesideDynamicFile:
+    'ZooKeeper will reject `{name}` in a file that has `dynamicConfigFile`. Remove the server lines from that file.',
+  noSnapshot:
+    'It has no snapshot, so release {next} will refuse its data. Set `snapshot.trust.empty=true`, which needs 3.5.6 or later, until every server has written a snapshot.',
+  tooOld: 'Peers with release {running} cannot form a quorum with {next}. Upgrade to 3.4.14 first.',
+  downgrade:
+    'Its next start has release {next}, which may not read the data or join the peers of {running}. Check that this downgrade is intended.',
+  allowList:
+    'Release {next} refuses all four-letter words except `srvr` by default. Add those that your monitoring uses, such as `mntr` and `ruok`, to `4lw.commands.whitelist`.',
+  adminPort:
+    'Another process listens on port {port}, so the AdminServer cannot start. Change `admin.serverPort`, or set `admin.enableServer=false`.',
+  stoppedUnits:
+    'An interrupted restart or repair has left these units stopped: {units}. Start them with `systemctl start`.',
+  pendingJars: 'Its libraries have changed.',
+  addedFlag: 'The flag `{flag}` is added.',
+  removedFlag: 'The flag `{flag}` is removed.',
+});
