@@ -191,15 +191,9 @@ print_jaas() {
 }
 
 print_credentials() {
-<<<<<<< HEAD
   unread_stores= system_properties=
-  if is_edited "$config"; then read_system_properties; fi
+  if [ -n "$is_config_changed" ]; then read_system_properties; fi
   [ -z "$system_properties" ] || echo "tlsProperties=$(for compared in $compared_settings; do printf '%s\t' "$compared=$(running_setting "$compared")"; done)"
-=======
-  unread_stores= initial_config=
-  if [ -n "$is_config_changed" ]; then read_initial_config; fi
-  [ -z "$initial_config" ] || echo "initialSettings=$(for switch in $compared_settings; do printf '%s\t' "$switch=$(initial_setting "$switch")"; done)"
->>>>>>> f19e6570 (doctor: judge the command of the next start)
   if is_true "$(setting sslQuorum)" || is_true "$(setting portUnification)"; then
     print_store quorum ssl.quorum.keyStore
     print_store quorumTrust ssl.quorum.trustStore
