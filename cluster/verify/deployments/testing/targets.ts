@@ -64,14 +64,25 @@ function compose(context: string): Target {
 function systemd(list: string): Target {
   const hosts = list.split(',');
   const onAll = (command: string) => Promise.all(hosts.map((host) => run(['ssh', host, command])));
+  // These stand for brokers. systemd would stop each with the server.
+  const dependents = ['Requires', 'BindsTo', 'PartOf'].map((relation) => ({
+    name: `muster-test-${relation}.service`,
+    lines: `[Unit] ${relation}=zookeeper.service After=zookeeper.service [Service] 'ExecStart=/bin/sleep infinity'`,
+  }));
+  const units = ['zookeeper', ...dependents.map(({ name }) => name)].join(' ');
+  const install = dependents.map(
+    ({ name, lines }) => `printf '%s\\n' ${lines} | sudo -n tee /run/systemd/system/${name}`,
+  );
   return {
     sources: hosts.map((host) => `ssh://${host}`),
     sudo: true,
-    create: () => onAll('sudo -n systemctl start zookeeper'),
-    remove: () => onAll('sudo -n systemctl stop zookeeper'),
+    create: () => onAll([...install, `sudo -n systemctl start ${units}`].join(' && ')),
+    remove: () => onAll(`sudo -n systemctl stop ${units} && sudo -n rm /run/systemd/system/muster-test-*`),
     log: (index) => run(['ssh', `${hosts[index]}`, 'sudo -n journalctl -u zookeeper -n 100']),
     expectRestored: async () =>
-      expect(await onAll('systemctl is-active zookeeper')).toEqual(['active', 'active', 'active']),
+      expect(await onAll(`systemctl is-active ${units}`)).toEqual(
+        hosts.map(() => units.replace(/\S+/g, 'active').replaceAll(' ', '\n')),
+      ),
   };
 }
 
