@@ -34,6 +34,8 @@ print_changed_files() {
   if has_changed "$data_dir/myid"; then echo editedMyid=yes; fi
   # ZooKeeper does not trim the line.
   if head -n 1 "$data_dir/myid" | grep -q '[[:blank:]]\|^$'; then echo paddedMyid=yes; fi
+  open_log=$(printf '%s\n' "$descriptors" | grep -E '/version-2/log[.][0-9a-f]+$' | head -n 1)
+  [ -z "$open_log" ] || [ "${open_log%/*}" -ef "$data_log_dir/version-2" ] || echo "otherLogFolder=${open_log%/*/*}"
   print_next_start
   echo "editedConfig=$is_config_changed"
   print_list editedFiles "$edited"

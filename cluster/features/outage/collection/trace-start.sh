@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2294 # This program evaluates the words of the commands that it inspects.
+# shellcheck disable=SC2015,SC2016,SC2294 # It evaluates the commands that it inspects, and ends if any test of a list fails.
 # Follows a server's start command up to its Java command, without starting the server or changing a file.
 #
 # Bash runs the start scripts, and a DEBUG trap inspects each command first. Assignments, tests and the programs in

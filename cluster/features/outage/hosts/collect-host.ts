@@ -294,7 +294,13 @@ function formerState(earlier: readonly ReadonlyMap<string, string>[]) {
   if (!first?.has('pid') || !first.has('startChecked')) return {};
   const keys = ['pid', 'jvmFlags', 'user', 'unit', 'supervisor'];
   const prefix = first.has('former_pid') ? 'former_' : '';
-  return Object.fromEntries(keys.map((key) => [`former_${key}`, first.get(prefix + key)]));
+  const former = Object.fromEntries(keys.map((key) => [`former_${key}`, first.get(prefix + key)]));
+  // A restart has shown the flags of the next start as pending changes, so the new process must have those.
+  const checked = earlier.findLast(
+    (it) => it.has('nextStart') && ['pid', 'startedAt'].every((key) => it.get(key) === first.get(key)),
+  );
+  const isPredicted = prefix === '' && checked !== undefined && !checked.has('startFailure');
+  return isPredicted ? { ...former, former_jvmFlags: checked.get('nextFlags') } : former;
 }
 
 /** A platform reports the end of a process with a delay. */

@@ -57,27 +57,24 @@ function checkSyntax(server: Participant): Obstacles {
   return name === undefined ? invalid : [...invalid, ...unsafe(messages.missingSetting({ name }))];
 }
 
-/** Some releases report the two folders in each other's place, so the order is ignored. */
 function checkFolders(server: Participant): Obstacles {
-  const list = (read: (name: string) => string | undefined) =>
-    [
-      ...new Set(
-        ['dataDir', 'dataLogDir'].flatMap((name) => read(name) ?? []).map((it) => posix.join(it, '.')),
-      ),
-    ]
-      .sort()
-      .join(', ');
-  const [running, next] = [
-    list((name) => runningSettings(server).get(name)),
-    list((name) => valueIn(server, name)),
-  ];
-  const isChanged = running !== next && running !== list((name) => collected(server, name));
-  return isConfigurationEdited(server) &&
+  if (!isConfigurationEdited(server)) return [];
+  // Some releases report the two folders in each other's place, so the order is ignored.
+  const list = (read: (name: string) => string | undefined) => {
+    const folders = ['dataDir', 'dataLogDir'].flatMap((name) => read(name) ?? []);
+    return [...new Set(folders.map((it) => posix.join(it, '.')))].sort().join(', ');
+  };
+  const next = list((name) => valueIn(server, name));
+  const reported = list((name) => runningSettings(server).get(name));
+  const isReportedOther =
     runningSettings(server).has('dataLogDir') &&
-    next !== '' &&
-    isChanged
-    ? unsafe(messages.changedFolder({ running: escapeControls(running), next: escapeControls(next) }))
-    : [];
+    reported !== next &&
+    reported !== list((name) => collected(server, name));
+  // Once its text log has been rotated, only the transaction log that the process has open shows its folder.
+  const running = isReportedOther ? reported : collected(server, 'otherLogFolder');
+  return running === undefined || next === ''
+    ? []
+    : unsafe(messages.changedFolder({ running: escapeControls(running), next: escapeControls(next) }));
 }
 
 function checkMyid(server: Participant, { servers }: Ensemble): Obstacles {
