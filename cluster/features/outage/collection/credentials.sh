@@ -28,7 +28,7 @@ running_setting() {
 describe_file() {
   judged=$judged$newline$2
   printf '%s\n' "$1File=$2" "$1State=$4"
-  if [ "$2" != "$3" ] || { [ -n "$2" ] && is_edited "$2"; }; then echo "$1Changed=yes"; fi
+  if [ "$2" != "$3" ] || { [ -n "$2" ] && has_changed "$2"; }; then echo "$1Changed=yes"; fi
 }
 
 # Prints the certificates of PEM text as words, and never its keys.

@@ -21,6 +21,14 @@ describe('a JAAS file', { tags: ['linux'] }, () => {
     expect(JSON.stringify(facts)).not.toMatch(/secret|other/);
   });
 
+  it('is unchanged after a rewrite with the content that an earlier check saw', () => {
+    const folder = writeEvidence({ 'zoo.cfg': '', 'jaas.conf': server });
+    const start = { config: join(folder, 'zoo.cfg'), jaas: join(folder, 'jaas.conf') };
+    const { jaasChanged, fingerprint = '' } = credentialFacts(start);
+    expect(jaasChanged).toBe('yes');
+    expect(credentialFacts({ ...start, known: fingerprint })).not.toHaveProperty('jaasChanged');
+  });
+
   it('gives no digest in a printed script, whose key could be saved', () => {
     expect(read(server, false)['jaasServer']).toBe('digestModule accepts-opaque accepts-opaque');
   });

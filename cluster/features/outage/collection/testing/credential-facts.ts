@@ -5,16 +5,25 @@ import { collectScript } from '../script.ts';
 interface Start {
   readonly config: string;
   readonly jaas?: string;
+  /** The fingerprints from an earlier check. */
+  readonly known?: string;
   /** False for a script that `muster collect` prints. */
   readonly hasSource?: boolean;
 }
 
-export function credentialFacts({ config, jaas = '', hasSource = true }: Start): Record<string, string> {
-  const call = `export LC_ALL=C; started=1 pid= jaas_flag=$1
+export function credentialFacts({
+  config,
+  jaas = '',
+  known = '',
+  hasSource = true,
+}: Start): Record<string, string> {
+  const call = `export LC_ALL=C; started=1 pid= process_key=1 jaas_flag=$1 known_inputs=$2
     next_property() { [ "$1" != java.security.auth.login.config ] || printf %s "$jaas_flag"; }
+    property() { next_property "$1"; }
     is_readable_file() { [ -f "$1" ]; }
-    print_credentials 2>/dev/null </dev/null`;
+    print_credentials 2>/dev/null </dev/null
+    echo "fingerprint=$(fingerprint "$jaas_flag" 2>/dev/null </dev/null)"`;
   const input = collectScript({ config, hasSource }).replace(/^main "\$@".*/m, () => call);
-  const lines = execFileSync('sh', ['-s', jaas], { input, encoding: 'utf8' }).trim().split('\n');
+  const lines = execFileSync('sh', ['-s', jaas, known], { input, encoding: 'utf8' }).trim().split('\n');
   return Object.fromEntries(lines.map((line) => line.trim().split(/=(.*)/, 2)));
 }
