@@ -83,18 +83,20 @@ find_configuration() {
 # logical PATH BASE removes `.` and `NAME/..` from a path, and keeps its links.
 logical() {
   case $1 in /*) path=$1 ;; *) path=$2/$1 ;; esac
+  case $path in */.* | *//*) ;; *) printf %s "$path" && return ;; esac
   short=$(printf '%s\n' "$path" | sed -E ':a
 s#/\.?/#/#; ta
 s#/[^/]*[^/.][^/]*/\.\./#/#; ta')
   if [ "$short" -ef "$path" ] || [ ! -e "$path" ]; then printf %s "$short"; else printf %s "$path"; fi
 }
 
-process_variable() { printf '%s\n' "$process_environment" | sed -n "s/^$1=//p"; }
+process_variable() { last_value "$process_environment" "$1="; }
 
 # An upgrade switches a link such as /opt/zookeeper, so a start must use the path with that link and not its target.
 find_start_path() {
-  start_folder=$directory
+  start_folder=$directory process_arguments= process_environment=
   if [ -n "$pid" ]; then
+    process_arguments=$(arguments_of "$pid")
     process_environment=$(as_owner cat "/proc/$pid/environ" | tr '\000' '\n')
     shell_folder=$(process_variable PWD)
     if [ -d "$shell_folder" ] && [ "$(physical "$shell_folder")" != "$shell_folder" ]; then start_folder=$shell_folder; fi
@@ -142,7 +144,13 @@ find_installation() {
   [ -e "${expected_script%/*}/zkEnv.sh" ] && grep -qsx "$pid" "$data_dir/zookeeper_server.pid" || expected_script=
 }
 
-property() { [ -z "$pid" ] || arguments_of "$pid" | sed -n "s/^-D$1=//p" | tail -n 1; }
+# last_value LINES PREFIX prints the rest of the last line with that prefix. It is called often, so it starts no process.
+last_value() {
+  found_value=$newline$1
+  case $found_value in *"$newline$2"*) found_value=${found_value##*"$newline$2"} && printf '%s\n' "${found_value%%"$newline"*}" ;; esac
+}
+
+property() { last_value "$process_arguments" "-D$1="; }
 
 # A relative folder depends on where the server was started, which only its process shows.
 data_folder() {

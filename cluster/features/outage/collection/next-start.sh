@@ -2,7 +2,7 @@
 
 # as_server COMMAND... runs a command with the ids of the server's process.
 as_server() {
-  if [ "$(id -u)" = "$user_id" ]; then "$@"; else chroot --userspec="$user_id:$group_id" --groups="$other_groups" / "$@"; fi
+  if [ "$own_id" = "$user_id" ]; then "$@"; else chroot --userspec="$user_id:$group_id" --groups="$other_groups" / "$@"; fi
 }
 
 # These two give a command the environment in which a repair runs a start script.
@@ -60,7 +60,7 @@ END
 
 use_running_command() {
   split_command "$(java_arguments)" "$(process_variable CLASSPATH)"
-  command_folder=$directory command_java=$(arguments_of "$pid" | head -n 1)
+  command_folder=$directory command_java=${process_arguments%%"$newline"*}
   case $command_java in
     /*) ;;
     */*) command_java=$directory/$command_java ;;
@@ -147,7 +147,7 @@ find_next_command() {
   judged=$judged$newline$interpreted
 }
 
-next_property() { printf '%s' "$command_flags" | sed -n "s/^-D$1=//p" | tail -n 1; }
+next_property() { last_value "$command_flags" "-D$1="; }
 
 # A path in a command is relative to its working directory.
 in_command_folder() { case $1 in /*) printf %s "$1" ;; *) printf %s "$command_folder/$1" ;; esac; }
@@ -166,7 +166,7 @@ check_next_configuration() {
   case $(setting reconfigEnabled):$dynamic in [Tt]rue:) as_server test -w "${config%/*}" || echo "unwritableFolder=${config%/*}" ;; esac
 }
 
-print_list() { printf '%s=%s\n' "$1" "$(printf '%s\n' "$2" | grep . | sort -u | tr '\n' '\t')"; }
+print_list() { [ -z "$2" ] || printf '%s=%s\n' "$1" "$(printf '%s\n' "$2" | grep . | sort -u | tr '\n' '\t')"; }
 
 # Prints lines of the manifest. `print_credentials` runs in between, because it needs the next flags.
 print_next_start() {
@@ -182,7 +182,7 @@ $({ named_inputs "$opaque_text" && mounted_inputs; } | sort -u)
 END
   check_mounts
   print_list startInputs "$(printf '%s\n' "$judged" | while IFS= read -r file; do
-    if [ -f "$file" ] && [ "$(stat -Lc %s "$file")" -lt 1048576 ]; then echo "$file"; fi
+    if [ "$checked_start" = other ] && [ -f "$file" ] && [ "$(stat -Lc %s "$file")" -lt 1048576 ]; then echo "$file"; fi
   done)"
   printf '%s\n' "nextStart=$outcome" "launcher=$launcher" "startFailure=$(printf %s "$start_failure" | tr '\n' ' ')" \
     "nextFlags=$(printf %s "$command_flags" | without_secrets)" "inputFingerprints=$fingerprints"

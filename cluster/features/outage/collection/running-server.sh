@@ -18,7 +18,7 @@ is_denied() { [ "${user_id:-0}" -ne 0 ] && [ -n "$(denied_path r "$1")" ]; }
 find_server_ids() {
   check_permissions >/dev/null
   set -- $group_ids
-  group_id=$1 other_groups=$(echo "$@" | tr ' ' ,)
+  own_id=$(id -u) group_id=$1 other_groups=$(echo "$@" | tr ' ' ,)
   process_key=$(as_server cat "/proc/$pid/auxv" | od -An -tx1)
   have sha256sum || process_key=
 }

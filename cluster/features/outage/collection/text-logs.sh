@@ -24,7 +24,8 @@ own_log_folders() {
 
 # add_log_folder FOLDER
 add_log_folder() {
-  [ -d "$1" ] || return 0
+  set -- "$1" "$1"/zookeeper*.log* "$1"/zookeeper*.out*
+  [ $# -gt 3 ] || [ -e "$2" ] || [ -e "$3" ] || return 0
   for file in $(ls -t "$1" | grep -E '^zookeeper[^ ]*\.(log|out)([.-][0-9._-]*)?$' |
     grep -Ev -- '-gc\.|audit|-cli-' | head -n "$logs_per_folder"); do
     add_log "$(absolute "$1/$file" /)"

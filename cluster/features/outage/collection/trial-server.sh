@@ -139,20 +139,22 @@ run_trial() {
   (start_trial) >&8 2>&1 &
   runner=$! answer=
   trap 'end_trial; exit 1' HUP INT TERM PIPE
-  while kill -0 "$runner" && ! printf %s "$answer" | grep -q '^Mode: '; do
-    sleep 0.1 || sleep 1
-    is_port_free "$trial_port" || answer=$(ask 127.0.0.1 "$trial_port")
+  while kill -0 "$runner" && [ "$answer" = "${answer#*Mode: }" ]; do
+    sleep 0.15 || sleep 1
+    # Other threads can keep the process alive.
+    if grep -Eq 'Thread.*main.* died|Exception in thread "main"' /dev/fd/9; then answer=died && break; fi
+    answer=$(ask 127.0.0.1 "$trial_port")
   done
   end_trial
   case $answer:$exit_code in
     *'Mode: '*) echo trial=passed && printf '%s\n' "$answer" | print_release ;;
-    *:137 | *:124) echo trial=impossible ;;
+    :137 | :124 | *serving*:137 | *serving*:124) echo trial=impossible ;;
     *) printf '%s\n' trial=failed "trialOutput=$(grep -Ev '^([[:space:]]|SLF4J|Picked up|$)' <&9 | head -n 3 | cut -c 1-300 | tr '\n' ' ')" ;;
   esac
 }
 
 end_trial() {
-  ! kill -0 "$runner" || as_server sh -c 'kill "$(cat "$0/pid")"' "$trial"
+  ! kill -0 "$runner" || as_server sh -c 'read -r p <"$0/pid" && { kill -KILL "-$p" || kill -KILL "$p"; }' "$trial"
   wait "$runner"
   exit_code=$?
   rm -rf "$trial"
@@ -170,8 +172,9 @@ check_java_command() {
   if is_java_changed; then needs_trial=yes && add_edited "$command_java"; fi
   if are_jars_changed; then needs_trial=yes && echo changedJars=yes; fi
   # Sizes are judged without a JVM.
-  for flag in $(lines_not_in "$command_flags" "$running_flags"; lines_not_in "$running_flags" "$command_flags"); do
-    printf '%s\n' "$flag" | grep -Eq -e "$size_flags" -e '^-Dzookeeper[.]log[.]' || needs_trial=yes
-  done
+  if [ "$command_flags" != "$running_flags" ]; then
+    { lines_not_in "$command_flags" "$running_flags"; lines_not_in "$running_flags" "$command_flags"; } |
+      grep -Evq -e "$size_flags" -e '^-Dzookeeper[.]log[.]' && needs_trial=yes
+  fi
   if [ -n "$needs_trial" ]; then (run_trial); else ask_status | print_release; fi
 }

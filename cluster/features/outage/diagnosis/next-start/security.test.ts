@@ -157,6 +157,15 @@ it('checks a new certificate against the next trust store of a peer, and leaves 
   );
 });
 
+it('takes the stage and the stores of a process from an earlier check', () => {
+  const seen = (...lines: string[]) =>
+    merge(edited, facts(`recordedSettings=${['tickTime=2000', ...lines].join('\t')}`));
+  expect(judge(seen(), {})).toBe('yes');
+  expect(judge(seen('sslQuorum=true'), {})).toMatch(/^no.*TLS/);
+  const oldStores = ['keyStore', 'trustStore'].map((name) => `ssl.quorum.${name}.location=/old.pem`);
+  expect(judge(merge(withTls, seen('sslQuorum=true', ...oldStores)), {})).toMatch(/^unknown/);
+});
+
 const withSasl = merge(jaas, config(...protocols.SASL.lines(3)));
 const login = (...lines: string[]) => merge(changed('jaas'), facts(...lines));
 const withClients = merge(store('client', leaf()), store('clientTrust', authority), stores);

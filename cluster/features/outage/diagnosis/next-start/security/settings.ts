@@ -1,7 +1,7 @@
 /** The security settings and credential files of a server, as the collection describes them. */
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
 import { hasResponded } from '../../servers/queries.ts';
-import { collected } from '../../servers/running-state.ts';
+import { collected, flagOf, nextSettingOf } from '../../servers/running-state.ts';
 
 /** Peers must agree on these for a TLS handshake or a Kerberos login, and only a connection shows whether they do. */
 export const negotiatedSettings = [
@@ -19,12 +19,22 @@ export const comparedSettings = [...new Set([...keySources, ...negotiatedSetting
   name.startsWith('ssl.'),
 );
 
-/** Empty for a setting that the process does not have, and undefined if it has not reported that. */
-export const reportedSetting = (server: Participant, name: string): string | undefined =>
-  collected(server, 'tlsProperties')
+const valueIn = (server: Participant, list: string, name: string) =>
+  collected(server, list)
     ?.split('\t')
     .find((line) => line.startsWith(`${name}=`))
     ?.slice(name.length + 1);
+
+/** From the configuration that an earlier check saw in use. Empty if that lacked it, and undefined without such a check. */
+export const recordedSetting = (server: Participant, name: string): string | undefined =>
+  collected(server, 'recordedSettings') && (valueIn(server, 'recordedSettings', name) ?? '');
+
+/** Empty for a setting that the process does not have, and undefined if that is unknown. */
+export function reportedSetting(server: Participant, name: string): string | undefined {
+  const recorded = recordedSetting(server, name);
+  const asFlag = flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`);
+  return valueIn(server, 'tlsProperties', name) ?? (recorded === '' ? (asFlag ?? '') : recorded);
+}
 
 export const isTrue = (value: string | undefined): boolean => value?.toLowerCase() === 'true';
 
@@ -43,8 +53,21 @@ export interface CredentialFile {
   readonly isChanged: boolean;
 }
 
+const storeSettings: Readonly<Partial<Record<FileName, string>>> = {
+  quorum: 'ssl.quorum.keyStore.location',
+  quorumTrust: 'ssl.quorum.trustStore.location',
+};
+
+/** The configuration can switch to a store that is older than the process. */
+function namesOtherStore(server: Participant, name: FileName): boolean {
+  const setting = storeSettings[name];
+  if (setting === undefined) return false;
+  const running = reportedSetting(server, setting);
+  return running !== undefined && running !== (nextSettingOf(server, setting) ?? '');
+}
+
 export const credentialFile = (server: Participant, name: FileName): CredentialFile => ({
   path: collected(server, `${name}File`),
   state: collected(server, `${name}State`),
-  isChanged: collected(server, `${name}Changed`) !== undefined,
+  isChanged: collected(server, `${name}Changed`) !== undefined || namesOtherStore(server, name),
 });

@@ -5,7 +5,7 @@ import type { Ensemble, Participant } from '../../servers/ensemble.ts';
 import { versionOf } from '../../servers/queries.ts';
 import { collected, flagOf, isConfigurationEdited, runsAtLeast } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
-import { isTrue, keySources, reportedSetting, servingPeers } from './settings.ts';
+import { isTrue, keySources, recordedSetting, reportedSetting, servingPeers } from './settings.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
 
@@ -82,6 +82,8 @@ const factOfLastRun = cached(({ observations }: Participant, name: string) => {
 function ownStages(server: Participant, protocol: Protocol): readonly number[] {
   const configured = nextStage(protocol, server);
   if (!isConfigurationEdited(server) && configured !== undefined) return [configured];
+  const recorded = protocol.switches.map((name) => recordedSetting(server, name));
+  if (!recorded.includes(undefined)) return stagesWith(protocol, recorded.map(isTrue));
   if (protocol.isUnavailable(server)) return [0];
   return stagesWith(
     protocol,
