@@ -109,9 +109,16 @@ describe('the next start', { tags: ['linux'] }, () => {
   it('reads a unit and its variables from their files', async () => {
     const { at, write, check } = await runningServer({ 'zk.service': unit(...plainUnit) }, { unit: 'zk' });
     expect(findings(await check())).toBe('');
+    write('zk.service', unit(...plainUnit, 'ExecStop=/bin/true', `Group=${userInfo().gid}`));
     write('variables', '# The heap.\nOPTIONS="-Xms8m -Xmx2g"');
     const larger = await check();
     expect([larger['nextFlags'], findings(larger)]).toEqual(['-Xmx64m -Xms8m -Xmx2g', '']);
+    const prepared = [...plainUnit, 'ExecStartPre=/ROOT/prepare'];
+    write('zk.service', unit(...prepared));
+    write('prepare', '#!/bin/sh\ntest -d /ROOT/absent');
+    expect(findings(await check())).toBe('untestedFiles=/ROOT/absent\t/ROOT/prepare\t/ROOT/zk.service');
+    write('prepare', '#!/bin/sh\ntest -d /ROOT/data');
+    expect(findings(await check())).toBe('untestedFiles=/ROOT/zk.service');
     write('zk.service', unit(...plainUnit, 'ProtectSystem=strict', 'ExecStartPre=/ROOT/absent'));
     write('loaded', 'FragmentPath=/ROOT/zk.service\nNeedDaemonReload=yes');
     renameSync(at('variables'), at('moved'));

@@ -116,7 +116,7 @@ check_mounts() {
   done <<END
 $mounted_files
 END
-  for file in $stale; do is_log_setting "$file" || add_untested "$file"; done
+  for file in $stale; do if is_judged "$file"; then add_untested "$file"; fi; done
 }
 
 # A mistake in the log settings does not stop a server.

@@ -1,11 +1,29 @@
 # Reads the start of a systemd unit from its files, as systemd does.
 
 # A change of these settings either has no effect on the start, or shows in the traced command.
-understood_settings='\[(Unit|Service|Install)\]$|(Description|Documentation|After|Before|Wants|WantedBy|Alias|Environment|EnvironmentFile|ExecStart|ExecReload|WorkingDirectory|Type|User|Restart|RestartSec|SuccessExitStatus|SyslogIdentifier|TimeoutStopSec|Nice|OOMScoreAdjust|LimitCORE|LimitMEMLOCK)=|Limit(NOFILE|NPROC)=([0-9]{4,}|infinity)$|Requires=([a-z-]+[.]target ?)+$'
+understood_settings='\[(Unit|Service|Install)\]$
+(Description|Documentation|After|Before|Wants|WantedBy|Alias|Restart|RestartSec|StartLimit[A-Za-z]*|SuccessExitStatus)=
+(Environment|EnvironmentFile|ExecStart|WorkingDirectory|Type|RemainAfterExit|User)=
+(ExecReload|ExecStop|TimeoutStopSec|SyslogIdentifier|Nice|OOMScoreAdjust|LimitCORE|LimitMEMLOCK)=
+Limit(NOFILE|NPROC)=([0-9]{4,}|infinity)$
+Timeout(Start)?Sec=(0|[1-9][0-9]+s?|[1-9][0-9]*min|infinity)$
+Standard(Output|Error)=(journal|syslog|null|inherit)$
+KillMode=(control-group|mixed)$
+UMask=0?0[0-7]{2}$
+Requires=([a-z-]+[.]target ?)+$'
 
 unit_lines() { logical_lines "$1" | sed -E '/^(;|$)/d; s/[[:space:]]*=[[:space:]]*/=/; s/[[:space:]]+$//'; }
 
-other_settings() { unit_lines "$1" | grep -Ev "^($understood_settings)"; }
+# Prints the other settings of a file, except those that the running process shows to work.
+other_settings() {
+  unit_lines "$1" | grep -Ev -e "$(printf '%s\n' "$understood_settings" | sed 's/^/^/')" | while IFS= read -r line; do
+    case $line in
+      Group=*) [ "$(getent group "${line#*=}" | cut -d : -f 3)" != "$group_id" ] || continue ;;
+      PIDFile=*) ! grep -qsx "$pid" "${line#*=}" || continue ;;
+    esac
+    printf '%s\n' "$line"
+  done
+}
 
 loaded_value() { printf '%s\n' "$loaded" | sed -n "s/^$1=//p"; }
 
@@ -105,8 +123,20 @@ check_unit_rest() {
   for program in $(for name in ExecCondition ExecStartPre ExecStartPost; do unit_values "$name"; done | sed -En 's/^[+!]*(\/[^ ]*).*/\1/p'); do
     [ -x "$program" ] || unusable=$unusable$newline$program
   done
+  while IFS= read -r line; do check_preparation "$line"; done <<END
+$(unit_values ExecStartPre)
+END
   opaque_text="$opaque_text
 $(printf '%s\n' "$unit_settings" | grep -E '^(Exec(Condition|StartPre|StartPost)|(Condition|Assert)[A-Za-z]*)=')"
+}
+
+# An edited script that only makes tests, and passes them now, does not keep the server from starting.
+check_preparation() {
+  case $outcome:$1 in launched:/*) is_edited "${1%% *}" || return 0 ;; *) return 0 ;; esac
+  judged=$judged$newline$(
+    trace_start clean_environment unit "$start_environment" "$start_directory" "$(printf '%s\n' "$1" | split_words)"
+    [ "$(traced exit)" != 0 ] || [ -n "$(traced opaque)" ] || traced_scripts
+  )
 }
 
 # With the wrong Type, systemd waits for a command that never returns, or ends a server whose command has returned.

@@ -1,5 +1,5 @@
-# Checks a Java command that has changed, by starting an empty standalone server with it.
-# That server has a temporary folder, a free loopback port and a small heap. It gets no option that names a file or a port.
+# Checks a Java command that has changed, by starting an empty server without peers.
+# That server has a temporary folder, free loopback ports and a small heap. It gets no option that names a file or a port.
 
 log_flags='^-(D(zookeeper[.]log[.]|kafka[.]logs[.]|log4j|logback)|Xlog|XX:(HeapDumpPath|ErrorFile|LogFile|On[A-Za-z]*Error)=)'
 size_flags='^-(Xm[sxn]|XX:((Max|Initial|Min|SoftMax)Heap|(Max)?New|Old|G1HeapRegion)Size=)[0-9]+[kKmMgG]?$'
@@ -105,11 +105,16 @@ group_memory_kib() {
 memory_kib() { { sed -n "s/^$1: *\([0-9]*\).*/\1/p" /proc/meminfo && group_memory_kib "$2"; } | sort -n | head -n 1; }
 
 write_trial_files() {
-  mkdir "$trial/version-2"
+  mkdir "$trial/version-2" && echo 1 >"$trial/myid"
   {
     logical_lines "$config" | grep -Ev -e "^[^=]*$security_words" -e '[/\\]' \
-      -e '^(server[.]|group[.]|weight[.]|data|client[Pp]ort|admin[.]|metricsProvider[.]|dynamicConfigFile|peerType|reconfigEnabled|standaloneEnabled|observerMasterPort|oraclePath|4lw[.])'
-    printf '%s\n' "dataDir=$trial" "clientPort=$trial_port" clientPortAddress=127.0.0.1 admin.enableServer=false
+      -e '^(server[.]|group[.]|weight[.]|data|client[Pp]ort|admin[.][^e]|metricsProvider[.]|dynamicConfigFile|peerType|reconfigEnabled|standaloneEnabled|observerMasterPort|oraclePath|quorumListen|4lw[.])'
+    printf '%s\n' "dataDir=$trial" "clientPort=$trial_port" clientPortAddress=127.0.0.1 \
+      "admin.serverPort=$((trial_port + 1))" admin.serverAddress=127.0.0.1 admin.forceHttps=false admin.portUnification=false
+    # A member of an ensemble loads classes that a standalone server does not need.
+    if [ -n "$dynamic" ] || logical_lines "$config" | grep -q '^server[.]'; then
+      printf '%s\n' standaloneEnabled=false "server.1=127.0.0.1:$((trial_port + 2)):$((trial_port + 3))"
+    fi
   } >"$trial/zoo.cfg"
   printf 'log4j.%s\n' rootLogger=ERROR,C appender.C=org.apache.log4j.ConsoleAppender appender.C.layout=org.apache.log4j.SimpleLayout >"$trial/log4j.properties"
   echo '<configuration><appender name="C" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%p - %m%n</pattern></encoder></appender><root level="ERROR"><appender-ref ref="C"/></root></configuration>' >"$trial/logback.xml"
@@ -121,18 +126,32 @@ start_trial() {
   as_server env -i sh -c 'echo 1000 >/proc/self/oom_score_adj; cd "$0" && echo $$ >pid && exec "$@"' "$trial" "$(command -v timeout)" -s KILL 90 \
     "$command_java" $trial_flags -Xms8m -Xmx128m -XX:-AlwaysPreTouch -XX:-UseLargePages -XX:-UsePerfData -XX:-HeapDumpOnOutOfMemoryError \
     -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=$trial" -Dlog4j.configuration=file:log4j.properties -Dlog4j2.configurationFile=none.xml \
-    -Dlogback.configurationFile=logback.xml -cp "$(printf '%s\n' "$next_jars" | tr '\n' :)" org.apache.zookeeper.server.ZooKeeperServerMain "$trial/zoo.cfg"
+    -Dlogback.configurationFile=logback.xml -cp "$(printf '%s\n' "$next_jars" | tr '\n' :)" "$command_class" "$trial/zoo.cfg"
 }
 
 print_release() { sed -En 's/^Zoo[Kk]eeper version: ([0-9.]*[0-9]).*/nextRelease=\1/p'; }
+
+# Sets `trial_port` to the first of four ports that no process listens on and that the configuration does not name.
+find_trial_ports() {
+  trial_port=$((20000 + $(od -An -N2 -tu2 /dev/urandom) % 12000)) used_ports=$(listening_ports cat && cat "$config" "$dynamic")
+  while printf '%s\n' "$used_ports" | grep -Eqw "$trial_port|$((trial_port + 1))|$((trial_port + 2))|$((trial_port + 3))"; do
+    trial_port=$((trial_port + 4))
+  done
+}
+
+# The trial has no metrics provider, because some releases cannot bind its port to loopback.
+check_metrics_provider() {
+  provider=$(setting metricsProvider.className | tr . /)
+  [ -z "$provider" ] || printf '%s\n' "$next_jars" | tr '\n' '\000' | xargs -0 grep -aFls "$provider.class" | grep -q . ||
+    add_untested "${provider##*/}"
+}
 
 # Prints the result as lines of the manifest.
 run_trial() {
   [ "$(memory_kib MemAvailable left)" -ge "$trial_memory_kib_min" ] || { echo trial=noMemory && return; }
   [ -n "$has_timeout" ] && have bash || { echo trial=impossible && return; }
   trial=$(mktemp -d /tmp/muster-trial.XXXXXX || mktemp -d /dev/shm/muster-trial.XXXXXX) || { echo trial=impossible && return; }
-  trial_port=$((20000 + $(od -An -N2 -tu2 /dev/urandom) % 12000))
-  until is_port_free "$trial_port" && ! grep -qw "$trial_port" "$config"; do trial_port=$((trial_port + 1)); done
+  find_trial_ports
   write_trial_files
   exec 8>"$trial/output" 9<"$trial/output"
   chown -R "$user_id" "$trial"
@@ -170,7 +189,7 @@ check_java_command() {
   echo "untriedFlags=$untried"
   needs_trial=$is_config_changed
   if is_java_changed; then needs_trial=yes && add_edited "$command_java"; fi
-  if are_jars_changed; then needs_trial=yes && echo changedJars=yes; fi
+  if are_jars_changed; then needs_trial=yes && echo changedJars=yes && check_metrics_provider; fi
   # Sizes are judged without a JVM.
   if [ "$command_flags" != "$running_flags" ]; then
     { lines_not_in "$command_flags" "$running_flags"; lines_not_in "$running_flags" "$command_flags"; } |
