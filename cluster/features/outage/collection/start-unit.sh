@@ -51,7 +51,9 @@ read_unit() {
 
 # Until a reload, a restart uses the settings that systemd has loaded, but a reboot uses the files.
 is_reload_pending() {
-  [ "$(loaded_value NeedDaemonReload)" = yes ] || return 1
+  # systemd does not notice the first drop-in of a unit.
+  new_files=$(lines_not_in "$unit_paths" "$(loaded_value FragmentPath && loaded_value DropInPaths | tr ' ' '\n')")
+  [ "$(loaded_value NeedDaemonReload)" = yes ] || [ -n "$new_files" ] || return 1
   in_files=$(unit_values ExecStart | sed 's/^[-+!]*//'; unit_values Environment; unit_values EnvironmentFile | sed 's/^-//'
     unit_values User | tail -n 1; unit_values WorkingDirectory | tail -n 1 | sed 's/^-//')
   in_use=$(loaded_value ExecStart | sed 's/.*argv\[\]=//; s/ ; ignore_errors=.*//'; loaded_value Environment

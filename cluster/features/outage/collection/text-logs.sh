@@ -16,6 +16,8 @@ own_log_folders() {
     arguments_of "$pid" | sed -En 's/^-D(zookeeper\.log|kafka\.logs)\.dir=//p' | while IFS= read -r folder; do
       data_folder "$folder" && echo
     done
+    # After an upgrade has switched a link, that property names the folder of the next release.
+    open_files | sed -En 's#^(/.*)/zookeeper[^/]*[.](log|out)$#\1#p' | sort -u
   else
     start_settings | sed -En "s/^([^#]*[^A-Z_#])?((ZOO_)?LOG_DIR|-Dzookeeper\.log\.dir)=[\"']?(\/[^\"' ;\$]*)([\"' ;].*)?\$/\4/p"
     printf '%s\n' "$seen_log_folder"
