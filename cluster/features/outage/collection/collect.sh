@@ -10,6 +10,7 @@ have() { command -v "$1" >/dev/null 2>&1; }
 configurable_tools='ls df du grep gzip ps stat'
 # They run with only the variables that they need. The others remain set, because a start of the server may read them.
 plain_environment='env -i "PATH=$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} ${LD_LIBRARY_PATH:+"LD_LIBRARY_PATH=$LD_LIBRARY_PATH"}'
+usual_variables='(SSH|SUDO|XDG|LC|SYSTEMD|DBUS)_[A-Z_]*|LANG|PATH|HOME|USER|LOGNAME|MAIL|SHELL|SHLVL|PWD|OLDPWD|TERM|MOTD_SHOWN|_'
 
 ignore_login_settings() {
   # Bash takes its options and functions from the environment.
@@ -17,8 +18,10 @@ ignore_login_settings() {
   unset -f cat cd cksum cut date dd env head od printf readlink sed sort tail tr uname wc
   unset CDPATH BASH_ENV POSIXLY_CORRECT _POSIX2_VERSION
   export LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_URLIFY=0 SYSTEMD_PAGER=
+  unset -f $configurable_tools
+  # Most logins have only variables that no tool reads, and each call is then one process less.
+  [ -n "$(env | sed -E "/^($usual_variables)=/d")" ] || return 0
   for tool in $configurable_tools; do
-    unset -f "$tool"
     if have env && have "$tool"; then eval "$tool() { $plain_environment $tool \"\$@\"; }"; fi
   done
 }

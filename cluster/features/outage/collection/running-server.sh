@@ -25,7 +25,7 @@ find_server_ids() {
 
 print_changed_files() {
   edited='' untested='' unusable='' unread_inputs='' fingerprints='' is_config_changed='' judged=$config$newline$dynamic
-  find_server_ids
+  judged=$judged$newline$(data_folder "$(property jdk.net.hosts.file)")
   for file in "$start_config" "$dynamic"; do
     if [ -n "$file" ] && has_changed "$file"; then add_edited "$file" && is_config_changed=yes; fi
   done
@@ -44,11 +44,17 @@ print_changed_files() {
   print_list unreadFiles "$unread_inputs"
 }
 
+# With this property, Java resolves names only from that file.
 unresolved_hosts() {
-  have getent && have timeout && [ -z "$(property jdk.net.hosts.file)" ] || return 0
+  hosts_file=$(data_folder "$(property jdk.net.hosts.file)")
+  [ -n "$hosts_file" ] || { have getent && have timeout; } || return 0
   sed -n 's/^server[.][0-9]* *= *\([A-Za-z][A-Za-z0-9._-]*\):.*/\1/p' "${dynamic:-$config}" | sort -u | while read -r peer; do
-    timeout 2 getent ahosts "$peer" >/dev/null
-    [ $? -ne 2 ] || printf '%s ' "$peer"
+    if [ -n "$hosts_file" ]; then
+      ! is_denied "$hosts_file" && sed 's/#.*//' "$hosts_file" | tr -s ' \t' '\n\n' | grep -Fqix "$peer" || printf '%s ' "$peer"
+    else
+      timeout 2 getent ahosts "$peer" >/dev/null
+      [ $? -ne 2 ] || printf '%s ' "$peer"
+    fi
   done
 }
 
@@ -58,6 +64,7 @@ running_state() {
   snapshots=$(newest_first "$data_dir" snapshot | head -n 10 | cut -d ' ' -f 2)
   descriptors=$(open_files) started=$(jvm_start_time)
   [ -n "$descriptors" ] && [ -n "$started" ] && stat -Lc %Z / >/dev/null || return 0
+  find_server_ids
   echo "startedAt=$started"
   echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
   echo "listeningPorts=$(listening_ports cat)"

@@ -25,13 +25,19 @@ export interface HostFailure {
   readonly error: ApiError;
 }
 
+interface Order {
+  readonly without?: readonly number[] | undefined;
+  /** It is quicker, but the leader can then seem to lack the newest transactions. */
+  readonly isAtOnce?: boolean;
+}
+
 /** For the text logs of a server, and for the transaction log that it is writing. */
 const reserveBytes = 2 ** 27;
 
 /** With data, a leader is collected last, so that its files have every transaction of its followers. */
 export async function collectHosts(
   hosts: readonly Host[],
-  { without = [], ...request }: CollectRequest & { readonly without?: readonly number[] | undefined },
+  { without = [], isAtOnce = false, ...request }: CollectRequest & Order,
 ): Promise<readonly HostFailure[]> {
   const errors = new Map<Host, ApiError | null>();
   // A check takes only the sizes and the roles from its collection without data, so the quickest kind is enough.
@@ -77,11 +83,14 @@ export async function collectHosts(
       hosts.reduce((sum, host) => sum + bytesToTransfer(collections(host), isCheck), 0),
     );
     if (error !== null) return hosts.map((host) => ({ host, error }));
-    const [leaders, others] = [hosts.filter(isLeader), hosts.filter((host) => !isLeader(host))];
-    await collect(others, true);
-    await collect(leaders, true);
-    // There may have been an election since the previous collection.
-    if (hosts.length > 1) await collect(others.filter(isLeader), true);
+    if (isAtOnce) await collect(hosts, true);
+    else {
+      const [leaders, others] = [hosts.filter(isLeader), hosts.filter((host) => !isLeader(host))];
+      await collect(others, true);
+      await collect(leaders, true);
+      // There may have been an election since the previous collection.
+      if (hosts.length > 1) await collect(others.filter(isLeader), true);
+    }
     await admit();
   }
   return hosts.flatMap((host) => {

@@ -1,6 +1,6 @@
 /** Compares `muster recover`, `doctor` and `restart` with the same work by hand. */
 import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createPart, createZkClient } from '../../../client/client.ts';
 import { median } from '../../bench/samples.ts';
@@ -135,6 +135,11 @@ const maintenanceBenchmark: RepairCase = {
       const seconds = await secondsOf(hosts, `muster restart --yes ${sourcesOf(hosts.zk.ids)}`);
       const [a, b, ratio] = [manual, seconds, seconds / manual].map((value) => value.toFixed(1));
       console.log(`Rolling restart by hand: ${a} s. With muster restart: ${b} s (${ratio} times).`);
+    }
+    // The verification that ends every case copies the whole history, for which the sandbox has no room.
+    for (const id of hosts.zk.ids) {
+      const obsolete = [...hosts.files(id, 'snapshot').slice(0, -3), ...hosts.files(id, 'log').slice(0, -8)];
+      for (const path of obsolete) rmSync(path);
     }
   },
 };

@@ -77,7 +77,9 @@ async function checkOnce(
   const checkedAtMs = Date.now();
   const seen = new SeenInputs(request.home, request.sources);
   const seenInputs = seen.fingerprints;
-  const failures = await collectHosts(hosts, { folder, earlier, withData: true, startSnapshots, seenInputs });
+  // A problem with data leads to another attempt, in which the leader is collected last.
+  const extent = { withData: true, startSnapshots, isAtOnce: startSnapshots === 1 };
+  const failures = await collectHosts(hosts, { folder, earlier, seenInputs, ...extent });
   seen.update(
     folder,
     hosts.map(({ name }) => name),
