@@ -15,12 +15,7 @@ import {
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { clientCertificateObstacles, quorumCertificateObstacles } from './security/certificates.ts';
 import { loginObstacles } from './security/logins.ts';
-import {
-  isTrue,
-  negotiatedSettings,
-  reportedSetting,
-  servingPeers,
-} from './security/settings.ts';
+import { isTrue, negotiatedSettings, reportedSetting, servingPeers } from './security/settings.ts';
 import { connectingStage, nextStage, sasl, stageObstacles, tls } from './security/stages.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
