@@ -86,7 +86,10 @@ it('shows the actions of every finding as existing commands', () => {
 /** The commands that show a message, by the first pattern that its key matches. */
 const shownBy: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^plan\.unknownDeployment/, ['diagnose']],
-  [/^incident|^runner\.|^hosts\.protectedServer|^remoteBackup\.otherHistory/, ['recover']],
+  [
+    /^incident|^runner\.|^hosts\.(?:protectedServer|possiblyProtected)|^remoteBackup\.otherHistory/,
+    ['recover'],
+  ],
   [/^(?:plan|collection|diagnosis|fix|start)\.|^hosts\.helperDeclined/, ['diagnose', 'recover']],
   [/^hosts\./, ['diagnose', 'recover', 'backup take']],
   [/^remoteBackup\./, ['backup take']],

@@ -20,9 +20,9 @@ ignore_login_settings() {
   export LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_URLIFY=0 SYSTEMD_PAGER=
   unset -f $configurable_tools
   # Most logins have only variables that no tool reads, and each call is then one process less.
-  [ -n "$(env | sed -E "/^($usual_variables)=/d")" ] || return 0
+  have env && [ -n "$(env | sed -E "/^($usual_variables)=/d")" ] || return 0
   for tool in $configurable_tools; do
-    if have env && have "$tool"; then eval "$tool() { $plain_environment $tool \"\$@\"; }"; fi
+    if have "$tool"; then eval "$tool() { $plain_environment $tool \"\$@\"; }"; fi
   done
 }
 

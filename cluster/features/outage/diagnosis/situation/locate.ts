@@ -229,6 +229,16 @@ function secureClientOf({ id, server }: Located): Site['secureClient'] {
   return port === undefined ? undefined : { host, port, isOnly };
 }
 
+/** An older collection has only the targets of the links. */
+const startPathsOf = (values: Manifest['values'] | undefined): Site['startPaths'] =>
+  values?.['startConfig'] === undefined
+    ? undefined
+    : {
+        script: asPath(values['startScript']),
+        config: asPath(values['startConfig']),
+        folder: asPath(values['startFolder']),
+      };
+
 /** ZooKeeper's default `tickTime` is 3 s. */
 const initLimitMsOf = ({ settings }: Participant) =>
   Number(settings.get('initLimit')?.value) * Number(settings.get('tickTime')?.value ?? 3_000) || undefined;
@@ -272,11 +282,7 @@ export function locate(located: Located, options: SiteOptions): Site {
     engineFolder: options.engineFolder,
     home: deployment?.config.exec(config ?? '')?.groups?.['home'],
     config,
-    startPaths: {
-      script: asPath(own?.['startScript']),
-      config: asPath(own?.['startConfig']),
-      folder: asPath(own?.['startFolder']),
-    },
+    startPaths: startPathsOf(own),
     // The containers of one image differ only in their ids.
     ...foldersOf(
       deployment?.image && foldersOf(server).dataLogDir === undefined ? (complete ?? server) : server,
