@@ -12,6 +12,8 @@ export const nextStartMessages = defineMessages('nextStart', {
   unreadInputs: 'Its start depends on these files, which Muster could not read: {files}. Use `--sudo`.',
   untriedFlags:
     'These options name a file or a port, or run other code, so Muster does not try them beside the running server: {flags}. Check them.',
+  untriedSecurity:
+    'Its next start adds these flags for authentication or TLS, whose effect depends on its clients and credentials: {flags}. Check them.',
   trialFailed:
     'An empty server does not start with its next Java, flags, libraries and settings. Correct this error: {output}',
   trialNeedsMemory:

@@ -12,6 +12,7 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   unreadInputs: '它的启动依赖这些文件，但 Muster 无法读取：{files}。请使用 `--sudo`。',
   untriedFlags:
     '这些选项指定了文件或端口，或会运行其他代码，因此 Muster 不会在运行中的服务器旁试用它们：{flags}。请自行检查。',
+  untriedSecurity: '它下次启动时会新增这些认证或 TLS 参数，其效果取决于客户端和凭据：{flags}。请自行检查。',
   trialFailed: '使用它下次启动的 Java、参数、库和设置时，空服务器无法启动。请更正此错误：{output}',
   trialNeedsMemory: '它的 Java、参数、库或设置已更改，但可用内存不足 256 MiB，无法试用。请自行检查。',
   trialImpossible:

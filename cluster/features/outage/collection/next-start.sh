@@ -31,7 +31,7 @@ trace_start() {
   # Without any result, not even the trace has run.
   case $trace in *'@muster '*) ;; *) unread_inputs=$unread_inputs$newline${5%%"$newline"*} ;; esac
   # A script may refuse only because this server runs.
-  case $outcome:$(script_output) in failed:*[Aa]lready*) outcome=opaque ;; esac
+  [ "$outcome" != failed ] || case $(script_output) in *[Aa]lready*) outcome=opaque ;; esac
 }
 
 traced() { printf '%s\n' "$trace" | sed -n "s/^@muster $1 //p"; }
@@ -74,7 +74,9 @@ use_traced_command() {
 }
 
 # Prints the lines of the first list that the second lacks.
-lines_not_in() { printf '%s\n' "$1" | grep -Fvx -e "$2" -e ''; }
+lines_not_in() {
+  printf '%s\n' "$1" | while IFS= read -r line; do [ -z "$line" ] || is_listed "$line" "$2" || printf '%s\n' "$line"; done
+}
 
 # Counts the parts of the running command that the traced one lacks. The name of a log file can have the time in it.
 lost_count() { lines_not_in "$running_program$newline$running_flags" "$(traced java && traced argument)" | grep -Evc "$log_flags"; }
@@ -102,8 +104,8 @@ trace_inner_script() {
   case $inner_script in '') return ;; *-start.sh) start_words=$inner_script ;; *) start_words=$inner_script${newline}start-foreground ;; esac
   start_words=$start_words$newline$start_config
   trace_start clean_environment command "$process_environment" "$directory" "$start_words"
-  scripts=$(traced_scripts) is_changed=
-  for file in $scripts "$inner_script"; do ! is_edited "$file" || is_changed=$is_changed$newline$file; done
+  scripts=$(traced_scripts)
+  is_changed=$(edited_among "$scripts$newline$inner_script")
   if [ "$outcome" = launched ] && [ "$(lost_count)" -gt 0 ] && may_be_removed "${config%/*}/java.env"; then
     is_changed=$is_changed$newline${config%/*}/java.env
   fi
@@ -117,7 +119,7 @@ trace_inner_script() {
   elif [ "$outcome" = failed ] && [ -z "$first" ] && [ -n "$is_changed" ]; then
     start_failure=$(script_output)
   else
-    for file in ${is_changed:-$inner_script}; do add_untested "$file"; done
+    untested=$untested$newline${is_changed:-$inner_script}
   fi
 }
 
@@ -131,18 +133,21 @@ find_next_command() {
     start_script=${start_script:-$expected_script} && trace_script
   fi
   case $outcome in
-    launched) use_traced_command && interpreted=$interpreted$newline$(traced_scripts) ;;
-    failed) start_failure=$(script_output) && start_failure=${start_failure:-$start_words} ;;
+    launched) use_traced_command; interpreted=$interpreted$newline$(traced_scripts) ;;
+    failed) start_failure=$(script_output | grep . || echo "$start_words") interpreted=$interpreted$newline$(traced_scripts) ;;
     *) opaque_text=$(printf '%s\n' "$unit_paths" "$start_words" && traced_scripts && ancestor_text) interpreted= launcher=
       if have bash; then trace_inner_script; else opaque_text=$opaque_text$newline$inner_script; fi
       outcome=opaque ;;
   esac
   [ -z "$unit_paths" ] || check_unit_rest
-  for file in $(! is_edited $interpreted || echo "$interpreted"); do
-    if is_edited "$file"; then add_edited "$file"; fi
-  done
   # Bash goes on after a syntax error in a file that it sources, but without the rest of that file's settings.
-  for file in $(traced_scripts); do ! is_listed "$file" "$edited" || [ ! -f "$file" ] || bash -O extglob -n "$file" || add_untested "$file"; done
+  while IFS= read -r file; do
+    [ -n "$file" ] || continue
+    add_edited "$file"
+    ! is_listed "$file" "$(traced_scripts)" || [ ! -f "$file" ] || bash -O extglob -n "$file" || add_untested "$file"
+  done <<END
+$(edited_among "$interpreted")
+END
   if [ "$outcome" = launched ] && [ -n "$unit" ] && [ -n "$edited" ] && ! fits_unit_type; then add_untested "${unit_paths%%"$newline"*}"; fi
   judged=$judged$newline$interpreted
 }

@@ -29,6 +29,13 @@ is_edited() {
   )
 }
 
+# is_any_edited LINES tests all paths with one call of `stat`.
+is_any_edited() { (set -f && IFS=$newline && set -- $1 && unset IFS && is_edited "$@"); }
+
+edited_among() {
+  ! is_any_edited "$1" || printf '%s\n' "$1" | while IFS= read -r entry; do [ -z "$entry" ] || ! is_edited "$entry" || printf '%s\n' "$entry"; done
+}
+
 # A removed file has no time of its own.
 may_be_removed() {
   [ ! -e "$1" ] || return 1
@@ -79,7 +86,9 @@ named_inputs() {
       /dev/* | /proc/* | /sys/* | /run/* | /var/run/* | /var/lock/* | /var/log/* | *.log | *.out | *.pid | *[*?]*) continue ;;
       "${data_dir:-/dev}"/* | "${data_log_dir:-/dev}"/*) continue ;;
     esac
-    [ ! -d "$file" ] || continue
+    # Reading a pipe would block, and a file that the server has open is its output, unless it is a jar.
+    [ -f "$file" ] || [ ! -e "$file" ] || continue
+    case $file in *.jar) ;; *) ! is_listed "$file" "$descriptors" || continue ;; esac
     [ "${file%/*}" != /tmp ] || [ -e "$file" ] || continue
     # An update replaces the system's programs and shell libraries at any time.
     case $file in *functions) continue ;; /bin/* | /sbin/* | /usr/bin/* | /usr/sbin/*) [ ! -x "$file" ] || grep -Iiq zoo "$file" || continue ;; esac

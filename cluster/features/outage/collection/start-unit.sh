@@ -100,6 +100,7 @@ find_unit_start() {
 USER=${account%%:*}
 LOGNAME=${account%%:*}
 HOME=$(printf %s "$account" | cut -d : -f 6)
+$(printf '%s\n' "$process_environment" | grep -E '^((RUNTIME|STATE|CACHE|LOGS|CONFIGURATION|CREDENTIALS)_DIRECTORY|INVOCATION_ID|SHELL)=')
 $(systemctl show-environment | grep -v "=[$]'")
 $(unit_values Environment | split_words)"
   is_environment_exact=yes

@@ -118,7 +118,11 @@ _m_guard() {
     _m_is_inert "$_m_word" || _m_finish opaque "${_m_word%% *}"
     builtin eval "_m_collect $_m_word"
   done
-  if ((${#_m_outputs[@]} > 0)); then
+  # A server whose output is discarded usually runs in the background, where it would race with the script.
+  local _m_is_detached=''
+  [[ ${_m_expanded[0]-} != ?(*/)@(java|nohup|setsid) || $_m_command != *'> /dev/null'* || $_m_command == *-version* ]] ||
+    _m_is_detached=yes
+  if [[ $_m_is_detached || ${#_m_outputs[@]} != 0 ]]; then
     _m_redirect "$@"
     return 1
   fi
@@ -150,10 +154,10 @@ _m_prepare() {
 # A command with an output file is skipped. Only the Java command, or a script that leads to it, is followed.
 _m_redirect() {
   local _m_program=${_m_expanded[0]-} _m_file IFS=$' \t\n'
-  _m_is_inert "${_m_outputs[*]}" || _m_finish opaque '>'
+  _m_is_inert "${_m_outputs[*]-}" || _m_finish opaque '>'
   _m_expanded=()
-  builtin eval "_m_collect ${_m_outputs[*]}"
-  for _m_file in "${_m_expanded[@]}"; do
+  builtin eval "_m_collect ${_m_outputs[*]-}"
+  for _m_file in ${_m_expanded[@]+"${_m_expanded[@]}"}; do
     # The stop removes the pid file of the old process.
     [[ $_m_has_launched && -w ${_m_file%/*} ]] || _m_check_output "$_m_file"
   done

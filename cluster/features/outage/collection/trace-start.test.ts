@@ -138,6 +138,7 @@ describe('a traced start', { tags: ['linux'] }, () => {
     ['failed', `#!/bin/bash\nJAVA=/absent/java\n${launch}`],
     ['failed absent/out: The file cannot be written.', `#!/bin/bash\nnohup "$JAVA" ${main} > absent/out &`],
     ['daemon', `#!/bin/bash\nmkdir -p logs\nnohup "$JAVA" ${main} > logs/out 2>&1 &\necho $! > pid`],
+    ['daemon', `#!/bin/bash\n"$JAVA" ${main} >/dev/null 2>&1 &\necho $! > pid`],
     ['exit 2', `#!/bin/bash\nif then\n${launch}`],
   ])('ends with "%s" (%#)', async (outcome, start) => {
     expect(outcomeOf(await installation({ start }).trace())).toBe(outcome);

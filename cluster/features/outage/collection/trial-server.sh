@@ -30,7 +30,8 @@ is_java_changed() {
 are_jars_changed() {
   open_jars=$(printf '%s\n' "$descriptors" | grep -E '[.]jar( [(]deleted[)])?$')
   case $open_jars in *'(deleted)'*) return 0 ;; esac
-  [ "$(printf '%s\n' "$next_jars" | sort -u)" != "$(jars_in "$running_path" | sort -u)" ] || (set -f && IFS=$newline && set -- $next_jars $open_jars && unset IFS && is_edited "$@")
+  [ "$(printf '%s\n' "$next_jars" | sort -u)" != "$(jars_in "$running_path" | sort -u)" ] ||
+    is_any_edited "$next_jars$newline$open_jars"
 }
 
 is_port_free() { case " $(listening_ports cat)" in *" $1 "*) return 1 ;; esac; }

@@ -20,6 +20,8 @@ it.each<[RegExp, ...string[]]>([
   [/^no.*Lower/, 'nextFlags=-Xmx8g'],
   [/^no.*login\.config/, `jvmFlags=-Xmx96m ${jaas}`],
   [/^no.*skipACL/, 'nextFlags=-Xmx96m -Dzookeeper.skipACL=yes'],
+  [/^yes/, `nextFlags=-Xmx96m ${jaas}`],
+  [/^unknown.*enforce\.auth/, 'nextFlags=-Xmx96m -Dzookeeper.enforce.auth.enabled=true'],
   [/^unknown.*daemon-reload/, 'reloadPending=zk.service'],
   [/^unknown.*\/wrapper/, 'untestedFiles=/wrapper'],
   [/^unknown.*\/env.*--sudo/, 'unreadFiles=/env'],

@@ -4,7 +4,12 @@ import { secretRemover } from '../../../../base/secrets.ts';
 import { sizeText } from '../../../../base/size-text.ts';
 import { nextStartMessages as messages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages } from '../../../../i18n/messages/restart.en.ts';
-import { effectiveFlags, flagName, lostSecurityFlags } from '../../repair-plan/start-check.ts';
+import {
+  effectiveFlags,
+  flagName,
+  isSecurityFlag,
+  lostSecurityFlags,
+} from '../../repair-plan/start-check.ts';
 import { parseSize } from '../input/documents.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import {
@@ -25,8 +30,8 @@ const { unsafe, untested, unavoidable } = obstaclesOfKind('configuration');
 const heapBytesMin = 2 ** 25;
 
 export const commandObstacles = (server: Participant): Obstacles =>
-  [checkStartCommand, checkInputs, checkTrial, checkSecurityFlags, checkHeap].flatMap((check) =>
-    check(server),
+  [checkStartCommand, checkInputs, checkTrial, checkLostSecurity, checkAddedSecurity, checkHeap].flatMap(
+    (check) => check(server),
   );
 
 /** A script or a JVM can print a flag together with its password. */
@@ -48,8 +53,11 @@ export function changedFlags(server: Participant) {
 function checkStartCommand(server: Participant): Obstacles {
   const failure = collected(server, 'startFailure');
   if (failure !== undefined) {
-    const describe = collected(server, 'launcher') ? messages.scriptFails : messages.startFails;
-    return unsafe(describe({ output: shownOutput(failure) }));
+    const output = shownOutput(failure);
+    if (collected(server, 'launcher') !== undefined) return unsafe(messages.scriptFails({ output }));
+    // An unchanged wrapper may fail only because this server runs, for example at the sight of its pid file.
+    const mayBeFalse = collected(server, 'editedFiles') === undefined;
+    return (mayBeFalse ? unavoidable : unsafe)(messages.startFails({ output }));
   }
   const unit = collected(server, 'reloadPending');
   return unit === undefined ? [] : untested(messages.reloadPending({ unit: escapeControls(unit) }));
@@ -87,7 +95,7 @@ function checkTrial(server: Participant): Obstacles {
 }
 
 /** The server would start, but an operator who has only lost a variable does not want it to. */
-function checkSecurityFlags(server: Participant): Obstacles {
+function checkLostSecurity(server: Participant): Obstacles {
   if (!isNextStartKnown(server)) return [];
   const isNowInConfiguration = (flag: string) =>
     server.settings.has(flagName(flag).replace('-Dzookeeper.', ''));
@@ -97,6 +105,20 @@ function checkSecurityFlags(server: Participant): Obstacles {
   return lost.length === 0
     ? []
     : unavoidable(messages.losesSecurity({ flags: lost.map(flagName).join(' ') }));
+}
+
+/** The check of credentials judges the first four. ZooKeeper only logs a mistake in the last two. */
+const judgedSecurityFlag =
+  /login\.config=|\.ssl\.quorum\.|\.(?:key|trust)Store\.|\.sasl\.serverconfig=|\.superDigest=|\.authProvider\./;
+
+/** The trial gets no such flag. For example, `enforce.auth.enabled` without a scheme keeps a server from starting. */
+function checkAddedSecurity(server: Participant): Obstacles {
+  const flags = changedFlags(server).added.filter(
+    (flag) => isSecurityFlag(flag) && !judgedSecurityFlag.test(flag),
+  );
+  return flags.length === 0
+    ? []
+    : untested(messages.untriedSecurity({ flags: flags.map(flagName).join(' ') }));
 }
 
 function checkHeap(server: Participant): Obstacles {
