@@ -1,6 +1,7 @@
 /** Runs the collection script on imitations of deployments. Their system folders are moved into a temporary folder. */
 import { spawn, spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { manifestLines } from '../../../zookeeper-files/input/collection.ts';
@@ -20,7 +21,7 @@ function imitate(files: Files) {
   }
   async function collect(settings: CollectSettings, variables = '') {
     const script = collectScript({ name: 'zk', hasSource: true, ...settings })
-      .replace(/(?<=[ "'])\/(?:etc|run|opt|conf|lib|usr\/lib)\//g, '/ROOT$&')
+      .replace(/(?<=[ "'])\/(?:etc|run|opt|conf|lib|usr\/lib|var\/log)\//g, '/ROOT$&')
       .replace('candidates=$(server_processes)', (text) => (settings.volumes ? 'candidates=' : text));
     const { stdout } = spawnSync('sh', ['-s', settings.volumes ? 'volumes' : ''], {
       input: fill(`${variables}\n${script}`),
@@ -72,6 +73,16 @@ it('tells whether the start script has left a trace', { tags: ['linux'] }, async
   const isUnused = async (log: string) =>
     (await imitate({ ...files, [`zk/logs/${log}`]: '' }).collect({ config }))['scriptUnused'];
   expect([await isUnused('zookeeper.log'), await isUnused('zookeeper.out')]).toEqual(['yes', undefined]);
+});
+
+it('takes the log folder of a peer only from another host', { tags: ['linux'] }, async () => {
+  const { collect, fill } = imitate({ ...installation, 'peer/zookeeper.log': 'A line.' });
+  const countLogs = async (host: string) => {
+    const peer = new Map(Object.entries({ host, logFolder: fill('/ROOT/peer') }));
+    // With `volumes`, the script ignores the servers that other tests run on this computer.
+    return Number((await collect({ config, peer, volumes: [] }))['logCount']);
+  };
+  expect([await countLogs('other'), await countLogs(hostname())]).toEqual([1, 0]);
 });
 
 describe('the folders of a crashed pod', { tags: ['linux'] }, () => {

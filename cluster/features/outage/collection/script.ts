@@ -101,6 +101,7 @@ export function collectScript(settings: CollectSettings): string {
     ['seen_output_file', seen?.get('outputFile')],
     ['seen_start_script', seen?.get('startScript')],
     ['seen_start_folder', seen?.get('startFolder')],
+    ['peer_host_name', peer?.get('host')],
     ['seen_supervisor', seen?.get('supervisor')],
     ...Object.entries({ seen, peer }).flatMap(([prefix, values]) => [
       [`${prefix}_config`, values?.get('config')],

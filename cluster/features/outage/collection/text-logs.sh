@@ -42,8 +42,8 @@ add_logs() {
   # shellcheck disable=SC2086 # Each line is a folder.
   set -- $log_folders
   unset IFS && set +f
-  # If another server runs on this host, the peer's folder may hold that server's logs.
-  [ -n "$candidates$log_folder" ] || set -- "$peer_log_folder"
+  # If this host has another server, running or not, the peer's folder may hold that server's logs.
+  [ -n "$candidates$log_folder" ] || [ "$peer_host_name" = "$(uname -n)" ] || set -- "$peer_log_folder"
   for folder in "$@" "$(data_folder "${ZOO_LOG_DIR-}")" "${start_script:+${start_script%/*/*}/logs}" \
     "${home:+$home/logs}" "$home" "${home:+$home/bin}" "${config%/*}"; do
     add_log_folder "$folder"
