@@ -87,14 +87,14 @@ const findings = (values: Readonly<Record<string, string | undefined>>) =>
 describe('the next start', { tags: ['linux'] }, () => {
   it('follows the link and the script that have started the server', async () => {
     const { at, write, check } = await runningServer();
-    write('zk-2/conf/java.env', 'FLAGS=-Xmx1g');
+    write('zk-2/conf/java.env', 'mkdir -p /ROOT/new; FLAGS="-Xmx1g -Xloggc:/ROOT/new/gc.log"');
     rmSync(at('zk'));
     symlinkSync('zk-2', at('zk'));
     const switched = await check();
     expect(switched).toMatchObject({
       startScript: '/ROOT/zk/bin/zkServer.sh',
       startConfig: '/ROOT/zk/conf/zoo.cfg',
-      nextFlags: '-Xmx1g',
+      nextFlags: '-Xmx1g -Xloggc:/ROOT/new/gc.log',
       editedConfig: 'yes',
     });
     expect(findings(switched)).toBe('trial=needed');

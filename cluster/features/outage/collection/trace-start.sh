@@ -9,6 +9,7 @@
 # `_m_source` holds this text. The arguments are `command` or `unit`, and the words of the start. Each result is a
 # line `@muster KIND VALUE`:
 #   read     a script that the start reads
+#   created  a folder that it would create
 #   java, directory, argument, classpath    the Java command
 #   daemon   the start goes on after it, and then returns
 #   end      the start does not return
@@ -183,7 +184,7 @@ _m_create_folder() {
   [[ ! -d $1 ]] || return 0
   [[ $1 == /* ]] || _m_folder=$PWD/$1
   until [[ -e ${_m_folder:-/} || -L $_m_folder ]]; do _m_folder=${_m_folder%/*}; done
-  [[ -d ${_m_folder:-/} && -w ${_m_folder:-/} ]] && _m_created+=" $1/ "
+  [[ -d ${_m_folder:-/} && -w ${_m_folder:-/} ]] && _m_created+=" $1/ " && _m_report created "${1%/}"
 }
 
 _m_is_read_only() {
