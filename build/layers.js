@@ -352,7 +352,7 @@ const outage = 'cluster/features/outage';
 export const hostChanges = {
   files: inGroup(`${outage}/hosts`, [
     'control.ts',
-    'run-operation.ts',
+    'run-sequence.ts',
     'machine.ts',
     'docker-container.ts',
     'pod.ts',

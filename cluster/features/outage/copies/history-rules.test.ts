@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { opcodes } from '../../../engine/store/wire/opcodes.ts';
 import { deleted, sessionClosed, txn, txnLog } from '../../../zookeeper-files/format/testing/txn-bytes.ts';
-import { decide, type Facts, type JoinFact, joinRules, type relationRules } from './history-rules.ts';
+import { applyRules, type Facts, type JoinFact, joinRules, type relationRules } from './history-rules.ts';
 import { listLosses } from './list-losses.ts';
 import { compareServers } from './testing/compare-servers.ts';
 import type { Files } from './testing/recording.ts';
@@ -32,7 +32,7 @@ describe('joining a branch', () => {
     const facts = new Proxy({} as Facts<JoinFact>, {
       get: (_, name: JoinFact) => () => given.includes(name),
     });
-    expect(await decide(joinRules, facts)).toEqual({ ...rule, verdict });
+    expect(await applyRules(joinRules, facts)).toEqual({ ...rule, verdict });
   });
 });
 

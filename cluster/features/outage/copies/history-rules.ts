@@ -13,14 +13,14 @@ interface Rule<Name extends string, Verdict> {
   readonly reason: string;
 }
 
-export async function decide<Name extends string, Row extends Rule<Name, string>>(
+export async function applyRules<Name extends string, Row extends Rule<Name, string>>(
   rules: readonly Row[],
   facts: Facts<Name>,
 ): Promise<Row> {
   const [rule, ...rest] = rules;
   assert(rule !== undefined, 'the last row has no condition');
   for (const [name, value] of Object.entries(rule.when))
-    if ((await facts[name as Name]()) !== value) return decide(rest, facts);
+    if ((await facts[name as Name]()) !== value) return applyRules(rest, facts);
   return rule;
 }
 

@@ -14,7 +14,7 @@ import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';
 import { canPrecede, firstUnapplied } from './can-precede.ts';
 import { findCommitted, mayHaveLostLog, type Proposals, proposalsFrom } from './commit-evidence.ts';
 import {
-  decide,
+  applyRules,
   type Facts,
   type JoinFact,
   joinRules,
@@ -133,7 +133,10 @@ export async function relateHistories(
     const joined = isHeadAltered
       ? history
       : traceHistory(scan, { ...later, adopted: new Set([...kept, ...branch.parts]) });
-    const { verdict } = await decide(joinRules, joinFacts({ history, later, joined, branch }, scan, trees));
+    const { verdict } = await applyRules(
+      joinRules,
+      joinFacts({ history, later, joined, branch }, scan, trees),
+    );
     if (verdict === 'joined' && !tried.has(history.head)) {
       tried.add(history.head);
       related[index] = { ...later, ...joined };
@@ -373,7 +376,7 @@ async function classify(
     isReadable: () => countIndexes(rangesOfRuns(runs)) >= countIndexes(ranges),
     dependsOnLimits: () => (proposals?.activeMs ?? 0) > usualLeaderTimeoutMs,
   };
-  const { verdict: kind, reason } = await decide(relationRules, facts);
+  const { verdict: kind, reason } = await applyRules(relationRules, facts);
   if (reason === 'uncommitted') {
     const epoch = epochOf(later.known.find(({ from }) => from > common)?.from ?? 0);
     assert(epoch > epochOf(common), 'only the leader of a later epoch discards proposals');

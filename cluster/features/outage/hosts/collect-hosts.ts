@@ -8,6 +8,9 @@ import { sizeText } from '../../../base/size-text.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
 import { dataFilesIn } from './archive.ts';
+import type { Host } from './host.ts';
+import type { ServerFacts } from './identity.ts';
+import { listedServers } from './other-servers.ts';
 import {
   type CollectRequest,
   collectionsOf,
@@ -15,10 +18,7 @@ import {
   manifestsIn,
   readEntry,
   valuesOf,
-} from './collect-host.ts';
-import type { Host } from './host.ts';
-import type { ServerFacts } from './identity.ts';
-import { listedServers } from './other-servers.ts';
+} from './run-collection.ts';
 
 export interface HostFailure {
   readonly host: Host;

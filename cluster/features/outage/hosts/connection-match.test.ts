@@ -6,7 +6,7 @@ import type { ConnectionSettings } from '../../../api/connections.ts';
 import { defaultSettings } from '../../remote/connection-target.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { connectionsOf } from './connection-match.ts';
-import { Runner } from './runner.ts';
+import { ProgramRunner } from './program-runner.ts';
 import { testHosts, testOptions } from './testing/test-hosts.ts';
 
 /** A label of more than 63 characters is rejected without a query. */
@@ -36,7 +36,7 @@ async function match(
   const { certain, possible } = await connectionsOf(
     { host, collection },
     [connection],
-    new Runner(testOptions()),
+    new ProgramRunner(testOptions()),
   );
   return certain.length > 0 ? 'certain' : possible.length > 0 ? 'possible' : 'other';
 }

@@ -5,13 +5,13 @@ import type { ConnectionSettings } from '../../../api/connections.ts';
 import { shellQuote as quote } from '../../../base/command-text.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
-import { readEntry, valuesOf } from './collect-host.ts';
 import { controlOf } from './control.ts';
 import type { Host, PublishedPort } from './host.ts';
 import type { ServerFacts } from './identity.ts';
 import { lookUpHere, resolveMsMax } from './look-up.ts';
 import { listedServers } from './other-servers.ts';
-import type { Runner } from './runner.ts';
+import type { ProgramRunner } from './program-runner.ts';
+import { readEntry, valuesOf } from './run-collection.ts';
 import { mayShareServer, type Source, validSources } from './sources.ts';
 
 const otherServerExitCode = 7;
@@ -63,7 +63,7 @@ async function namesSameData({ config, dataDir }: Source, host: Host, facts: Ser
 class Server {
   readonly #host: Host;
   readonly #source: Source;
-  readonly #runner: Runner;
+  readonly #runner: ProgramRunner;
   readonly #facts: ServerFacts;
   readonly #ownNames: readonly string[];
   /** Empty if its configuration was not found. */
@@ -72,7 +72,7 @@ class Server {
   #machine: Promise<Machine> | undefined;
   #published: ReturnType<NonNullable<Host['publishedPorts']>> | undefined;
 
-  constructor(host: Host, source: Source, collection: string, runner: Runner) {
+  constructor(host: Host, source: Source, collection: string, runner: ProgramRunner) {
     this.#host = host;
     this.#source = source;
     this.#runner = runner;
@@ -211,7 +211,7 @@ interface ClientAddress {
 export async function connectionsOf(
   { host, collection }: { readonly host: Host; readonly collection: string },
   connections: readonly ConnectionSettings[],
-  runner: Runner,
+  runner: ProgramRunner,
 ): Promise<Readonly<Record<'certain' | 'possible', readonly ConnectionSettings[]>>> {
   const [source] = validSources([host.id]);
   if (source === undefined) return { certain: [], possible: [] };

@@ -9,19 +9,19 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import type { MountedFile } from '../collection/script.ts';
 import { deployments } from '../repair-plan/deployments.ts';
+import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/command-sequence.ts';
 import {
   dockerCommands,
   dockerProgram,
   folderVariables,
   stoppedStatuses,
 } from '../repair-plan/steps/docker.ts';
-import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/operation.ts';
 import { archiveEntries } from './archive.ts';
 import type { HostOptions, PublishedPort } from './host.ts';
 import { lookUpHere } from './look-up.ts';
 import { type Container, type Platform, withOwnMemory } from './platform.ts';
-import { runOperation } from './run-operation.ts';
-import { Runner, readText } from './runner.ts';
+import { ProgramRunner, readText } from './program-runner.ts';
+import { runSequence } from './run-sequence.ts';
 import { formatSource, type Source } from './sources.ts';
 
 const portBindings = z.record(z.string(), z.array(z.object({ HostPort: z.string() })).nullable()).nullish();
@@ -66,7 +66,7 @@ const orchestratorLabels = {
 };
 
 export async function currentDockerContext(options: HostOptions): Outcome<string> {
-  const name = await new Runner(options).text(['docker', 'context', 'inspect', '-f', '{{.Name}}']);
+  const name = await new ProgramRunner(options).text(['docker', 'context', 'inspect', '-f', '{{.Name}}']);
   // Podman prints no name.
   return name.ok && ['default', ''].includes(name.value) ? ok(process.env['DOCKER_HOST'] || 'default') : name;
 }
@@ -75,7 +75,7 @@ export async function openContainer(named: Source, options: HostOptions): Outcom
   const { context } = named;
   // Any other context is an argument of each command.
   const variables = context === 'default' ? { DOCKER_CONTEXT: context, DOCKER_HOST: undefined } : {};
-  const lookUp = new Runner(options, variables);
+  const lookUp = new ProgramRunner(options, variables);
   const found = await lookUp.json(dockerCommands(named.name, context).inspect('{{json .}}'), description);
   if (!found.ok) {
     const filter = `label=com.docker.compose.service=${named.name}`;
@@ -93,7 +93,7 @@ export async function openContainer(named: Source, options: HostOptions): Outcom
       : fail(hostsErrors.composeService({ name: named.name, sources: answer.split(/\s+/).join(', ') }));
   }
   const source = { ...named, name: found.value.Name };
-  const runner = new Runner(withOwnMemory(options, formatSource(source, [])), variables);
+  const runner = new ProgramRunner(withOwnMemory(options, formatSource(source, [])), variables);
   return ok([
     {
       source,
@@ -117,11 +117,11 @@ class DockerContainer implements Container {
   readonly #context: string;
   readonly #docker: Arguments;
   readonly #commands: ReturnType<typeof dockerCommands>;
-  readonly #runner: Runner;
+  readonly #runner: ProgramRunner;
   /** The operator may create the container again during a repair, for example with a larger heap. */
   #latest: Description;
 
-  constructor(found: Description, context: string | undefined, runner: Runner) {
+  constructor(found: Description, context: string | undefined, runner: ProgramRunner) {
     this.#latest = found;
     this.#context = context ?? 'default';
     this.#docker = dockerProgram(context);
@@ -156,8 +156,8 @@ class DockerContainer implements Container {
     });
   }
 
-  stop = () => runOperation(this.#commands.stop, this.#runner);
-  start = () => runOperation(this.#commands.start, this.#runner);
+  stop = () => runSequence(this.#commands.stop, this.#runner);
+  start = () => runSequence(this.#commands.start, this.#runner);
   describe = (operation: 'stop' | 'start') => printSteps(this.#commands[operation]);
 
   async helperShell(): Outcome<Arguments> {
@@ -270,7 +270,7 @@ class DockerContainer implements Container {
   }
 
   /** A helper removes itself, unless its command was interrupted. */
-  async #removeHelpers(runner: Runner): Promise<readonly DisplayText[]> {
+  async #removeHelpers(runner: ProgramRunner): Promise<readonly DisplayText[]> {
     const label = runner.options.memory.get('helper');
     if (label === undefined) return [];
     const [list, remove] = [
@@ -289,12 +289,12 @@ class DockerContainer implements Container {
     return [];
   }
 
-  async #restorePolicy(runner: Runner): Promise<readonly DisplayText[]> {
+  async #restorePolicy(runner: ProgramRunner): Promise<readonly DisplayText[]> {
     const { policyKey, restorePolicy, setPolicy } = this.#commands;
     const policy = runner.options.memory.get(policyKey);
     if (policy === undefined) return [];
     const status = await this.status(runner);
-    if (status.ok && !status.value.isStopped && (await runOperation(restorePolicy, runner)).exitCode === 0)
+    if (status.ok && !status.value.isStopped && (await runSequence(restorePolicy, runner)).exitCode === 0)
       return [];
     return [messages.policyRemains({ name: this.#latest.Name, command: printCommand(setPolicy(policy)) })];
   }

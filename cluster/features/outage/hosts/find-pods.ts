@@ -6,7 +6,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { kubectlProgram, type PodAddress } from '../repair-plan/steps/kubernetes.ts';
 import type { Container } from './platform.ts';
-import type { Runner } from './runner.ts';
+import type { ProgramRunner } from './program-runner.ts';
 import type { Source } from './sources.ts';
 
 const objectName = z.string().regex(/^\w[\w.-]*$/);
@@ -55,7 +55,7 @@ const knownOwners = ['StatefulSet', 'ReplicaSet', 'StrimziPodSet', 'Kafka'];
 const podsOf = (name: string, { spec }: StatefulSet) =>
   Array.from({ length: spec.replicas }, (_, index) => `${name}-${(spec.ordinals?.start ?? 0) + index}`);
 
-export async function findPods(source: Source, runner: Runner): Outcome<readonly FoundPod[]> {
+export async function findPods(source: Source, runner: ProgramRunner): Outcome<readonly FoundPod[]> {
   const { context, namespace, name, resource } = source;
   const get = <Value>(object: string, schema: z.ZodType<Value>) =>
     runner.json(

@@ -22,16 +22,16 @@ import { temporaryFolder } from '../../../control/supervisor/testing/temporary-f
 import { collectScript } from '../collection/script.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { diagnosePaths, examinePaths } from '../diagnosis/worker/diagnose.ts';
+import { type CommandSequence, printSteps } from '../repair-plan/steps/command-sequence.ts';
 import { dockerCommands } from '../repair-plan/steps/docker.ts';
-import { type Operation, printSteps } from '../repair-plan/steps/operation.ts';
 import { dataFilesIn } from './archive.ts';
-import type { CollectRequest } from './collect-host.ts';
-import { valuesOf } from './collect-host.ts';
 import { collectHosts } from './collect-hosts.ts';
 import { openHosts } from './open-hosts.ts';
 import { otherServers } from './other-servers.ts';
-import { runOperation } from './run-operation.ts';
-import { Runner } from './runner.ts';
+import { ProgramRunner } from './program-runner.ts';
+import type { CollectRequest } from './run-collection.ts';
+import { valuesOf } from './run-collection.ts';
+import { runSequence } from './run-sequence.ts';
 import { formatSource, mayShareServer, parseSource } from './sources.ts';
 import { testHosts, testOptions } from './testing/test-hosts.ts';
 
@@ -327,11 +327,11 @@ describe('a Docker container', { tags: ['posix'] }, () => {
       *RestartPolicy*) cat policy 2>/dev/null || echo always;; update*) echo "$2" | cut -d= -f2 >policy;; exec*) exec sh;; logs*) ;;
       *) echo "$1 $(cat policy)" >>changes;; esac`;
   };
-  const runner = new Runner(testOptions());
+  const runner = new ProgramRunner(testOptions());
   const ways = {
-    printed: async (operation: Operation) =>
-      spawnSync('sh', ['-c', printSteps(operation).join(' && ')], { cwd: process.env['ROOT'] }).status,
-    direct: async (operation: Operation) => (await runOperation(operation, runner)).exitCode,
+    printed: async (sequence: CommandSequence) =>
+      spawnSync('sh', ['-c', printSteps(sequence).join(' && ')], { cwd: process.env['ROOT'] }).status,
+    direct: async (sequence: CommandSequence) => (await runSequence(sequence, runner)).exitCode,
   };
   const { stop, start } = dockerCommands('zk', undefined);
 

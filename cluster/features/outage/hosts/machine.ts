@@ -4,7 +4,7 @@ import { withoutBrackets } from '../../../base/server-setting.ts';
 import { asUser } from '../repair-plan/steps/shell-script.ts';
 import type { HostOptions } from './host.ts';
 import type { Platform } from './platform.ts';
-import { Runner } from './runner.ts';
+import { ProgramRunner } from './program-runner.ts';
 import type { Source } from './sources.ts';
 
 /** Several connections run at once, so none may prompt or bind the ports of the user's forwardings. */
@@ -29,7 +29,7 @@ export function openMachine(source: Source, options: HostOptions): Platform {
     scheme === 'ssh' ? `${login === undefined ? '' : `${login}@`}${withoutBrackets(name)}` : undefined;
   return {
     source,
-    runner: new Runner(options),
+    runner: new ProgramRunner(options),
     manifest: {
       sshDestination: destination,
       sshPort: port,

@@ -3,7 +3,7 @@ import { fail } from '../../../base/result.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
 import type { Host } from './host.ts';
 import { openHosts } from './open-hosts.ts';
-import { problemOf } from './runner.ts';
+import { problemOf } from './program-runner.ts';
 import { parseSource } from './sources.ts';
 
 /** `onProblem` receives the reason why a relayed connection has failed. */

@@ -7,7 +7,6 @@ import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
-import { collectHost, valuesOf } from './collect-host.ts';
 import type { ControlledHost } from './control.ts';
 import { currentDockerContext, openContainer } from './docker-container.ts';
 import { forward } from './forward.ts';
@@ -16,7 +15,8 @@ import { identityOf } from './identity.ts';
 import { openMachine } from './machine.ts';
 import type { Container, Platform } from './platform.ts';
 import { currentKubernetesContext, openPods } from './pod.ts';
-import { refused } from './run-operation.ts';
+import { collectHost, valuesOf } from './run-collection.ts';
+import { refused } from './run-sequence.ts';
 import { formatSource, parseSource, type Source } from './sources.ts';
 
 const containerPlatforms = {

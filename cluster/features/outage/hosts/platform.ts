@@ -2,16 +2,16 @@
 import type { Outcome } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import type { CollectSettings, MountedFile } from '../collection/script.ts';
-import type { Arguments } from '../repair-plan/steps/operation.ts';
+import type { Arguments } from '../repair-plan/steps/command-sequence.ts';
 import type { ContainerControl } from './control.ts';
 import type { HostOptions, PublishedPort } from './host.ts';
-import type { Runner } from './runner.ts';
+import type { ProgramRunner } from './program-runner.ts';
 import type { Source } from './sources.ts';
 
 export interface Platform {
   /** With the names and the context that the platform has reported. */
   readonly source: Source;
-  readonly runner: Runner;
+  readonly runner: ProgramRunner;
   /** These replace the values that the collection script finds. */
   readonly manifest: Readonly<Record<string, string | undefined>>;
   /** The command that runs `sh` with these arguments beside the server. */
@@ -26,9 +26,9 @@ export interface Container extends Pick<ContainerControl, 'stop' | 'start' | 'de
   /** The commands that print its output, the oldest first. */
   readonly logs: readonly Arguments[];
   /** `startedAt` is null without a process. */
-  status(runner?: Runner): Outcome<{ readonly isStopped: boolean; readonly startedAt: string | null }>;
+  status(runner?: ProgramRunner): Outcome<{ readonly isStopped: boolean; readonly startedAt: string | null }>;
   /** The command that runs `sh` in a helper with its volumes. */
-  helperShell(runner?: Runner): Outcome<Arguments>;
+  helperShell(runner?: ProgramRunner): Outcome<Arguments>;
   /** The generated configuration, if the platform can read it without a process. */
   readConfiguration?(path: string | undefined): Promise<Pick<CollectSettings, 'config' | 'configText'>>;
   publishedPorts(): Outcome<readonly PublishedPort[]>;

@@ -4,7 +4,7 @@ import type { Outcome } from '../../../api/errors.ts';
 import { ok } from '../../../base/result.ts';
 import { kubectlProgram, type PodAddress } from '../repair-plan/steps/kubernetes.ts';
 import type { PublishedPort } from './host.ts';
-import type { Runner } from './runner.ts';
+import type { ProgramRunner } from './program-runner.ts';
 
 const names = z.array(z.string()).default([]);
 const podObject = z.object({
@@ -64,7 +64,7 @@ function portsOfService(
 
 export async function publishedPortsOf(
   address: PodAddress,
-  runner: Runner,
+  runner: ProgramRunner,
 ): Outcome<readonly PublishedPort[]> {
   // With `--ignore-not-found`, an empty answer means that there is no such object.
   const get = <Value>(object: string, schema: z.ZodType<Value>) =>

@@ -3,27 +3,27 @@ import type { Outcome } from '../../../api/errors.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
+import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/command-sequence.ts';
 import {
   imageAnnotation,
   kubectlProgram,
   PodCommands,
   stoppedImage,
 } from '../repair-plan/steps/kubernetes.ts';
-import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/operation.ts';
 import { type FoundPod, findPods } from './find-pods.ts';
 import type { CommandResult, HostOptions } from './host.ts';
 import { type Container, type Platform, withOwnMemory } from './platform.ts';
 import { publishedPortsOf } from './pod-ports.ts';
-import { refused, runOperation } from './run-operation.ts';
-import { problemOf, Runner } from './runner.ts';
+import { ProgramRunner, problemOf } from './program-runner.ts';
+import { refused, runSequence } from './run-sequence.ts';
 import type { Source } from './sources.ts';
 
 export const currentKubernetesContext = (options: HostOptions): Outcome<string> =>
-  new Runner(options).text(['kubectl', 'config', 'current-context']);
+  new ProgramRunner(options).text(['kubectl', 'config', 'current-context']);
 
 export async function openPods(source: Source, options: HostOptions): Outcome<readonly Platform[]> {
   const { context, namespace } = source;
-  const runner = new Runner(withOwnMemory(options, `k8s://${namespace}?context=${context}`));
+  const runner = new ProgramRunner(withOwnMemory(options, `k8s://${namespace}?context=${context}`));
   const found = await findPods(source, runner);
   if (!found.ok) return found;
   return ok(
@@ -51,10 +51,10 @@ class Pod implements Container {
   readonly logs: Container['logs'];
   readonly #found: FoundPod;
   readonly #commands: PodCommands;
-  readonly #runner: Runner;
+  readonly #runner: ProgramRunner;
   readonly #keys: Readonly<Record<'helper' | 'stopped' | 'paused', string>>;
 
-  constructor(found: FoundPod, runner: Runner) {
+  constructor(found: FoundPod, runner: ProgramRunner) {
     this.#found = found;
     this.#commands = new PodCommands(found);
     this.#runner = runner;
@@ -87,11 +87,11 @@ class Pod implements Container {
       if (answer !== 'true') memory.set(this.#keys.paused, 'yes');
     }
     memory.set(this.#keys.stopped, 'yes');
-    return runOperation(this.#commands.stop(), this.#runner);
+    return runSequence(this.#commands.stop(), this.#runner);
   }
 
   publishedPorts = () => publishedPortsOf(this.#found, this.#runner);
-  start = () => runOperation(this.#commands.start(), this.#runner);
+  start = () => runSequence(this.#commands.start(), this.#runner);
   describe = (operation: 'stop' | 'start') => printSteps(this.#commands[operation]());
 
   async helperShell(runner = this.#runner): Outcome<Arguments> {
@@ -106,7 +106,7 @@ class Pod implements Container {
       )
         return fail(hostsErrors.helperDeclined({ name }));
       memory.set(this.#keys.helper, 'yes');
-      const created = await runOperation(this.#commands.createHelper(), runner);
+      const created = await runSequence(this.#commands.createHelper(), runner);
       if (created.exitCode !== 0)
         return fail(hostsErrors.helperFailed({ helper, problem: problemOf(created) }));
     }
@@ -131,14 +131,14 @@ class Pod implements Container {
     return remaining;
   }
 
-  async #removeHelper(runner: Runner): Promise<DisplayText | null> {
+  async #removeHelper(runner: ProgramRunner): Promise<DisplayText | null> {
     const command = [...this.#commands.removeHelper(), '--wait=false'];
     return (await runner.text(command)).ok
       ? null
       : messages.helperRemains({ name: this.#found.pod, command: printCommand(command) });
   }
 
-  async #checkImage(runner: Runner): Promise<DisplayText | null> {
+  async #checkImage(runner: ProgramRunner): Promise<DisplayText | null> {
     const state = await runner.text(this.#commands.state());
     if (state.ok && !state.value.startsWith(stoppedImage)) return null;
     const { answer } = await runner.ask(this.#commands.savedImage());
@@ -147,7 +147,7 @@ class Pod implements Container {
   }
 
   /** The operator would start any pod of its cluster that is still stopped. */
-  async #resumeOperator(runner: Runner): Promise<DisplayText | null> {
+  async #resumeOperator(runner: ProgramRunner): Promise<DisplayText | null> {
     const resume = this.#commands.operator()?.resume ?? [];
     const selector = `strimzi.io/cluster=${this.#found.strimziCluster}`;
     const images = await runner.text([

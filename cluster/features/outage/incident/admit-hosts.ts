@@ -5,11 +5,11 @@ import type { ConnectionSettings } from '../../../api/connections.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
-import { manifestsIn, readEntry, valuesOf } from '../hosts/collect-host.ts';
 import { connectionsOf } from '../hosts/connection-match.ts';
 import type { Host, HostOptions } from '../hosts/host.ts';
 import { identityOf, isSameServer, type ServerFacts } from '../hosts/identity.ts';
-import { Runner } from '../hosts/runner.ts';
+import { ProgramRunner } from '../hosts/program-runner.ts';
+import { manifestsIn, readEntry, valuesOf } from '../hosts/run-collection.ts';
 import { Incident } from './incident-folder.ts';
 
 export interface Protection {
@@ -40,7 +40,11 @@ export function admitHosts(hosts: readonly Host[], admission: Admission, options
     if (admitted.has(key))
       return admitted.get(key) === host ? null : hostsErrors.repeatedSource({ source: host.id });
     const guarded = protection?.connections.filter(isProtected) ?? [];
-    const { certain, possible } = await connectionsOf({ host, collection }, guarded, new Runner(options));
+    const { certain, possible } = await connectionsOf(
+      { host, collection },
+      guarded,
+      new ProgramRunner(options),
+    );
     // The name of a connection that may have this server does not lift the protection of one that has it.
     const names = (certain.length > 0 ? certain : possible).map((it) => it.name);
     const [connection] = names;

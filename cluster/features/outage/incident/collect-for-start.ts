@@ -1,10 +1,10 @@
 /** Collects only what shows whether a start is enough: the status of every server, and the data of few. */
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CollectRequest, readEntry, valuesOf } from '../hosts/collect-host.ts';
 import { collectHosts } from '../hosts/collect-hosts.ts';
 import type { Host } from '../hosts/host.ts';
 import { isOnlyBehind } from '../hosts/log-ends.ts';
+import { type CollectRequest, readEntry, valuesOf } from '../hosts/run-collection.ts';
 
 /** Returns false unless there is one leader, and every server that is not serving is stopped. */
 export async function collectForStart(

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { Runner } from '../hosts/runner.ts';
+import { ProgramRunner } from '../hosts/program-runner.ts';
 import { testOptions } from '../hosts/testing/test-hosts.ts';
 import { DeferredInterruption } from './deferred-interruption.ts';
 
@@ -19,7 +19,7 @@ it.for([true, false])(
   'gives a command its own process group if an interruption is deferred (%s)',
   { tags: ['posix'] },
   async (isDeferred) => {
-    const runner = new Runner(testOptions({ isUninterruptible: () => isDeferred }));
+    const runner = new ProgramRunner(testOptions({ isUninterruptible: () => isDeferred }));
     // Signal 0 only tests that a group with this process's id exists.
     const { exitCode } = await runner.run([process.execPath, '-e', 'process.kill(-process.pid, 0)']);
     expect(exitCode === 0).toBe(isDeferred);

@@ -33,7 +33,7 @@ import {
 } from './incident-views.ts';
 import { incidentJobs } from './jobs.ts';
 import { localEnsembleOf } from './local-ensemble.ts';
-import { addFiles, decide, leavePlan, type NextTask, tick } from './manual-work.ts';
+import { addFiles, leavePlan, type NextTask, recordDecision, tick } from './manual-work.ts';
 import { readDerived, writeDerived } from './progress.ts';
 import { readLastCheck } from './restart/last-check.ts';
 import { lastRestart, unfinishedRestart } from './restart/restart-incident.ts';
@@ -95,7 +95,7 @@ export class IncidentService implements ConsoleIncidents {
       this.#with(input.id, ({ state, isOwn }) => {
         // The next run on the hosts acts on these decisions.
         const access = isOwn && state.sources.length > 0 ? this.#authorize(input.key, state) : ok(null);
-        return access.ok ? this.#change(input.id, (incident) => decide(incident, input)) : access;
+        return access.ok ? this.#change(input.id, (incident) => recordDecision(incident, input)) : access;
       }),
     'incident.tick': (input) => this.#change(input.id, (incident) => tick(incident, input)),
     'incident.fill': ({ id, values }) =>

@@ -54,7 +54,10 @@ export function tick(incident: Incident, { phase, isDone }: CommandInput<'incide
   return ok(null);
 }
 
-export function decide(incident: Incident, { choices, confirm }: CommandInput<'incident.decide'>): NextTask {
+export function recordDecision(
+  incident: Incident,
+  { choices, confirm }: CommandInput<'incident.decide'>,
+): NextTask {
   const { state, progress } = incident;
   const { plan } = progress.value;
   const choice = plan?.choices?.find(({ id }) => id === confirm);

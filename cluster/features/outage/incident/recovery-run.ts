@@ -11,8 +11,8 @@ import { incidentMessages as messages } from '../../../i18n/messages/incident.en
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { restartMessages } from '../../../i18n/messages/restart.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
-import { valuesOf } from '../hosts/collect-host.ts';
 import type { Host } from '../hosts/host.ts';
+import { valuesOf } from '../hosts/run-collection.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { memberName, memberNames } from '../repair-plan/names.ts';

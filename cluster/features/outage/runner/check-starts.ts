@@ -3,7 +3,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { startMessages as messages } from '../../../i18n/messages/start.en.ts';
 import { controlOf } from '../hosts/control.ts';
 import type { Host } from '../hosts/host.ts';
-import { problemOf } from '../hosts/runner.ts';
+import { problemOf } from '../hosts/program-runner.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { Member } from '../repair-plan/situation.ts';
 import { type StartProblem, startProblems } from '../repair-plan/start-check.ts';

@@ -2,7 +2,7 @@
 import type { ApiError } from '../../../api/errors.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import type { CommandResult } from '../hosts/host.ts';
-import { problemOf } from '../hosts/runner.ts';
+import { problemOf } from '../hosts/program-runner.ts';
 import { refusedExitCode } from '../repair-plan/steps/shell-script.ts';
 
 export interface Problem {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { runnerMessages as messages } from '../../../i18n/messages/runner.en.ts';
 import { diagnoseStart, type StartDiagnosis } from '../diagnosis/analysis/failed-start.ts';
-import { collectionsOf } from '../hosts/collect-host.ts';
 import type { Host } from '../hosts/host.ts';
+import { collectionsOf } from '../hosts/run-collection.ts';
 import type { RunnerEnvironment } from './environment.ts';
 
 export interface Start {

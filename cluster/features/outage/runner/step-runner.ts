@@ -9,7 +9,7 @@ import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { runnerMessages } from '../../../i18n/messages/runner.en.ts';
 import { type ControlledHost, controlOf, type ScriptRequest } from '../hosts/control.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
-import { problemOf } from '../hosts/runner.ts';
+import { problemOf } from '../hosts/program-runner.ts';
 import { type Action, recoveredFolder } from '../repair-plan/actions.ts';
 import { type Check, checkName, type PeerCondition } from '../repair-plan/checks.ts';
 import { memberName } from '../repair-plan/names.ts';

@@ -4,8 +4,8 @@ import type { ApiError } from '../../../api/errors.ts';
 import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
-import { readEntry, valuesOf } from '../../outage/hosts/collect-host.ts';
 import type { Host } from '../../outage/hosts/host.ts';
+import { readEntry, valuesOf } from '../../outage/hosts/run-collection.ts';
 
 export interface SurveyedServer {
   readonly host: Host;

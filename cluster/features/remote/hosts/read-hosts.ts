@@ -11,9 +11,9 @@ import type { Outcome } from '../../../api/errors.ts';
 import { ok } from '../../../base/result.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { concatText } from '../../../i18n/message.ts';
-import type { CollectRequest } from '../../outage/hosts/collect-host.ts';
 import { collectHosts } from '../../outage/hosts/collect-hosts.ts';
 import { openHosts } from '../../outage/hosts/open-hosts.ts';
+import type { CollectRequest } from '../../outage/hosts/run-collection.ts';
 
 /** It creates no helper container, so a stopped container is reported as a problem. */
 export async function readHosts(

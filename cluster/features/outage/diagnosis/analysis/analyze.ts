@@ -25,16 +25,16 @@ import { withVariables } from '../containers/name-variables.ts';
 import { declaredServers } from '../containers/translate.ts';
 import { type Evidence, evidenceLimits } from '../input/evidence.ts';
 import { restartRisks } from '../next-start/verdicts.ts';
+import type { RankedFinding } from '../rules/cause-rule.ts';
 import { deviatingServers } from '../rules/deductions.ts';
 import { findRisks } from '../rules/risks.ts';
-import type { RankedFinding } from '../rules/rule.ts';
 import { rules } from '../rules/rules.ts';
 import { assembleEnsemble, type Ensemble, type Participant } from '../servers/ensemble.ts';
-import { dataOf, hasStopped, hostOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
+import { dataOf, hasStopped, hostNameOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
 import { type PlanOptions, planContext } from '../situation/plan-context.ts';
 import { summarizeActivity } from './activity.ts';
 import { findCauses } from './findings.ts';
-import { displayed, mergeLogs, serverHistories } from './merged-log.ts';
+import { displayed, mergeTextLogs, serverHistories } from './merged-log.ts';
 import { findingText } from './names.ts';
 import { findNotes } from './notes.ts';
 import { selectFix } from './select-fix.ts';
@@ -118,7 +118,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
       .filter(({ file, reason }) => reason !== messages.otherText || !quotedFiles.has(file))
       .map(({ file, reason }) => ({ file: escapeControls(file), reason })),
     hosts: hostNames(ensemble),
-    log: mergeLogs(ensemble, causes),
+    log: mergeTextLogs(ensemble, causes),
   };
   return { diagnosis, ensemble, context, repair };
 }
@@ -222,7 +222,7 @@ function hostNames(ensemble: Ensemble): string[] {
   const declared = ensemble.containers.flatMap(({ name, file, hostNames: own }) =>
     name === file ? own : [name, ...own],
   );
-  const listed = ensemble.voters.map((id) => hostOf(ensemble, id));
+  const listed = ensemble.voters.map((id) => hostNameOf(ensemble, id));
   return [
     ...new Set([...names, ...listed, ...declared].flatMap((name) => (name ? [escapeControls(name)] : []))),
   ].slice(0, 1_000);

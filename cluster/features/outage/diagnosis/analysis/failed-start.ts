@@ -3,7 +3,7 @@ import type { OutageCause } from '../../../../api/outage-causes.ts';
 import { secretRemover } from '../../../../base/secrets.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { withVariables } from '../containers/name-variables.ts';
-import type { Finding } from '../rules/rule.ts';
+import type { Finding } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { evidenceOf, hasResponded, statusOf } from '../servers/queries.ts';

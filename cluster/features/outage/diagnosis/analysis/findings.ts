@@ -4,18 +4,18 @@ import { type OutageCause, outageCauses } from '../../../../api/outage-causes.ts
 import { outageFixes } from '../../../../api/outage-fixes.ts';
 import { containerFindings } from '../containers/check-containers.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
-import type { ErrorSignature, Finding, RankedFinding } from '../rules/rule.ts';
+import type { ErrorSignature, Finding, RankedFinding } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import { signaturesOfFix } from '../rules/signatures.ts';
 import { cached } from '../servers/cached.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { roleBefore } from '../servers/history.ts';
 import { normalName } from '../servers/owners.ts';
-import { evidenceOf, hostOf, isServing, serverWithId, signsOf } from '../servers/queries.ts';
+import { evidenceOf, hostNameOf, isServing, serverWithId, signsOf } from '../servers/queries.ts';
 import { signs } from '../servers/signs.ts';
 import { isAboutFollower, isFromServer } from './attribution.ts';
 import { compareFindings, explains, isUnplaced, preferSpecific, stopsServer } from './ranking.ts';
-import { isResolved } from './recovery.ts';
+import { isResolved } from './resolved-errors.ts';
 import { unexplainedErrors } from './unexplained.ts';
 
 export const causeOfSignature = new Map<Signature, OutageCause>(
@@ -254,7 +254,7 @@ function peerOf(
   const introduced = peersByHandler(reporter).get(handler);
   if (introduced !== undefined) return introduced;
   const ids = ensemble.voters.filter(
-    (id) => host !== undefined && normalName(hostOf(ensemble, id) ?? '') === normalName(host),
+    (id) => host !== undefined && normalName(hostNameOf(ensemble, id) ?? '') === normalName(host),
   );
   const withAddress = ensemble.servers.flatMap(({ id, manifest }) =>
     id !== null &&

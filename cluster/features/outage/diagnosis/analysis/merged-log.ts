@@ -18,7 +18,7 @@ export function displayed(text: string, lengthMax: number): string {
   return escapeControls(trimmed.length > lengthMax ? `${trimmed.slice(0, lengthMax)}…` : trimmed);
 }
 
-export function mergeLogs(
+export function mergeTextLogs(
   { participants }: Ensemble,
   causes: readonly DiagnosedCause[],
 ): OutageDiagnosis['log'] {

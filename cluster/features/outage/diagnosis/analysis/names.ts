@@ -3,7 +3,7 @@
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
-import type { Finding } from '../rules/rule.ts';
+import type { Finding } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { factOf } from '../servers/queries.ts';

@@ -6,6 +6,7 @@ import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnos
 import { isError } from '../input/errors.ts';
 import type { Entry, Evidence } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
+import type { ErrorSignature, Finding, KnownMessage } from '../rules/cause-rule.ts';
 import {
   independentErrors,
   knownErrors,
@@ -13,7 +14,6 @@ import {
   knownMessages,
   positionOf,
 } from '../rules/known-messages.ts';
-import type { ErrorSignature, Finding, KnownMessage } from '../rules/rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { evidenceOf, recoveredAt } from '../servers/queries.ts';

@@ -1,6 +1,6 @@
 /** Orders the findings from the most fundamental, and links each consequence to its cause. */
 import { outageCauses } from '../../../../api/outage-causes.ts';
-import type { Finding, Scope, Variant } from '../rules/rule.ts';
+import type { Finding, Scope, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 
 /** A failed server ranks above a failed connection to it, both above the loss of quorum, and all above a client. */

@@ -3,7 +3,7 @@
 import { fixPlaceholders, fixText, outageFixes } from '../../../../api/outage-fixes.ts';
 import { assert } from '../../../../base/assert.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
-import type { Finding } from '../rules/rule.ts';
+import type { Finding } from '../rules/cause-rule.ts';
 import { argument, bufferBytes } from '../rules/steps.ts';
 import { factOf } from '../servers/queries.ts';
 import { findingText } from './names.ts';

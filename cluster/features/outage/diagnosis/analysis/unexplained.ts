@@ -1,7 +1,7 @@
 /** Reports the last error of each server that ended for a reason that no rule knows. */
 import type { Entry } from '../input/evidence.ts';
 import { clientCode, serverCode } from '../input/writers.ts';
-import type { Finding } from '../rules/rule.ts';
+import type { Finding } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';

@@ -5,7 +5,7 @@ import { type Document, evidenceLimits } from '../input/evidence.ts';
 import { extractConfigMaps } from './config-maps.ts';
 import type { Container } from './container.ts';
 import { isZooKeeper } from './images.ts';
-import { readRun, runCommand } from './read-run.ts';
+import { readDockerRun, runCommand } from './read-docker-run.ts';
 import { readVariables } from './read-variables.ts';
 import { readYaml } from './read-yaml.ts';
 import { parseYaml, pastedLines, yamlBlockAt } from './yaml-blocks.ts';
@@ -44,7 +44,7 @@ export function extractContainers(whole: string, file: string): Extraction {
     else if (block.length === 0 && runCommand.test(lines[start] ?? '')) {
       for (end = start + 1; continuation.test(lines[end - 1] ?? ''); ) end += 1;
       const command = lines.slice(start, end).map((line) => line.replace(continuation, ''));
-      containers.push(readRun(command.join(' '), file, start + 1));
+      containers.push(readDockerRun(command.join(' '), file, start + 1));
       lines.fill('', start, end);
     }
   }

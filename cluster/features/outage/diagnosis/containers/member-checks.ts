@@ -4,7 +4,7 @@ import { containerMessages as messages } from '../../../../i18n/messages/contain
 import { serverLines } from '../rules/deductions.ts';
 import { cached } from '../servers/cached.ts';
 import { localHost } from './container.ts';
-import type { ContainerCheck, Problem } from './problem.ts';
+import type { ContainerCheck, Problem } from './container-check.ts';
 import { type DeclaredServer, variableLine } from './translate.ts';
 import { hasMalformedList } from './variable-checks.ts';
 

@@ -1,8 +1,8 @@
 /** Checks the published ports of the servers, and the addresses that the applications beside them use. */
 import { containerMessages as messages } from '../../../../i18n/messages/container.en.ts';
 import { type Container, localHost, type PublishedPort } from './container.ts';
+import type { ContainerCheck, Problem } from './container-check.ts';
 import { isZooKeeper } from './images.ts';
-import type { ContainerCheck, Problem } from './problem.ts';
 import { type DeclaredServer, neighboursOf } from './translate.ts';
 
 /** Undefined unless the server is known to have exactly one client port. */

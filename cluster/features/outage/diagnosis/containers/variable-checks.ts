@@ -4,8 +4,8 @@ import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { reusedPortLines, serverLines } from '../rules/deductions.ts';
 import { invalidSettings } from '../rules/invalid-settings.ts';
 import { versionOf } from '../servers/queries.ts';
+import type { ContainerCheck } from './container-check.ts';
 import { images, namedImage, variablesOf } from './images.ts';
-import type { ContainerCheck } from './problem.ts';
 import { type DeclaredServer, isYes, variableLine } from './translate.ts';
 
 const effect = ['invalidConfiguration', 'startup'] as const;

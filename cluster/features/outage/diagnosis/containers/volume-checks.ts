@@ -1,6 +1,6 @@
 /** Checks where the data folders of a container are stored. */
 import { containerMessages as messages } from '../../../../i18n/messages/container.en.ts';
-import type { ContainerCheck } from './problem.ts';
+import type { ContainerCheck } from './container-check.ts';
 import { type DeclaredServer, mountOf, neighboursOf } from './translate.ts';
 
 /** `place` is the folder on the host or in the volume, or null if that is not known. */

@@ -10,7 +10,6 @@ import { diagnosisReportMessages as messages } from '../../../../i18n/messages/d
 import { planMessages } from '../../../../i18n/messages/plan.en.ts';
 import type { DataBar } from './data-chart.ts';
 import { layOutDataChart } from './data-chart.ts';
-import { hostReplacer } from './hosts.ts';
 import {
   causeFacts,
   groupCauses,
@@ -23,6 +22,7 @@ import {
   stepTitle,
 } from './labels.ts';
 import { postMortemSections, type ReportedIncident, type Section } from './post-mortem.ts';
+import { hostReplacer } from './replace-hosts.ts';
 import { layOutRoleChart, type RoleChart } from './role-chart.ts';
 import { serverRows } from './server-rows.ts';
 

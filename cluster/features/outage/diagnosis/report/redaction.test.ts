@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { secretRemover } from '../../../../base/secrets.ts';
-import { hostReplacer } from './hosts.ts';
+import { hostReplacer } from './replace-hosts.ts';
 
 const withoutSecrets = (text: string) => secretRemover([text]).fromText(text);
 const withoutHosts = (text: string, known: readonly string[] = []) => hostReplacer([text], known)(text);

@@ -1,7 +1,7 @@
 /** The errors of applications that people take for a fault of ZooKeeper. */
 
 import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.en.ts';
-import type { KnownMessage } from './rule.ts';
+import type { KnownMessage } from './cause-rule.ts';
 
 export const applicationMessages: readonly KnownMessage[] = [
   [messages.hbaseManaged, /Could not start ZK (?:at|with)|in list of ZooKeeper quorum servers/],

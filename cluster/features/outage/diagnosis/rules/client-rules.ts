@@ -11,7 +11,7 @@ import type { Observation } from '../input/evidence.ts';
 import { clientCode } from '../input/writers.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { factOf } from '../servers/queries.ts';
-import type { CauseRule, ErrorSignature, Situation } from './rule.ts';
+import type { CauseRule, ErrorSignature, Situation } from './cause-rule.ts';
 import {
   allOf,
   type Details,

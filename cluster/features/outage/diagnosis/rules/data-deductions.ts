@@ -18,8 +18,8 @@ import {
 import { runsAtLeast } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 import { signOf } from '../servers/signs.ts';
+import type { Deduction } from './cause-rule.ts';
 import { type Deduce, deviatingServers } from './deductions.ts';
-import type { Deduction } from './rule.ts';
 
 const withData = (servers: readonly Participant[]) =>
   servers.flatMap((server) => {

@@ -22,8 +22,8 @@ import {
   versionOf,
 } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
+import type { Deduction } from './cause-rule.ts';
 import { invalidSettings } from './invalid-settings.ts';
-import type { Deduction } from './rule.ts';
 import { step } from './steps.ts';
 import { connectionRefused } from './system-errors.ts';
 

@@ -4,8 +4,8 @@ import { fixText } from '../../../../api/outage-fixes.ts';
 import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.en.ts';
 import { applicationMessages } from './application-messages.ts';
+import type { KnownMessage } from './cause-rule.ts';
 import { platformMessages } from './platform-messages.ts';
-import type { KnownMessage } from './rule.ts';
 import { securityMessages, specificSecurityMessages } from './security-messages.ts';
 
 const serverErrors: readonly KnownMessage[] = [

@@ -2,7 +2,7 @@
 
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import { statusOf } from '../servers/queries.ts';
-import type { CauseRule } from './rule.ts';
+import type { CauseRule } from './cause-rule.ts';
 import { atStartup, inScript, inShell } from './signatures.ts';
 import { step } from './steps.ts';
 

@@ -3,7 +3,7 @@
 import { fixText } from '../../../../api/outage-fixes.ts';
 import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.en.ts';
-import type { KnownMessage } from './rule.ts';
+import type { KnownMessage } from './cause-rule.ts';
 
 export const platformMessages: readonly KnownMessage[] = [
   [messages.killed, /\b(?:zoo|zk)\S{0,40} exited with code 137|^\s*Exit Code: +137/],

@@ -5,7 +5,7 @@ import {
 } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { evidenceOf, signsOf, statusOf } from '../servers/queries.ts';
-import type { Finding, Variant } from './rule.ts';
+import type { Finding, Variant } from './cause-rule.ts';
 import { step } from './steps.ts';
 
 export const findPause = step(texts.findPause, 'ps -o pid,stat,pcpu,rss -C java; vmstat 1 5');

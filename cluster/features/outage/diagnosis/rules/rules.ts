@@ -13,6 +13,7 @@ import type { Observation, Values } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
 import { dataOf, hasLogged, isServing, needsSnapshot } from '../servers/queries.ts';
 import { address, electionPeer } from '../servers/signs.ts';
+import type { CauseRule } from './cause-rule.ts';
 import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
 import {
   contradictions,
@@ -48,7 +49,6 @@ import {
 } from './deductions.ts';
 import { launchFailed } from './launch-rule.ts';
 import { findPause, refineAccess, refineLogin, refineTimeout } from './refinements.ts';
-import type { CauseRule } from './rule.ts';
 import {
   afterUpgrade,
   changeOwner,

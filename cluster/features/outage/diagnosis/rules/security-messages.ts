@@ -3,7 +3,7 @@
 import { emptyTrustStoreFix, type Fix, fixText, loginFixes } from '../../../../api/outage-fixes.ts';
 import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.en.ts';
-import type { KnownMessage } from './rule.ts';
+import type { KnownMessage } from './cause-rule.ts';
 import { anyOf, patternOfMessage } from './signatures.ts';
 
 const messageOf = ({ name, on = [] }: Fix): KnownMessage => [

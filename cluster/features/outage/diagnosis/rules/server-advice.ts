@@ -3,13 +3,13 @@ import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
 } from '../../../../i18n/messages/diagnosis.en.ts';
-import { dataOf, hostOf } from '../servers/queries.ts';
-import type { Advice, Situation, Variant } from './rule.ts';
+import { dataOf, hostNameOf } from '../servers/queries.ts';
+import type { Advice, Situation, Variant } from './cause-rule.ts';
 import type { Details } from './signatures.ts';
 import { argument, bufferBytes, dataPaths, settingOf, step } from './steps.ts';
 
 export const peerHost = ({ ensemble, member, values }: Situation) =>
-  argument(values['host'] ?? (member === null ? undefined : hostOf(ensemble, member)), 'HOST');
+  argument(values['host'] ?? (member === null ? undefined : hostNameOf(ensemble, member)), 'HOST');
 export const findLargeZnodes = step(texts.findLargeZnodes, 'muster du --connection HOST:2181');
 export const compareIds = (situation: Situation) =>
   situation.server && dataOf(situation.server) ? [] : [step(texts.compareIds)];

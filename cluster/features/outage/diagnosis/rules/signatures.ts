@@ -6,7 +6,7 @@ import { serverCode } from '../input/writers.ts';
 import { cached } from '../servers/cached.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { type Sign, signOf } from '../servers/signs.ts';
-import type { ErrorSignature } from './rule.ts';
+import type { ErrorSignature } from './cause-rule.ts';
 
 export type Details = Omit<ErrorSignature, 'keyword' | 'scope'>;
 

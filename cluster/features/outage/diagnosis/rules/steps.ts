@@ -4,7 +4,7 @@ import { shellQuote } from '../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { diagnosisSteps as texts } from '../../../../i18n/messages/diagnosis.en.ts';
 import { dataOf } from '../servers/queries.ts';
-import type { Advice, Situation } from './rule.ts';
+import type { Advice, Situation } from './cause-rule.ts';
 
 export const step = (text: DisplayText, command: string | null = null): Advice => ({ text, command });
 

@@ -13,9 +13,9 @@ import {
   type Observation,
 } from '../input/evidence.ts';
 import { clientCode, serverCode } from '../input/writers.ts';
+import { groupEvidence } from './assign-evidence.ts';
 import { mergeObservations } from './duplicates.ts';
 import type { Group } from './group.ts';
-import { groupEvidence } from './groups.ts';
 import { type History, readHistory } from './history.ts';
 import { copyName } from './owners.ts';
 import { signOf } from './signs.ts';

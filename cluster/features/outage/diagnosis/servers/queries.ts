@@ -89,7 +89,7 @@ export function servingVoters(ensemble: Ensemble, except?: Participant): readonl
 }
 
 /** The host in the server's line, preferably in its own configuration, or else the one that a peer has logged for it. */
-export const hostOf = cached(({ servers }: Ensemble, id: number): string | undefined => {
+export const hostNameOf = cached(({ servers }: Ensemble, id: number): string | undefined => {
   const listed = [...servers.filter((server) => server.id === id), ...servers].flatMap(
     ({ settings }) => settings.get(`server.${id}`)?.server?.hosts[0] || [],
   );

@@ -5,7 +5,7 @@ import type { Site } from '../../repair-plan/site.ts';
 import type { AdviceStep, Fault } from '../../repair-plan/situation.ts';
 import { findingText } from '../analysis/names.ts';
 import { selectFix } from '../analysis/select-fix.ts';
-import type { RankedFinding, Scope } from '../rules/rule.ts';
+import type { RankedFinding, Scope } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble } from '../servers/ensemble.ts';
 import { hasUnsavedTree } from '../servers/memory.ts';

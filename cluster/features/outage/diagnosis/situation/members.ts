@@ -9,12 +9,12 @@ import type { Site } from '../../repair-plan/site.ts';
 import type { Fault, Member, MemberData, Situation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import { hasFailedArchive } from '../input/manifest.ts';
+import type { RankedFinding } from '../rules/cause-rule.ts';
 import { dataVolumes } from '../rules/deductions.ts';
-import type { RankedFinding } from '../rules/rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { hasUnsavedTree, memoryZxidOf } from '../servers/memory.ts';
 import { normalName } from '../servers/owners.ts';
-import { dataOf, documentsOf, factOf, hasResponded, hostOf, statusOf } from '../servers/queries.ts';
+import { dataOf, documentsOf, factOf, hasResponded, hostNameOf, statusOf } from '../servers/queries.ts';
 import type { ServerData } from '../servers/server-data.ts';
 import { toFault } from './faults.ts';
 import { configOf, locate, type SiteOptions } from './locate.ts';
@@ -93,7 +93,7 @@ function rightId(
   const names = [server.name, server.manifest?.values['host'], factOf(server, 'hostName')].flatMap((name) =>
     name ? normalName(name) : [],
   );
-  const named = ids.filter((id) => names.includes(normalName(hostOf(ensemble, id) ?? '')));
+  const named = ids.filter((id) => names.includes(normalName(hostNameOf(ensemble, id) ?? '')));
   const numbered = ids.find((id) => server.name === `server-${id}`);
   return numbered ?? (named.length === 1 ? named[0] : undefined) ?? server.id;
 }
@@ -153,7 +153,7 @@ function correctedListOf(
   const lines = list.map(({ id, isObserver, text }) => {
     const kept = linesOf(server).find((line) => line.id === id && line.isObserver === isObserver);
     return escapeControls(
-      kept?.text ?? text.replace('=0.0.0.0:', () => `=${hostOf(ensemble, id) ?? 'HOST'}:`),
+      kept?.text ?? text.replace('=0.0.0.0:', () => `=${hostNameOf(ensemble, id) ?? 'HOST'}:`),
     );
   });
   const oldLines = linesOf(server).map(({ text }) => escapeControls(text));
@@ -292,7 +292,7 @@ export function assembleMembers(
   const hostFor = (id: number | null) =>
     id === null
       ? undefined
-      : (hostOf(ensemble, id) ??
+      : (hostNameOf(ensemble, id) ??
         lines.find((line) => line.id === id && line.hosts[0] !== '0.0.0.0')?.hosts[0]);
   const configured = servers.filter((server) => configOf(server) !== undefined);
   const sibling = configured.find(({ manifest }) => manifest !== undefined) ?? configured[0];

@@ -4,7 +4,7 @@ import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import type { PreviewRecovery, Situation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
-import type { RankedFinding } from '../rules/rule.ts';
+import type { RankedFinding } from '../rules/cause-rule.ts';
 import type { Ensemble } from '../servers/ensemble.ts';
 import { locate } from './locate.ts';
 import { assembleMembers, type MemberOptions } from './members.ts';

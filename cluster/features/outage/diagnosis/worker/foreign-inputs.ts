@@ -11,7 +11,7 @@ import { serverLinesOf } from '../../copies/relate-histories.ts';
 import { loadSnapshot, type Scan } from '../../copies/scan-copies.ts';
 import type { Situation } from '../../repair-plan/situation.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { localEnsembleOf } from '../servers/local-ensemble.ts';
+import { localDataFolderOf } from '../servers/local-data-folder.ts';
 import { normalName } from '../servers/owners.ts';
 import { statusOf } from '../servers/queries.ts';
 import type { FoundCopy } from './data-folders.ts';
@@ -90,8 +90,8 @@ type ServerCopy = FoundCopy & { readonly server: Participant };
 /** The servers of a local ensemble share no address, because each reaches its peers through its own proxies. */
 function arePeers(a: ServerCopy, b: ServerCopy): boolean {
   if (shareAddress(linesOf(a.server), linesOf(b.server))) return true;
-  const ensemble = localEnsembleOf(a.copy);
-  return ensemble !== undefined && ensemble === localEnsembleOf(b.copy);
+  const ensemble = localDataFolderOf(a.copy);
+  return ensemble !== undefined && ensemble === localDataFolderOf(b.copy);
 }
 
 function foreignServers(

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
-import { readEntry, valuesOf } from '../../hosts/collect-host.ts';
+import { readEntry, valuesOf } from '../../hosts/run-collection.ts';
 import type { serverVersions } from '../incident-folder.ts';
 
 export type Versions = z.infer<typeof serverVersions>;

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { parseProperties } from '../../../../control/drivers/zookeeper/properties.ts';
 import { clusterIdOf } from '../../../remote-backups/backup-folders.ts';
-import { readEntry, valuesOf } from '../../hosts/collect-host.ts';
+import { readEntry, valuesOf } from '../../hosts/run-collection.ts';
 import { readDerived, writeDerived } from '../progress.ts';
 
 const seenInputs = z.record(

@@ -1,6 +1,6 @@
 /** The commands that stop and start a Docker container, and reach its files. */
 import { hostsMessages } from '../../../../i18n/messages/hosts.en.ts';
-import { type Arguments, isNoneOf, isOneOf, type Operation, variable } from './operation.ts';
+import { type Arguments, type CommandSequence, isNoneOf, isOneOf, variable } from './command-sequence.ts';
 
 /** These variables show an image's data folders when its generated configuration cannot be read. */
 export const folderVariables = '(ZOO[A-Z]*_(DATA_(LOG_)?DIR|MY_ID|SERVER_ID)|ALLOW_ANONYMOUS_LOGIN)';
@@ -16,13 +16,13 @@ export function dockerCommands(container: string, context: string | undefined) {
   const setPolicy = (policy: string) => [...docker, 'update', `--restart=${policy}`, container];
   const policyKey = `${container}.restart`;
   const hasPolicy = isNoneOf('policy', '', 'no');
-  const restorePolicy: Operation = [
+  const restorePolicy: CommandSequence = [
     { load: policyKey, into: 'policy' },
     { when: hasPolicy, pipeline: [setPolicy(variable('policy'))] },
     { save: policyKey, value: '' },
   ];
   // A restart of the daemon would start a stopped container that still has its restart policy.
-  const stop: Operation = [
+  const stop: CommandSequence = [
     { query: inspect('{{.HostConfig.AutoRemove}}'), into: 'removes' },
     { when: isOneOf('removes', 'true'), refuse: String(hostsMessages.autoRemove) },
     {
@@ -41,7 +41,7 @@ export function dockerCommands(container: string, context: string | undefined) {
     setPolicy,
     restorePolicy,
     stop,
-    start: [...restorePolicy, { pipeline: [[...docker, 'start', container]] }] satisfies Operation,
+    start: [...restorePolicy, { pipeline: [[...docker, 'start', container]] }] satisfies CommandSequence,
     logs: [...docker, 'logs', '--tail', '20000', container],
     exec: (...options: Arguments) => [...docker, 'exec', ...options, container],
     /** Runs `sh` in a second container with the same volumes. */

@@ -2,7 +2,7 @@
  * The commands that stop and start a server in a pod, and reach its files. A controller replaces a deleted pod, but
  * leaves a pod alone whose image cannot be pulled. An annotation keeps the real image, and a helper pod mounts the volumes.
  */
-import { type Arguments, isNoneOf, isOneOf, type Operation, variable } from './operation.ts';
+import { type Arguments, type CommandSequence, isNoneOf, isOneOf, variable } from './command-sequence.ts';
 
 export interface PodAddress {
   readonly context: string | undefined;
@@ -159,7 +159,7 @@ export class PodCommands {
   }
 
   /** Sets `image`, which is empty if the pod does not exist, and `original`. */
-  #readImages(): Operation {
+  #readImages(): CommandSequence {
     const query = this.get(`{${this.#imagePath}}`);
     return [
       { query, into: 'image' },
@@ -168,7 +168,7 @@ export class PodCommands {
     ];
   }
 
-  #ifAbsent(steps: (statefulSet: string) => Operation): Operation {
+  #ifAbsent(steps: (statefulSet: string) => CommandSequence): CommandSequence {
     const { statefulSet } = this.#address;
     return statefulSet === undefined
       ? []
@@ -176,7 +176,7 @@ export class PodCommands {
   }
 
   /** A helper pod that is not running is replaced. */
-  createHelper(): Operation {
+  createHelper(): CommandSequence {
     const [helper, create] = [`pod/${this.helper}`, this.#kubectl('create', '-f', '-')];
     const hasNeither = { ...isOneOf('helper', ''), value: variable('helper') + variable('image') };
     return [
@@ -197,7 +197,7 @@ export class PodCommands {
   }
 
   /** The helper pod comes first, so that the server keeps running if its files cannot be reached. */
-  stop(): Operation {
+  stop(): CommandSequence {
     const pause = this.operator()?.pause;
     const piped = ['--local', '-f', '-', '-o', 'json'];
     const annotate = (...target: Arguments) =>
@@ -227,7 +227,7 @@ export class PodCommands {
   }
 
   /** Ends once there is a process, or a new one has already exited. */
-  start(): Operation {
+  start(): CommandSequence {
     const id = `{${this.#statusPath}.containerID}`;
     return [
       ...this.#readImages(),

@@ -6,9 +6,15 @@ import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { startMessages } from '../../../../i18n/messages/start.en.ts';
 import type { Site, StartFacts } from '../site.ts';
 import { isSecurityFlag, requiredPart } from '../start-check.ts';
+import {
+  type Arguments,
+  type CommandSequence,
+  printCommand,
+  printSteps,
+  variable,
+} from './command-sequence.ts';
 import { dockerCommands, folderVariables, stoppedStatuses } from './docker.ts';
 import { PodCommands, stoppedImage } from './kubernetes.ts';
-import { type Arguments, type Operation, printCommand, printSteps, variable } from './operation.ts';
 
 export interface Command {
   /** Null if the evidence does not show a command. */
@@ -214,7 +220,7 @@ function withKubernetes(site: Site): Supervisor {
   );
   const lookUp = `c=$(${printCommand(names)} | tr ' ' '\\n' | grep -Ev 'exporter|jmx|metrics|proxy|sidecar' | head -n 1)`;
   const inPod = (command: string) => (container === undefined ? `{ ${lookUp} && ${command}; }` : command);
-  const print = (operation: Operation) => subshell(printSteps(operation));
+  const print = (sequence: CommandSequence) => subshell(printSteps(sequence));
   const inServer = (script: string) => inPod(`${printCommand(commands.exec(pod))} ${script}`);
   const inHelper = `${printCommand(commands.exec(commands.helper, '-i'))} sh`;
   const withInput = (script: string) => inPod(`${inHelper} -c ${quote(script)}`);

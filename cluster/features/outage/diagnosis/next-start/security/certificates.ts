@@ -5,7 +5,7 @@ import { escapeControls } from '../../../../../base/command-text.ts';
 import { restartMessages } from '../../../../../i18n/messages/restart.en.ts';
 import { securityMessages as messages } from '../../../../../i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
-import { hostOf } from '../../servers/queries.ts';
+import { hostNameOf } from '../../servers/queries.ts';
 import {
   certificatesOf,
   collected,
@@ -67,7 +67,7 @@ function hasName(certificate: X509Certificate, name: string | undefined): boolea
 /** The host of `server`, its address and the name of that address, as `observer` resolves them. */
 function namesOf(server: Participant, observer: Participant, ensemble: Ensemble) {
   const listed = observer.settings.get(`server.${server.id}`)?.server?.hosts[0];
-  const host = listed && listed !== '0.0.0.0' ? listed : hostOf(ensemble, server.id ?? 0);
+  const host = listed && listed !== '0.0.0.0' ? listed : hostNameOf(ensemble, server.id ?? 0);
   const [, address, reverse] =
     collectedWords(observer, 'listedAddresses')
       .map((it) => it.split(','))

@@ -27,7 +27,7 @@ const flag =
   /^(?:detach|rm|interactive|tty|privileged|init|read-only|publish-all|no-healthcheck|oom-kill-disable|quiet|replace)$/;
 
 /** `command` is one line, without its continuation characters. */
-export function readRun(command: string, file: string, line: number): Container {
+export function readDockerRun(command: string, file: string, line: number): Container {
   const args = (command.split(runCommand)[1]?.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? []).map((word) =>
     word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
   );

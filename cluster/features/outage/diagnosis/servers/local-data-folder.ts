@@ -5,7 +5,7 @@ import { portsFileOf } from '../../../../control/drivers/zookeeper/server-ports.
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
 
 /** The data folder of the local ensemble that holds the copy, or undefined for any other copy. */
-export function localEnsembleOf({ files: [file] }: Copy): string | undefined {
+export function localDataFolderOf({ files: [file] }: Copy): string | undefined {
   const dataFolder = file && /^(.+)[\\/]members[\\/]\d+[\\/]/.exec(resolve(file.path))?.[1];
   return dataFolder && existsSync(portsFileOf(dataFolder)) ? dataFolder : undefined;
 }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
+import type { Arguments, CommandSequence } from '../repair-plan/steps/command-sequence.ts';
 import { dockerCommands } from '../repair-plan/steps/docker.ts';
 import { PodCommands, stoppedImage } from '../repair-plan/steps/kubernetes.ts';
-import type { Arguments, Operation } from '../repair-plan/steps/operation.ts';
-import { runOperation } from './run-operation.ts';
-import { Runner } from './runner.ts';
+import { ProgramRunner } from './program-runner.ts';
+import { runSequence } from './run-sequence.ts';
 import { testOptions } from './testing/test-hosts.ts';
 
 /** Runs no program. A query gets the answer whose key it contains, and the command at `failing` fails. */
-async function run(operation: Operation, answers: Readonly<Record<string, string>>, failing = -1) {
+async function run(sequence: CommandSequence, answers: Readonly<Record<string, string>>, failing = -1) {
   const [commands, interruption] = [[] as string[], new AbortController()];
   const memory = new Map([['zk.restart', 'always']]);
-  const runner = new Runner(testOptions({ memory, signal: interruption.signal }));
+  const runner = new ProgramRunner(testOptions({ memory, signal: interruption.signal }));
   runner.ask = async (command: Arguments) => {
     const isFailing = commands.push(command.join(' ')) - 1 === failing;
     // Otherwise, a query that waits for a state is repeated.
@@ -18,7 +18,7 @@ async function run(operation: Operation, answers: Readonly<Record<string, string
     const [, answer = ''] = Object.entries(answers).find(([key]) => command.join().includes(key)) ?? [];
     return { exitCode: Number(isFailing), output: '', answer };
   };
-  return { exitCode: (await runOperation(operation, runner)).exitCode, commands };
+  return { exitCode: (await runSequence(sequence, runner)).exitCode, commands };
 }
 
 const docker = dockerCommands('zk', undefined);
@@ -31,7 +31,7 @@ const pod = new PodCommands({
   strimziCluster: 'kafka',
 });
 
-it.each<[string, Operation, Record<string, string>, RegExp]>([
+it.each<[string, CommandSequence, Record<string, string>, RegExp]>([
   ['stop of a container', docker.stop, { RestartPolicy: 'always' }, /--restart=no.*docker stop/],
   ['start of a container', docker.start, {}, /--restart=always.*docker start/],
   [
@@ -47,11 +47,11 @@ it.each<[string, Operation, Record<string, string>, RegExp]>([
     { startedAt: 'now', '.image}': stoppedImage, '/image}': 'zk:3' },
     /set image pod\/zk-1 zk=zk:3/,
   ],
-])('ends the %s at any command that fails', async (_, operation, answers, expected) => {
-  const { exitCode, commands } = await run(operation, answers);
+])('ends the %s at any command that fails', async (_, sequence, answers, expected) => {
+  const { exitCode, commands } = await run(sequence, answers);
   expect([exitCode, commands.join()]).toEqual([0, expect.stringMatching(expected)]);
   for (const index of commands.keys())
-    expect(await run(operation, answers, index)).toEqual({
+    expect(await run(sequence, answers, index)).toEqual({
       exitCode: 1,
       commands: commands.slice(0, index + 1),
     });

@@ -8,7 +8,7 @@ import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { errorText } from '../../../i18n/error.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
-import { type Arguments, printCommand } from '../repair-plan/steps/operation.ts';
+import { type Arguments, printCommand } from '../repair-plan/steps/command-sequence.ts';
 import type { CommandResult, HostOptions } from './host.ts';
 
 const silenceMinutesMax = 15;
@@ -41,7 +41,7 @@ export function problemOf({ exitCode, output }: CommandResult): string {
 const commandError = (command: Arguments, result: CommandResult): ApiError =>
   hostsErrors.commandFailed({ command: printCommand(command), problem: problemOf(result) });
 
-export class Runner {
+export class ProgramRunner {
   readonly options: HostOptions;
   readonly #variables: NodeJS.ProcessEnv;
 
@@ -51,13 +51,13 @@ export class Runner {
   }
 
   /** Its commands also run after a cancellation. */
-  forCleanUp(): Runner {
-    return new Runner({ ...this.options, signal: AbortSignal.timeout(cleanUpMsMax) }, this.#variables);
+  forCleanUp(): ProgramRunner {
+    return new ProgramRunner({ ...this.options, signal: AbortSignal.timeout(cleanUpMsMax) }, this.#variables);
   }
 
   /** Its commands also end with `signal`. */
-  until(signal: AbortSignal): Runner {
-    return new Runner(
+  until(signal: AbortSignal): ProgramRunner {
+    return new ProgramRunner(
       { ...this.options, signal: AbortSignal.any([signal, this.options.signal]) },
       this.#variables,
     );

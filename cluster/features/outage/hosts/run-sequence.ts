@@ -1,18 +1,18 @@
-/** Runs the operations that a plan prints. */
+/** Runs the command sequences that a plan prints. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import {
   type Arguments,
+  type CommandSequence,
   type Condition,
-  type Operation,
-  type OperationStep,
   pollSeconds,
   pollsMax,
   printCommand,
-} from '../repair-plan/steps/operation.ts';
+  type SequenceStep,
+} from '../repair-plan/steps/command-sequence.ts';
 import { refusedExitCode } from '../repair-plan/steps/shell-script.ts';
 import type { CommandResult } from './host.ts';
-import type { Runner } from './runner.ts';
+import type { ProgramRunner } from './program-runner.ts';
 
 const success: CommandResult = { exitCode: 0, output: '' };
 
@@ -21,7 +21,7 @@ export const refused = (reason: unknown): CommandResult => ({
   output: `Refused: ${reason}`,
 });
 
-export async function runOperation(operation: Operation, runner: Runner): Promise<CommandResult> {
+export async function runSequence(sequence: CommandSequence, runner: ProgramRunner): Promise<CommandResult> {
   const { memory, signal } = runner.options;
   const values = new Map<string, string>();
   const fill = (text: string) =>
@@ -55,7 +55,7 @@ export async function runOperation(operation: Operation, runner: Runner): Promis
     };
   }
 
-  function runStep(step: OperationStep): CommandResult | Promise<CommandResult> {
+  function runStep(step: SequenceStep): CommandResult | Promise<CommandResult> {
     if ('pipeline' in step) return pipe(step.pipeline);
     if ('query' in step) return poll(step.query.map(fill), step.into, step.until);
     if ('refuse' in step) return refused(step.refuse);
@@ -64,7 +64,7 @@ export async function runOperation(operation: Operation, runner: Runner): Promis
     return success;
   }
 
-  for (const step of operation) {
+  for (const step of sequence) {
     const { exitCode, output } = step.when === undefined || holds(step.when) ? await runStep(step) : success;
     if (exitCode !== 0) return { exitCode, output };
   }

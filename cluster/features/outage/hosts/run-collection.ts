@@ -12,12 +12,12 @@ import { renameDurably } from '../../../engine/runtime/durable-file.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { manifestLines } from '../../../zookeeper-files/input/collection.ts';
 import { type CollectSettings, collectScript, type StartCheck } from '../collection/script.ts';
-import type { Arguments } from '../repair-plan/steps/operation.ts';
+import type { Arguments } from '../repair-plan/steps/command-sequence.ts';
 import { type KnownFiles, readKnownFiles, unpack } from './archive.ts';
 import type { Host } from './host.ts';
 import { afterMarker, withMarker } from './marker.ts';
 import type { Container, Platform } from './platform.ts';
-import { problemOf, type Runner } from './runner.ts';
+import { type ProgramRunner, problemOf } from './program-runner.ts';
 import { SilenceWatch } from './silence-watch.ts';
 import { formatSource } from './sources.ts';
 
@@ -304,7 +304,7 @@ function formerState(earlier: readonly ReadonlyMap<string, string>[]) {
 }
 
 /** A platform reports the end of a process with a delay. */
-async function hasEnded(container: Container, startedAt: string, runner: Runner): Promise<boolean> {
+async function hasEnded(container: Container, startedAt: string, runner: ProgramRunner): Promise<boolean> {
   for (let count = 0; count < statusPollsMax; count += 1) {
     const status = await container.status(runner);
     if (!status.ok || status.value.startedAt !== startedAt) return status.ok;

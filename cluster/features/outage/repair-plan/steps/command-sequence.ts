@@ -10,18 +10,18 @@ export interface Condition {
   readonly isAmong: boolean;
 }
 
-/** The first step that fails ends the operation. */
-export type OperationStep = { readonly when?: Condition } & (
+/** The first step that fails ends the sequence. */
+export type SequenceStep = { readonly when?: Condition } & (
   | { readonly pipeline: readonly Arguments[] }
   /** With `until`, the query is repeated. */
   | { readonly query: Arguments; readonly into: string; readonly until?: Condition }
   | { readonly refuse: string }
-  /** Keeps a value for a later operation. An empty value removes it. */
+  /** Keeps a value for a later sequence. An empty value removes it. */
   | { readonly save: string; readonly value: string }
   | { readonly load: string; readonly into: string }
 );
 
-export type Operation = readonly OperationStep[];
+export type CommandSequence = readonly SequenceStep[];
 
 export const pollSeconds = 2;
 export const pollsMax = 300;
@@ -50,7 +50,7 @@ export const printCommand = (command: Arguments): string => command.map(printWor
 const printIf = ({ value, choices, isAmong }: Condition, command: string): string =>
   `case ${printWord(value)} in (${choices.map(printWord).join('|')}) ${isAmong ? '' : ';; (*) '}${command};; esac`;
 
-function printStep(step: OperationStep): string {
+function printStep(step: SequenceStep): string {
   const file = (key: string) => shellQuote(`.muster-${key}`);
   if ('pipeline' in step) return step.pipeline.map(printCommand).join(' | ');
   if ('refuse' in step) return `echo ${shellQuote(`Refused: ${step.refuse}`)} >&2; exit ${refusedExitCode}`;
@@ -66,5 +66,5 @@ function printStep(step: OperationStep): string {
 }
 
 /** One shell command for each step. They belong in a subshell, joined by `&&`. */
-export const printSteps = (operation: Operation): readonly string[] =>
-  operation.map((step) => (step.when === undefined ? printStep(step) : printIf(step.when, printStep(step))));
+export const printSteps = (sequence: CommandSequence): readonly string[] =>
+  sequence.map((step) => (step.when === undefined ? printStep(step) : printIf(step.when, printStep(step))));

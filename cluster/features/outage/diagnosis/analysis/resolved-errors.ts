@@ -1,6 +1,6 @@
 /** Decides whether an error in a log is still active, or is history because a recovery follows it. */
 import type { Observation } from '../input/evidence.ts';
-import type { ErrorSignature, Scope } from '../rules/rule.ts';
+import type { ErrorSignature, Scope } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import {
   documentsOf,
