@@ -18,6 +18,7 @@ import { collection } from './messages/collection.zh.ts';
 import { condition } from './messages/condition.zh.ts';
 import { container } from './messages/container.zh.ts';
 import { copies } from './messages/copies.zh.ts';
+import { dataRepair } from './messages/data-repair.zh.ts';
 import { desktop } from './messages/desktop.zh.ts';
 import { diagnosis, diagnosisRisk, diagnosisStep, diagnosisTitle } from './messages/diagnosis.zh.ts';
 import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
@@ -110,6 +111,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   plan,
   planCheck,
   runner,
+  dataRepair,
   incident,
   incidentAction,
   incidentConsole,

@@ -55,7 +55,7 @@ export const copiesMessages = defineMessages('copies', {
   purgedLogs:
     'Its last transactions may be uncommitted proposals. The logs that would show where the histories part have been purged.',
   uncommitted:
-    'Its own transactions were never committed: a majority entered epoch {epoch} without having logged them. This holds unless the files of those servers had been replaced with older ones.',
+    'Its own transactions were never committed: a majority entered epoch {epoch} without having logged them. This holds unless those servers had lost data, as with `forceSync=no` or a restored disk image.',
   missingUnreadable: 'No copy has a valid record.',
   missingEnd: 'No copy has a valid record. More transactions may have followed.',
   missingTorn:

@@ -5,7 +5,6 @@ import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';
 import { partsOf } from '../../../zookeeper-files/log/record-view.ts';
 import { isWrite } from './merge-logs.ts';
 import { readRuns } from './read-runs.ts';
-import type { Scan } from './scan-copies.ts';
 import { copiesOf, type History, rangesOfRuns } from './trace-history.ts';
 
 /** Transactions of one leader, of which no file shows that they were committed. */
@@ -63,26 +62,14 @@ export function proposalsFrom({ runs, known, head }: History, first: number): Pr
   const [range, other] = clipRanges(known, { from: first, to: head.last });
   if (range === undefined || other !== undefined) return null;
   if (countIndexes(clipRanges(rangesOfRuns(runs), range)) < countIndexes([range])) return null;
-  let [totalMs, longestMs, previousMs] = [0, 0, Number.POSITIVE_INFINITY];
+  let totalMs = 0;
+  let longestMs = 0;
+  let previousMs = Number.POSITIVE_INFINITY;
   for (const { scanner } of readRuns(runs, range)) {
     const pauseMs = Math.max(0, scanner.timeMs - previousMs);
-    [totalMs, longestMs, previousMs] = [totalMs + pauseMs, Math.max(longestMs, pauseMs), scanner.timeMs];
+    totalMs += pauseMs;
+    longestMs = Math.max(longestMs, pauseMs);
+    previousMs = scanner.timeMs;
   }
   return { ...range, activeMs: totalMs - longestMs };
-}
-
-/**
- * Whether a server may have lost what it had logged after `zxid`: its log is damaged there, or it has a snapshot of that
- * moment and no earlier log. An election protects only the transactions that the voters still have.
- */
-export function mayHaveLostLog({ logs, runs, snapshots }: Scan, copy: Copy, zxid: number): boolean {
-  const isDamaged = logs.some(
-    (log) =>
-      log.copy === copy &&
-      log.damage.some(({ afterZxid }) => afterZxid === zxid || (afterZxid === 0 && log.zxid === zxid + 1)),
-  );
-  const hasOnlySnapshot =
-    snapshots.some((it) => it.copy === copy && it.start <= zxid && zxid <= it.last) &&
-    !runs.some(({ first, copies }) => first <= zxid && copies.includes(copy));
-  return copy.kind === 'directory' && (isDamaged || hasOnlySnapshot);
 }

@@ -12,7 +12,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
 import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';
 import { canPrecede, firstUnapplied } from './can-precede.ts';
-import { findCommitted, mayHaveLostLog, type Proposals, proposalsFrom } from './commit-evidence.ts';
+import { findCommitted, type Proposals, proposalsFrom } from './commit-evidence.ts';
 import {
   applyRules,
   type Facts,
@@ -21,6 +21,7 @@ import {
   type RelationFact,
   relationRules,
 } from './history-rules.ts';
+import { mayHaveLostLog } from './lost-logs.ts';
 import type { Run } from './merge-logs.ts';
 import { defectsOf, differingPaths, type RebuiltTree, rebuildTree, usableBases } from './rebuild-tree.ts';
 import { gapsAfter, replayHistory } from './replay-history.ts';
@@ -360,7 +361,9 @@ async function classify(
   const proposals = proposalsFrom(history, split ?? common + 1);
   // A server that truncated its log may have had these transactions, and acknowledged them.
   const without = epochEndAt(branch, later)?.logs.filter(({ hasPadding }) => hasPadding) ?? [];
-  const hasMajorityWithout = isMajority(without.map(({ copy }) => copy));
+  const hasMajorityWithout = isMajority(
+    without.map(({ copy }) => copy).filter((copy) => !mayHaveLostLog(scan, copy, common)),
+  );
   const facts: Facts<RelationFact> = {
     reusesZxids: () => reusesZxids(branch, later),
     mayPartLater: () => split !== null,

@@ -5,6 +5,7 @@ import {
   canLead,
   formsQuorum,
   hasFaultWithoutCause,
+  hasProposals,
   holds,
   includes,
   isComplete,
@@ -158,7 +159,11 @@ function quorumFacts(leader: Member, situation: Situation) {
       ((isDown(member) && !isolated.includes(member)) || isFaulty(member)) &&
       !(isUnknown(member) && member.wasCollected),
   );
-  const needed = [leader, ...(targets.length > 0 ? targets : members)];
+  // Only the files of the other voters show whether one of them has lost what a target still has.
+  const witnesses = targets.some((it) => hasProposals(it, leader))
+    ? members.filter((it) => isVoter(it) && !it.wasCollected)
+    : [];
+  const needed = [leader, ...witnesses, ...(targets.length > 0 ? targets : members)];
   const serving = members.filter((member) => isServing(member) && isVoter(member));
   const healthy = serving.filter((member) => member.isIntact && !isFaulty(member));
   const source = isFaulty(leader) ? healthy[0] : leader;

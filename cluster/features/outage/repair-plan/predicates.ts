@@ -118,3 +118,7 @@ export const leaderLast = (members: readonly Member[]): readonly Member[] =>
   members.toSorted(
     (a, b) => Number(isServing(a)) + Number(a.isLeader) - Number(isServing(b)) - Number(b.isLeader),
   );
+
+/** Whether its log ends with transactions that `source` lacks, and that may never have been committed. */
+export const hasProposals = ({ data: { files } }: Member, source: Member): boolean =>
+  files !== undefined && source.data.files?.lacks.get(files)?.proposals !== undefined;

@@ -5,7 +5,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { diagnosisRisks as texts } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Ensemble, Participant, Setting } from '../servers/ensemble.ts';
 import { documentsOf, evidenceOf } from '../servers/queries.ts';
-import { flagOf } from '../servers/running-state.ts';
+import { skipsFsync } from '../servers/running-state.ts';
 import { deviatingServers, listEvidence, mayAnnounceWildcard, serverLines } from './deductions.ts';
 import { measuredRisks } from './measured-risks.ts';
 import { unknownSettings } from './unknown-settings.ts';
@@ -69,10 +69,11 @@ const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
       ? listEvidence(server, ensemble)
       : null,
   temporaryDataDir: setting('dataDir', isTemporary),
-  noForceSync: (server, ensemble) =>
-    flagOf(server, 'jvmFlags', '-Dzookeeper.forceSync=') === 'no'
-      ? []
-      : setting('forceSync', (value) => value === 'no')(server, ensemble),
+  noForceSync: (server, ensemble) => {
+    if (!skipsFsync(server)) return null;
+    // A flag of the JVM has no line to quote.
+    return setting('forceSync', (value) => value === 'no')(server, ensemble) ?? [];
+  },
   skipsAcl: setting('skipACL', (value) => value === 'yes'),
   unlimitedConnections: setting('maxClientCnxns', (value) => value === '0'),
 };

@@ -135,3 +135,8 @@ export const certificatesOf = cached((server: Participant, store: `${'quorum' | 
     }
   }),
 );
+
+/** Whether the server acknowledges a transaction before it is on its disk. */
+export const skipsFsync = (server: Participant): boolean =>
+  server.settings.get('forceSync')?.value === 'no' ||
+  flagOf(server, 'jvmFlags', '-Dzookeeper.forceSync=') === 'no';

@@ -20,6 +20,7 @@ import type { Evidence } from '../input/evidence.ts';
 import { assembleEnsemble } from '../servers/ensemble.ts';
 import { hasUnsavedTree } from '../servers/memory.ts';
 import { dataOf, hasResponded, statusOf } from '../servers/queries.ts';
+import { skipsFsync } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 import type { FoundCopy } from './data-folders.ts';
 import { type CopyVerdict, describeData, plannedChecks } from './describe-data.ts';
@@ -48,6 +49,7 @@ export function protocolFactsOf(current: readonly FoundCopy[], earlier: EarlierE
       (it) => it?.zxid ?? [],
     ),
     leaderTimeoutMs: limits.length === 0 ? usualLeaderTimeoutMs : Math.max(...limits),
+    unsyncedIds: servers.filter(skipsFsync).map(({ id }) => id),
   };
 }
 

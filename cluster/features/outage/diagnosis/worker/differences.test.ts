@@ -121,3 +121,91 @@ describe('deletions that the quorum lacks', () => {
     );
   });
 });
+
+describe('the last transactions of a leader, if a voter may have lost them', () => {
+  const elected = disk(2, opened, next);
+  const state = [oldest, ...creations, opened];
+  const upTo = (count: number) => [oldest, ...creations.slice(0, count)];
+  const withFollower = (files: Files) =>
+    collected([{ files: elected, mode: 'leader' }, { files, mode: 'follower' }, crashed]);
+  const withSetting = (evidence: ReturnType<typeof collected>, file: string, line: string) => ({
+    ...evidence,
+    [file]: `${evidence[file]}${line}\n`,
+  });
+  const torn = Buffer.concat([...Object.values(log(oldest, ...creations.slice(0, 9))), Buffer.alloc(9, 1)]);
+  const newDisk = { ...snapshot(0), ...snapshot(first + 32, ...state), ...log(next), ...epochs('2', '2') };
+  const laterDisk = { ...snapshot(second + 1, ...state, next), ...epochs('2', '2') };
+
+  it.each([
+    ['`forceSync=no`', withSetting(withFollower(elected), 'zk-2/conf/zoo.cfg', 'forceSync=no')],
+    [
+      'that flag of the JVM',
+      withSetting(withFollower(elected), 'zk-2/result.txt', 'jvmFlags=-Dzookeeper.forceSync=no'),
+    ],
+    ['a new disk', withFollower(newDisk)],
+    ['a new disk since the election', withFollower(laterDisk)],
+    [
+      'a new `dataLogDir`',
+      withFollower({
+        ...snapshot(first + 5, ...upTo(4)),
+        ...snapshot(first + 10, ...upTo(9)),
+        ...log(create(first + 11, 11), ...creations.slice(10), opened, next),
+        ...epochs('2', '2'),
+      }),
+    ],
+    [
+      'a log that was cut',
+      withFollower({
+        ...snapshot(0),
+        'log.100000001': torn,
+        ...log(create(first + 11, 11), ...creations.slice(10), opened, next),
+        ...epochs('2', '2'),
+      }),
+    ],
+  ])('need a choice before the start, with %s', async (_name, evidence) => {
+    const diagnosis = await diagnoseFiles(evidence);
+    expect(outline(diagnosis)).toBe('blocked: diagnose');
+    expect(String(diagnosis.plan?.summary)).toContain('deletes these znodes (30)');
+  });
+
+  it('need a choice if the quorum has logged nothing since', async () => {
+    const idle = collected([...serving(disk(2, opened)), crashed]);
+    expect(outline(await diagnoseFiles(withSetting(idle, 'zk-2/conf/zoo.cfg', 'forceSync=no')))).toBe(
+      'blocked: diagnose',
+    );
+  });
+
+  it('are not questioned once the old leader has rejoined', async () => {
+    const rejoined = { files: { ...crashed.files, ...laterDisk }, mode: 'follower' } as const;
+    const evidence = collected([
+      { files: elected, mode: 'leader' },
+      { files: laterDisk, mode: 'follower' },
+      rejoined,
+    ]);
+    expect((await diagnoseFiles(evidence, { verify: [writeEvidence(evidence)] })).isVerified).toBe(true);
+  });
+
+  it('need the files of every voter', async () => {
+    const evidence = collected([{ files: elected, mode: 'leader' }, { mode: 'follower' }, crashed]);
+    const withoutData = { ...evidence, 'zk-2/result.txt': '# muster collect\nprocess=running\n' };
+    expect(outline(await diagnoseFiles(withoutData))).toBe('evidence: diagnose');
+  });
+
+  it('need no choice if the other voters are a majority without them', async () => {
+    const follower = { files: elected, mode: 'follower' } as const;
+    const five = collected([...serving(elected), crashed, follower, { ...follower, files: newDisk }]);
+    const diagnosis = await diagnoseFiles(five);
+    expect(outline(diagnosis)).toBe('repair: start3 verify');
+    expect(String(diagnosis.plan?.summary)).not.toContain('every committed transaction');
+  });
+
+  it('are not questioned again after the repair has moved the files of a voter aside', async () => {
+    const after = collected([
+      { files: elected, mode: 'leader' },
+      { files: laterDisk, mode: 'follower' },
+      { files: laterDisk, mode: 'follower' },
+    ]);
+    const verify = [writeEvidence(withFollower(elected))];
+    expect((await diagnoseFiles(after, { verify })).isVerified).toBe(true);
+  });
+});
