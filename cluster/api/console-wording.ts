@@ -1,5 +1,7 @@
 /** Replaces the sentences that name options of the CLI with those that name the console's controls. */
+
 import type { DisplayText } from '../i18n/message.ts';
+import { dataRepairMessages } from '../i18n/messages/data-repair.en.ts';
 import { incidentConsoleMessages as messages } from '../i18n/messages/incident.en.ts';
 import { restartMessages } from '../i18n/messages/restart.en.ts';
 import { rewriteText } from '../i18n/rewrite.ts';
@@ -19,6 +21,7 @@ export const consoleWording = new Map<string, DisplayText | typeof messages.unna
   ['incident.lossNotAccepted', messages.confirm],
   ['incident.unnamedServers', messages.unnamedServers],
   ['incident.orUseSudo', messages.useSudo],
+  ['dataRepair.giveLogin', dataRepairMessages.giveLoginInConsole],
   ['plan.choice', messages.choose],
   ['plan.keepOtherHistory', messages.keepOtherHistory],
   ['incident.declined', messages.paused],

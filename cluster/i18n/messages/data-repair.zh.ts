@@ -5,4 +5,15 @@ import type { dataRepairMessages } from './data-repair.en.ts';
 export const dataRepair: Translation<typeof dataRepairMessages> = {
   electedWithout:
     '{source}所在的多数派当选时不包含{servers}的最后几个事务，并继续提供服务。没有客户端见过这些事务成功，除非某个投票者丢失了数据而其文件无法体现，例如恢复了磁盘镜像。',
+  clientsStillRefused:
+    '此前的多数派已到达 zxid {zxid}，而当前多数派会拒绝见过更高 zxid 的客户端。必须重启当时正在运行的客户端。',
+  clientsStayRefused: '见过这些缺失事务的客户端在重启之前会一直被拒绝连接。',
+  importNeedsLogin: '导入需要登录，因为 {paths} 等 znode 的 ACL 只允许 {identities} 执行此操作。',
+  importNeedsSuperuser: '导入需要以超级用户登录，因为 {paths} 等 znode 的 ACL 不允许任何人执行此操作。',
+  serversNeedLogin: '导入需要登录，因为服务器会拒绝未登录的客户端。',
+  giveLogin:
+    '请保存一个带有此类登录信息的连接（例如 `muster connect HOST:PORT --name NAME --digest USER --save-only`），然后加上 `--connection NAME` 重复此命令。',
+  giveLoginInConsole: '请保存一个带有此类登录信息和这些主机的连接并将其打开，然后重新收集。',
+  continueWithoutLogin: '如果不提供该登录信息而再次尝试，Muster 会恢复服务，导入则等待登录信息。',
+  importWaits: '所有服务器都在提供服务，但另一段历史的修改尚未导入。',
 };

@@ -7,7 +7,8 @@ import { clipRanges, subtractRanges } from '../../../api/log-ranges.ts';
 import { zxid } from '../../../base/ids.ts';
 import { rootPath } from '../../../base/path.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
-import type { HistoryChange } from '../../../engine/store/merge/merge-history.ts';
+import type { HistoryChange, HistoryChanges } from '../../../engine/store/merge/merge-history.ts';
+import type { Tree } from '../../../engine/store/tree.ts';
 import { copiesErrors } from '../../../i18n/messages/copies.en.ts';
 import { isRejected } from '../../../zookeeper-files/format/txn.ts';
 import { writeBundle } from '../../tree-files/worker/write-bundle.ts';
@@ -19,6 +20,7 @@ import { branchOf } from './relate-histories.ts';
 import { historyLetter } from './select-state.ts';
 import { type History, rangesOfRuns } from './trace-history.ts';
 
+/** An altered history has no changes of its own: it is the kept one with a corrupt record. */
 const othersOf = ({ histories, main }: Comparison) =>
   histories.filter((other) => other !== main && other.relation?.kind !== 'altered');
 
@@ -28,39 +30,55 @@ export function exportName(comparison: Comparison, path: string, history: string
   return othersOf(comparison).length === 1 ? path : format({ dir, name: `${name}-${history}`, ext });
 }
 
-const byChange = <Value>(of: (change: HistoryChange['change']) => Value) => ({
+type ChangeKind = HistoryChange['change'];
+
+const byChange = <Value>(of: (change: ChangeKind) => Value): Record<ChangeKind, Value> => ({
   added: of('added'),
   changed: of('changed'),
   deleted: of('deleted'),
   changedInBoth: of('changedInBoth'),
 });
 
-export async function* otherBranches(comparison: Comparison) {
-  const { scan, histories, main, tree } = comparison;
+/** What one history has done since it left the kept one. */
+interface OtherBranch {
+  /** Its letter. */
+  readonly history: string;
+  /** Its last zxid. */
+  readonly last: number;
+  /** The znodes that an import writes, with their ancestors. A deleted znode is only in `changes`. */
+  readonly tree: Tree;
+  readonly changes: HistoryChanges;
+  readonly paths: Readonly<Record<ChangeKind, string[]>>;
+}
+
+/** Yields one at a time, because each needs the whole tree of its history in memory. */
+export async function* otherBranches(comparison: Comparison): AsyncGenerator<OtherBranch> {
+  const { scan, histories, main } = comparison;
   for (const other of othersOf(comparison)) {
     const { last } = other.head;
     const { imported } = await rebuildTree(scan, other, last);
     const { common } = branchOf(other, main);
-    const own = findChanges({
-      kept: tree.imported.tree,
+    const { tree, changes } = findChanges({
+      kept: comparison.tree.imported.tree,
       other: imported.tree,
       common,
       ...readDeletions(other, common),
     });
-    const changes = [...own.changes];
-    const written = changes.flatMap(([path, change]) => (own.tree.get(path) === undefined ? [] : change));
-    const paths = byChange((kind) => changes.flatMap(([path, { change }]) => (change === kind ? path : [])));
-    yield {
-      ...own,
-      history: historyLetter(histories.indexOf(other)),
-      last,
-      znodes: written.length,
-      conflicts: written.filter(({ expected }) => expected !== null).length,
-      changedInBoth: written.filter(({ change }) => change === 'changedInBoth').length,
-      counts: byChange((kind) => paths[kind].length),
-      paths,
-    };
+    const pathsOf = (kind: ChangeKind) =>
+      [...changes].flatMap(([path, { change }]) => (change === kind ? path : []));
+    yield { history: historyLetter(histories.indexOf(other)), last, tree, changes, paths: byChange(pathsOf) };
   }
+}
+
+/** The totals of a report. A conflict is a znode of the export that the kept tree also has. */
+export function countChanges({ tree, changes, paths }: OtherBranch) {
+  const written = [...changes].filter(([path]) => tree.get(path) !== undefined).map(([, change]) => change);
+  return {
+    znodes: written.length,
+    conflicts: written.filter(({ expected }) => expected !== null).length,
+    changedInBoth: written.filter(({ change }) => change === 'changedInBoth').length,
+    counts: byChange((kind) => paths[kind].length),
+  };
 }
 
 /** Throws `Refusal`. */
@@ -68,7 +86,8 @@ export async function exportBranches(comparison: Comparison, path: string): Prom
   if (comparison.view.plan === null) throw new Refusal(copiesErrors.survivorRequired());
   if (othersOf(comparison).length === 0) throw new Refusal(copiesErrors.oneHistory());
   const exported: ExportedHistory[] = [];
-  for await (const { tree, changes, history, last, paths, ...counts } of otherBranches(comparison)) {
+  for await (const branch of otherBranches(comparison)) {
+    const { tree, changes, history, last, paths } = branch;
     const file = exportName(comparison, path, history);
     if (existsSync(file)) throw new Refusal(copiesErrors.outputExists({ path: file }));
     await writeBundle(file, {
@@ -82,13 +101,14 @@ export async function exportBranches(comparison: Comparison, path: string): Prom
     exported.push({
       history,
       file,
-      ...counts,
+      ...countChanges(branch),
       paths: byChange((kind) => paths[kind].slice(0, exportedPathsMax)),
     });
   }
   return exported;
 }
 
+/** Only a log shows that a client has deleted a znode. A tree also lacks one if its server has skipped the creation. */
 function readDeletions({ runs, known, head }: History, common: number) {
   const own = { from: common + 1, to: head.last };
   const loggedDeletions = new Set<string>();

@@ -54,6 +54,8 @@ const incidentState = baseline.extend({
   appliedSurvivor: z.string().nullable().default(null),
   /** What a person was last asked to do. The next run assumes that it is done. */
   requested: texts,
+  /** A person was asked for the login that an import needs. The next run continues with or without it. */
+  wasLoginRequested: z.boolean().default(false),
   /** Null unless it is a rolling restart. `current` is saved before its stop, with the process that it had then. */
   restart: z
     .object({
@@ -104,7 +106,9 @@ export class Incident {
     state: IncidentState,
     progress = new Progress(join(folder, 'progress.json')),
   ) {
-    [this.folder, this.#state, this.progress] = [folder, state, progress];
+    this.folder = folder;
+    this.#state = state;
+    this.progress = progress;
   }
 
   /** Continues the unfinished incident with one of these sources, unless `isNew`. Throws system errors. */

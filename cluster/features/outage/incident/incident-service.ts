@@ -263,6 +263,8 @@ export class IncidentService implements ConsoleIncidents {
       const own = connectionOfIncident(incident, saved.value);
       if (own !== undefined && found.value === null)
         incident.progress.update({ detectedAtMs: this.#options.outageStartOf?.(own.id) ?? null });
+      // The person has saved a connection for these hosts, because the incident has asked for a login.
+      const requested = state.wasLoginRequested ? (own?.name ?? null) : null;
       return ok({
         kind: 'hosts',
         purpose,
@@ -270,7 +272,7 @@ export class IncidentService implements ConsoleIncidents {
         connections: saved.value,
         sources,
         sudo,
-        ...this.#credentials(incident.state.connection ?? name.value),
+        ...this.#credentials(incident.state.connection ?? name.value ?? requested),
       });
     });
     return started.ok ? ok({ id }) : started;

@@ -31,6 +31,7 @@ import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import type { Incident } from './incident-folder.ts';
 import { stepsWithoutFault } from './next-steps.ts';
 import { ownActions, requestsOf } from './proposal.ts';
+import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
 import { onlyRestarted, startAgain } from './start-again.ts';
 
@@ -234,6 +235,8 @@ export class RecoveryRun {
     if (repeated.length > 0 && requestsOf(actions, hosts, true).length === 0)
       return this.#giveUp(messages.restartFailed({ servers: memberNames(repeated) }), actions, context);
     operator.show({ diagnosis, ...outline });
+    const login = requestLogin(examined, this.#environment, this.#lastFailure !== null);
+    if (login.length > 0) return end('waiting', ...login);
     if (repair.confirm !== null)
       return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
     return repair.kind === 'advice' && this.#unnamed(context).length === 0

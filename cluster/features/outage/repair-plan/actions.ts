@@ -2,7 +2,7 @@
 import type { IndexRange } from '../../../api/log.ts';
 import type { PlanChoice, RepairPlan } from '../../../api/repair-plan.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
-import type { Fault, Member, Recovery } from './situation.ts';
+import type { Fault, Member, OtherHistory, Recovery } from './situation.ts';
 
 export type MemberAction =
   | 'saveTree'
@@ -38,6 +38,8 @@ export interface Loss {
   readonly ranges: readonly IndexRange[];
   /** The ids under which later plans would ask for the same decision. */
   readonly covers?: readonly string[];
+  /** The histories that are imported once it is accepted, by this plan or by the one after its stop. */
+  readonly imports?: readonly OtherHistory[] | undefined;
 }
 
 /** Unless only clients are concerned, the actions are followed by a collection and another diagnosis. */

@@ -36,9 +36,9 @@ it.each<[string, Sketch[], string, Partial<Site>?]>([
   ['writeEpochs1', down, 'needed processStopped stopped2 stopped3 myid dataFiles'],
   ['recover copy2 install1', down, 'needed processStopped stopped2 stopped3 myid dataFiles'],
   [
-    'export import1 stop3 copy3 clear3',
+    'export stop3 copy3 clear3',
     quorum(serving),
-    'needed processStopped succeeded:copy succeeded:export succeeded:import serving1 serving2 myid sameAsCopy:copy',
+    'needed processStopped succeeded:copy succeeded:export serving1 serving2 myid sameAsCopy:copy',
   ],
   ['export start3', quorum(stopped), 'needed succeeded:export serving1 serving2 myid dataFiles'],
   [

@@ -105,8 +105,7 @@ function stopChecks(member: Member, before: readonly Action[], situation: Situat
 /** For an action after which the server's own transactions can be gone. */
 function ensembleChecks(member: Member, before: readonly Action[], situation: Situation): readonly Check[] {
   const savesHistory = (it: Action) =>
-    (it.kind === 'export' && recoverArguments(it.kind, it.recovery, situation) !== null) ||
-    (it.kind === 'import' && it.recovery.branches.length > 0);
+    it.kind === 'export' && recoverArguments(it.kind, it.recovery, situation) !== null;
   return [
     ...before.filter(savesHistory).map(succeeded),
     ...(quorumWithout(member, before, situation) ?? electorate(member, before, situation)).map(response),

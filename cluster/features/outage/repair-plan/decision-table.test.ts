@@ -151,7 +151,7 @@ it.each([
 });
 
 it.each([
-  ['import', 'repair: export import1 stop3 clear3 start3'],
+  ['import', 'repair: export stop3 clear3 start3 import1'],
   ['discard', 'repair: export stop3 clear3 start3'],
 ])('keeps the quorum serving despite a conflict, with the choice %s', async (kind, expected) => {
   const situation = situationOf(['', [leader, follower, { zxid: 5 }], twoHistories(['/both']), [3]]);
@@ -270,14 +270,20 @@ it.each([
 );
 
 it.each([
-  [12, 'import discard'],
+  [5, 'import discard'],
   [2 ** 32 + 12, 'restore import discard'],
-])('for a stopped server that is ahead at zxid %i, offers: %s', async (zxid, expected) => {
-  const { value: merge } = await twoHistories([]).previewRecovery();
-  const previews = [{ ...merge, survivor: 'B', plan: { ...merge.plan, history: 'B' } }];
-  const previewRecovery = async () => ok(previews.pop() ?? merge);
-  const { choices } = await chooseRepair(
-    situationOf(['', [leader, follower, { zxid }], { previewRecovery }, [3]]),
+  [2 ** 33 + 1, 'restore import discard'],
+])('for a stopped server with another history up to zxid %i, offers: %s', async (zxid, expected) => {
+  const quorum = [leader, follower].map((it) => ({ ...it, memoryZxid: 2 ** 32 + 9 }));
+  const { choices = [] } = await chooseRepair(
+    situationOf(['', [...quorum, { zxid }], twoHistories([]), [3]]),
   );
-  expect(choices?.map(({ kind }) => kind).join(' ')).toBe(expected);
+  expect(choices.map(({ kind }) => kind).join(' ')).toBe(expected);
+  const warnings = choices.filter(({ text }) => /refused/.test(String(text)));
+  expect(warnings).toEqual(expected.includes('restore') ? choices : []);
+});
+
+it('starts every server before it imports after a recovery', async () => {
+  const repair = await confirmed(situationOf(['', [stopped, stopped, stopped], twoHistories([]), [3]]));
+  expect(outline(repair)).toMatch(/start1 start2 start3 import1$/);
 });

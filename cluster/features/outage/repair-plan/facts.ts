@@ -1,4 +1,5 @@
 /** The named facts from which `decision-table.ts` chooses a repair. */
+
 import { ok } from '../../../base/result.ts';
 import { endIdOf, isGivenUp, memoryLoss, openDiscrepancies, recoveryOutline, stopLoss } from './losses.ts';
 import {
@@ -19,6 +20,7 @@ import {
   needsRepair,
   wasCopiedLater,
 } from './predicates.ts';
+import { restoredEndId } from './refused-clients.ts';
 import type { Member, Recovery, Situation } from './situation.ts';
 import { verificationFailures } from './verification.ts';
 
@@ -219,9 +221,12 @@ function quorumFacts(leader: Member, situation: Situation) {
 }
 
 /** A history that a person has chosen to do without is never imported. */
-async function previewOf({ members, foreign, confirmed, previewRecovery }: Situation, keepsLeader: boolean) {
+async function previewOf(situation: Situation, keepsLeader: boolean) {
+  const { members, foreign, confirmed, previewRecovery } = situation;
   const preview =
-    members.length > 0 && foreign.length === 0 ? await previewRecovery?.(keepsLeader) : undefined;
+    members.length > 0 && foreign.length === 0
+      ? await previewRecovery?.(keepsLeader, restoredEndId(situation))
+      : undefined;
   if (!preview?.ok) return preview;
   return ok({
     ...preview.value,

@@ -1,12 +1,15 @@
 /** Describes what a repair would give up. Each loss has an id, which changes with it and which only a person confirms. */
+
 import { createHash } from 'node:crypto';
 import { includesIndex } from '../../../api/log-ranges.ts';
 import { hexId } from '../../../base/ids.ts';
 import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { Loss } from './actions.ts';
+import { loginNotes } from './import-access.ts';
 import { memberNames, pathList } from './names.ts';
 import { formsQuorum, isServing } from './predicates.ts';
+import { copyToRestore, restoreIdOf } from './refused-clients.ts';
 import type { Decisions, Discrepancy, Member, Recovery, Situation } from './situation.ts';
 
 export const shortId = (...parts: readonly unknown[]): string =>
@@ -109,6 +112,7 @@ export function historyNotes({ histories, branches }: Recovery): readonly Displa
         ] as const
       ).flatMap(([text, list]) => (list.length === 0 ? [] : text({ history, ...pathList(list) }))),
     ),
+    ...loginNotes(branches),
     ...(candidates.length > 1 ? candidates : []).map(
       ({ id, copies, writes, commonZxid, why }) =>
         concatText`${messages.history({ history: id, copies: copies.join(', '), count: writes, zxid: hexId(commonZxid) })} ${why}`,
@@ -136,6 +140,7 @@ export function recoveryLoss(recovery: Recovery, situation: Situation): Loss | u
     id,
     texts: [...unreadable, ...historyNotes(recovery), ...warnings, ...(empty?.texts ?? [])],
     ranges: missingRanges(recovery),
+    imports: recovery.branches,
   };
 }
 
@@ -161,6 +166,7 @@ export function stopLoss(situation: Situation, recovery: Recovery | null): Loss 
   const empty = emptyMajorityLoss(situation);
   const next = recovery === null ? empty : recoveryLoss(recovery, situation);
   const outline = recovery !== null && next?.id === recovery.plan.id ? [recoveryOutline(recovery)] : [];
+  const restored = copyToRestore(situation);
   const states = members.map((it) =>
     isServing(it) ? [it.site.pid, it.data.files?.epochs.current] : it.data.files?.endId,
   );
@@ -171,6 +177,11 @@ export function stopLoss(situation: Situation, recovery: Recovery | null): Loss 
       ...(next?.texts ?? []),
     ],
     ranges: [],
-    covers: [...outline, ...(empty === undefined ? [] : [empty.id])],
+    covers: [
+      ...outline,
+      ...(empty === undefined ? [] : [empty.id]),
+      ...(restored === undefined ? [] : [restoreIdOf(restored)]),
+    ],
+    imports: recovery?.branches,
   };
 }

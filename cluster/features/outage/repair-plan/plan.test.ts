@@ -43,7 +43,7 @@ describe('the smallest safe repair', () => {
     [
       'damage beside a stale quorum',
       [...serving(stages.staleMajority[0]), { files: damaged }],
-      'confirmed repair: export import stop3 clear3 start3 verify',
+      'confirmed evidence: stop3 stop2 stop1 diagnose',
     ],
     [
       'an empty quorum',
@@ -80,7 +80,7 @@ describe('the smallest safe repair', () => {
     [
       'a chosen history',
       [{ files: stages.staleMajority[0] }, {}, { files: complete }],
-      'confirmed repair: stop1 stop2 stop3 recover install1 install2 install3 start1 start2 import start3 verify',
+      'confirmed repair: stop1 stop2 stop3 recover install1 install2 install3 start1 start2 start3 import verify',
       { survivor: '3' },
     ],
   ])('for %s', async (_, servers, expected, options) => {

@@ -22,7 +22,11 @@ export function findUnsafe(
   situation: Situation,
   isMemoryGivenUp = false,
 ): Action | undefined {
-  const simulation = new Simulation(situation, isMemoryGivenUp);
+  const simulation = new Simulation(
+    situation,
+    isMemoryGivenUp,
+    actions.some(({ kind }) => kind === 'import'),
+  );
   return actions.find((action) => !simulation.apply(action));
 }
 
@@ -58,7 +62,10 @@ class Simulation {
   /** The kinds of the actions so far. */
   readonly #done = new Set<Action['kind']>();
 
-  constructor(situation: Situation, isMemoryGivenUp: boolean) {
+  readonly #hasImport: boolean;
+
+  constructor(situation: Situation, isMemoryGivenUp: boolean, hasImport: boolean) {
+    this.#hasImport = hasImport;
     const { members, smallestMajority } = situation;
     this.#situation = situation;
     this.#servers = members.map((member) => ({
@@ -121,7 +128,7 @@ class Simulation {
         server.disk = 'cleared';
         return (
           canChange &&
-          (this.#done.has('import') || this.#isGivenUp(member) || this.#survivesOn(this.#servers, member))
+          (this.#isExportedForImport() || this.#isGivenUp(member) || this.#survivesOn(this.#servers, member))
         );
       case 'transfer':
         return this.#done.has('recover');
@@ -147,6 +154,8 @@ class Simulation {
 
   #serving = () => this.#servers.filter(({ process }) => process === 'serving');
   #hasServingMajority = () => this.#isQuorum(this.#serving().filter(votes));
+  /** The export and the copy keep the other history until the import at the end of the plan. */
+  #isExportedForImport = () => this.#hasQuorum && this.#hasImport && this.#done.has('export');
   #isGivenUp = ({ data }: Member) =>
     this.#hasQuorum && this.#situation.confirmed.some((id) => id === data.files?.endId);
 

@@ -1,10 +1,12 @@
 /** The input of the planner: what the evidence shows about each server. It holds observations and no conclusions. */
+import type { Permission } from '../../../api/acl.ts';
 import type { CopiesComparison, CopiesPlan, ExportedHistory } from '../../../api/data-copies.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import type { IndexRange } from '../../../api/log.ts';
 import type { OutageCause } from '../../../api/outage-causes.ts';
 import type { PlanStep } from '../../../api/repair-plan.ts';
 import type { Result } from '../../../base/result.ts';
+import type { Acl } from '../../../engine/store/records.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import type { Site } from './site.ts';
 
@@ -161,8 +163,17 @@ export interface Discrepancy {
   readonly what: DisplayText;
 }
 
+/** A permission that the ACL of a znode does not give to everyone. */
+export interface Restriction {
+  readonly path: string;
+  readonly permission: Permission;
+  readonly acl: readonly Acl[];
+}
+
 export interface OtherHistory extends Pick<ExportedHistory, 'history' | 'file'>, Pick<DataFiles, 'endId'> {
   readonly paths: Readonly<Record<'added' | 'changed' | 'deleted' | 'changedInBoth', readonly string[]>>;
+  /** The permissions that its import needs, and that not everyone has. */
+  readonly restrictions?: readonly Restriction[];
 }
 
 /** What `muster recover --from` would do with the evidence. */
@@ -177,8 +188,8 @@ export interface Recovery extends Omit<CopiesComparison, 'plan'> {
   readonly branches: readonly OtherHistory[];
 }
 
-/** `keepsLeader` selects the history of the leader instead of the chosen or the recommended one. */
-export type PreviewRecovery = (keepsLeader: boolean) => Promise<Result<Recovery, ApiError>>;
+/** `keepsLeader` selects the history of the leader instead of the recommended one, and `endId` that of another copy. */
+export type PreviewRecovery = (keepsLeader: boolean, endId?: string) => Promise<Result<Recovery, ApiError>>;
 
 /** What a person has decided. */
 export interface Decisions {

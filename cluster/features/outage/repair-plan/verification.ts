@@ -8,6 +8,7 @@ import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
+import { refusedClientsTexts } from './refused-clients.ts';
 import type { DataFiles, Member, Situation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
 
@@ -104,6 +105,7 @@ export function verdictText(
         confirmed.includes(it.endId) ? messages.writesSaved({ path: placeOf(it) }) : [],
       ),
       ...savedProposals(copies, situation),
+      ...refusedClientsTexts(situation),
       commits,
       ...differenceTexts(members, { losesSecurity: false }),
     ],

@@ -42,7 +42,7 @@ interface MemberClient extends ConnectionTarget {
 /** It includes the login of `ssh` or `kubectl`. */
 const responseMsMax = 15_000;
 
-function savedSettings(name: string | undefined): Result<ConnectionSettings, ApiError> {
+export function savedSettings(name: string | undefined): Result<ConnectionSettings, ApiError> {
   if (name === undefined) return ok(defaultSettings(''));
   const found = new ConnectionStore(connectionsFile(hostContext())).find((it) => it.name === name);
   if (!found.ok) return found;

@@ -11,7 +11,7 @@ import { serving, simulatedRun, sketchPlan, skipDelays, stopped } from './testin
 beforeEach(skipDelays);
 
 const all = [serving, serving, serving];
-const resynchronize = 'export import1 stop3 copy3 clear3 start3 wait3';
+const resynchronize = 'export stop3 copy3 clear3 start3 wait3 import1';
 const ticking = (phase: string): Partial<Operator> => ({
   approve: async ({ name }) => name !== phase || 'ticked',
 });
@@ -105,9 +105,7 @@ it('records the consent, the evidence and each finished action', async () => {
   const [{ incident, run, answer }, onDone] = [simulatedRun(`saveTree1 ${resynchronize}`), vi.fn()];
   answer('start3', 1, 'No Java.');
   expect(await run(ticking('stop'), { onDone })).toBe('failed A step has failed: “Start zk-3.” No Java.');
-  expect(onDone.mock.calls.map(([{ kind }]) => kind).join(' ')).toBe(
-    'saveTree export import stop copy clear',
-  );
+  expect(onDone.mock.calls.map(([{ kind }]) => kind).join(' ')).toBe('saveTree export stop copy clear');
   expect(incident.progress.setPhase.mock.calls.filter(([, state]) => state !== 'running').join(' ')).toBe(
     'save,done stop,ticked repair,done start,failed',
   );
@@ -169,18 +167,6 @@ describe('after a phase that a person has marked as done', () => {
     expect([await run(ticking(phase)), servers.changes]).toEqual([expect.stringContaining('is missing'), []]);
     create(file);
     expect([await run(ticking(phase)), servers.changes]).toEqual(['done', changes]);
-  });
-
-  it('reads the import back from the planned member, and does not repeat it', async () => {
-    const { servers, run, answer, runMuster } = simulatedRun('import2 clear3');
-    answer('readBack', 1, 'Not complete.');
-    expect([await run(ticking('save')), servers.changes]).toEqual([
-      expect.stringContaining('Not complete.'),
-      [],
-    ]);
-    expect(runMuster.mock.calls).toEqual([
-      [expect.arrayContaining(['127.0.0.1:2', '--check']), { MUSTER_RELAY: '127.0.0.1:2 zk-2' }],
-    ]);
   });
 
   it.each([
@@ -272,7 +258,7 @@ describe.each([
   ['kubernetes', 3],
 ] as const)('with the supervisor %s and the exit code %s', (supervisor, exitCode) => {
   describe.each([
-    [resynchronize, all, 'recover import stop3 copy3 mv3 start3'],
+    [resynchronize, all, 'recover stop3 copy3 mv3 start3 import'],
     ['saveTree1 checkSpace1 snapshot1', all, 'export force-snapshot'],
     [
       'stop1 recover purge1 checkSpace1 transfer1 install1 writeEpochs2 writeMyid2 moveFiles2 start1 start2 wait1 wait2',

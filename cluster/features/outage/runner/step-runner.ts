@@ -120,8 +120,7 @@ export class StepRunner {
   async #checkResult(operation: Operation): Attempt {
     if ('result' in operation)
       return this.#has(operation.result) ? null : refused(missingResult(operation.action));
-    // The operation after an import reads it back.
-    return operation.kind === 'import' ? null : this.run(operation);
+    return this.run(operation);
   }
 
   async #change(operation: Operation): Attempt {

@@ -11,6 +11,7 @@ import {
 import { askCommand } from '../../repair-plan/steps/shell-script.ts';
 import type { Observation, Values } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
+import type { Participant } from '../servers/ensemble.ts';
 import { dataOf, hasLogged, isServing, needsSnapshot } from '../servers/queries.ts';
 import { address, electionPeer } from '../servers/signs.ts';
 import type { CauseRule } from './cause-rule.ts';
@@ -125,6 +126,12 @@ const hasLargerBuffer = (later: Observation, error: Observation) =>
 /** If the start after a repair is refused, as at systemd's start limit, the log still ends with the old error. */
 const hasNewFiles: NonNullable<CauseRule['isRepaired']> = (server) =>
   server.manifest?.values['newlyInstalled'] !== undefined && dataOf(server)?.isLoadable === true;
+
+/** Whether the evidence has a copy with what the client has seen, so that nobody has to look for one. */
+function hasCopyUpTo(server: Participant | undefined, zxid: number): boolean {
+  const copies = server && dataOf(server)?.lacks.keys();
+  return [...(copies ?? [])].some(({ lastZxid }) => lastZxid >= zxid);
+}
 
 export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   deletedFiles: {
@@ -712,7 +719,10 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     }),
     what: messages.zxidBehindClients,
     needsData: true,
-    steps: () => [step(texts.findEarlierData), step(texts.restartClients)],
+    steps: ({ server, values }) =>
+      hasCopyUpTo(server, Number(values['seenZxid']))
+        ? [step(texts.restartClients)]
+        : [step(texts.findEarlierData), step(texts.restartClients)],
     drill: 'Z10',
   },
   tooManyConnections: {

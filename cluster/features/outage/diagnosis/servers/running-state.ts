@@ -136,7 +136,9 @@ export const certificatesOf = cached((server: Participant, store: `${'quorum' | 
   }),
 );
 
+/** ZooKeeper turns each setting that it does not know itself into the system property `zookeeper.NAME`. */
+export const propertyOf = (server: Participant, name: string): string | undefined =>
+  server.settings.get(name)?.value ?? flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`);
+
 /** Whether the server acknowledges a transaction before it is on its disk. */
-export const skipsFsync = (server: Participant): boolean =>
-  server.settings.get('forceSync')?.value === 'no' ||
-  flagOf(server, 'jvmFlags', '-Dzookeeper.forceSync=') === 'no';
+export const skipsFsync = (server: Participant): boolean => propertyOf(server, 'forceSync') === 'no';

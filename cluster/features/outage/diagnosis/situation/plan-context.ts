@@ -71,8 +71,8 @@ export function planContext(
     earlier: verify.length === 0 ? null : { copies: evidence.earlierCopies, discrepancies },
     previewRecovery:
       previewer &&
-      ((keepsLeader) =>
-        previewer(hasUnknown ? dataPaths : paths, survivor, keepsLeader ? leaderEnd : undefined)),
+      ((keepsLeader, endId) =>
+        previewer(hasUnknown ? dataPaths : paths, survivor, keepsLeader ? leaderEnd : endId)),
     dataPaths,
     evidenceId: shortId(
       folder,

@@ -209,3 +209,31 @@ describe('the last transactions of a leader, if a voter may have lost them', () 
     expect((await diagnoseFiles(after, { verify })).isVerified).toBe(true);
   });
 });
+
+describe('a quorum with a lower epoch and more writes of its own', () => {
+  const fifth = 5 * first;
+  const ahead = { files: disk(5, opened, create(fifth + 1, 32)) };
+  const own = [0, 1, 2, 3].map((index) => create(second + 2 + index, 33 + index));
+  const stale = disk(2, opened, next, ...own);
+  const evidence = collected([...serving(stale), ahead]);
+
+  it('is replaced by the history of the refused clients, also after the stop', async () => {
+    const { plan } = await diagnoseFiles(evidence);
+    expect(plan?.choices?.map(({ kind }) => kind)).toEqual(['restore', 'import', 'discard']);
+    const stop = await diagnoseFiles(evidence, { confirm: [plan?.confirm ?? ''] });
+    const confirm = stop.plan?.steps.at(-1)?.command?.match(/(?<=--confirm )\S+/g) ?? [];
+    const stopped = collected([{ files: stale }, { files: stale }, ahead]);
+    const restore = await diagnoseFiles(stopped, { confirm, verify: [writeEvidence(evidence)] });
+    expect(outline(restore)).toMatch(/^repair: .*install1.*import/);
+    expect(String(restore.plan?.summary)).toContain('creates these znodes (5)');
+  });
+
+  it('is verified with a warning about those clients', async () => {
+    const { plan } = await diagnoseFiles(evidence);
+    const discard = await diagnoseFiles(evidence, { confirm: [plan?.choices?.at(-1)?.id ?? ''] });
+    const confirm = discard.plan?.steps.at(-1)?.command?.match(/(?<=--confirm )\S+/g) ?? [];
+    const after = collected([...serving(stale), { files: stale, mode: 'follower' }]);
+    const { verification } = await diagnoseFiles(after, { confirm, verify: [writeEvidence(evidence)] });
+    expect(String(verification)).toMatch(/^Verified.*0x500000001.*restart the clients/);
+  });
+});

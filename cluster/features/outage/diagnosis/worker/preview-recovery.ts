@@ -1,4 +1,5 @@
 /** Finds out what `muster recover --from` would do with the same paths, so that the plan can print its arguments. */
+
 import { resolve } from 'node:path';
 import { ok } from '../../../../base/result.ts';
 import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
@@ -6,6 +7,7 @@ import type { CollectOptions } from '../../../../zookeeper-files/input/collect-f
 import { compareCopies } from '../../copies/compare-copies.ts';
 import { exportName, otherBranches } from '../../copies/export-branch.ts';
 import { mustBeKept, type ProtocolFacts } from '../../copies/find-uncommitted.ts';
+import { findRestrictions } from '../../copies/import-permissions.ts';
 import { scanPaths } from '../../copies/scan-copies.ts';
 import { historyLetter } from '../../copies/select-state.ts';
 import { endIdOf, shortId } from '../../repair-plan/losses.ts';
@@ -47,11 +49,21 @@ export function recoveryPreviewer(
         // A later plan can recover the same tree, and `recover` replaces no file.
         const exportFile = `other-history-${shortId(plan.id, ...inputs)}.jsonl`;
         const branches: OtherHistory[] = [];
-        for await (const { history, last, paths: changes } of otherBranches(comparison)) {
+        for await (const { history, last, tree, changes, paths: changed } of otherBranches(comparison)) {
           const own = kept.find(({ id }) => id === history);
-          if (own === undefined || Object.values(changes).flat().length === 0) continue;
+          if (own === undefined || Object.values(changed).flat().length === 0) continue;
           const file = exportName(comparison, exportFile, history);
-          branches.push({ history, file, endId: endIdOf(last, own.lastTimeMs ?? 0), paths: changes });
+          const restrictions = findRestrictions(changes, {
+            kept: comparison.tree.imported.tree,
+            written: tree,
+          });
+          branches.push({
+            history,
+            file,
+            endId: endIdOf(last, own.lastTimeMs ?? 0),
+            paths: changed,
+            restrictions,
+          });
         }
         return ok({ plan, inputs, survivor, histories, copies, exportFile, branches });
       }

@@ -38,14 +38,18 @@ export function startComplete(facts: Facts): Repair {
     handlingOf(member) === 'keep' &&
     isReady(member) &&
     !hasUnappliedLog(member);
+  const isCleared = (member: Member) => handlingOf(member) === 'clear';
+  /** A start, a change of files and a transfer of the whole tree each delay the quorum. */
   const effort = (member: Member) =>
-    Number(!isRunning(member)) + Number(!isReady(member)) + Number(handlingOf(member) === 'clear');
+    [!isRunning(member), !isReady(member), isCleared(member)].filter(Boolean).length;
   // The new epoch must be acceptable to every complete server.
   const [source] = complete.toSorted((a, b) => accepted(b) - accepted(a) || effort(a) - effort(b));
   assert(source !== undefined, 'a voter has every transaction');
-  const rank = (member: Member) =>
-    member === source ? -1 : isVoter(member) ? 2 * effort(member) + Number(!complete.includes(member)) : 10;
-  const ordered = members.filter(isListed).sort((a, b) => rank(a) - rank(b));
+  const voters = members
+    .filter((member) => isVoter(member) && member !== source)
+    .sort((a, b) => effort(a) - effort(b) || Number(complete.includes(b)) - Number(complete.includes(a)));
+  const observers = members.filter((member) => isListed(member) && !isVoter(member));
+  const ordered = [source, ...voters, ...observers];
   const first = smallestQuorum(ordered, facts);
   const rest = ordered.filter((member) => !first.includes(member));
   // With weights, the servers that lack transactions can be the only quorum.
@@ -92,8 +96,9 @@ export function recoverAll(facts: Facts): Repair {
       ...each('install', listed),
       ...act('start', first),
       ...act('wait', first),
-      ...each('import', first.slice(0, 1)),
       ...startInTurn(rest),
+      // An import can be denied, so every server is in service before it.
+      ...each('import', first.slice(0, 1)),
     ],
     loss: recoveryLoss(recovery, facts),
   };

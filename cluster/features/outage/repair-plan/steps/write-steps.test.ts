@@ -243,15 +243,11 @@ describe('a step on a server', { tags: ['posix'] }, () => {
   });
 
   it.each(['script', 'docker'] as const)(
-    'with %s, clears only after the export, the import and a copy of the same files',
+    'with %s, clears only after the export and a copy of the same files',
     async (supervisor) => {
-      const { at, run, files } = host('export import copy clear', { state: 'serving' }, { supervisor });
+      const { at, run, files } = host('export copy clear import', { state: 'serving' }, { supervisor });
       expect([await run('copy'), await run('clear')]).toEqual(['0', '3 Refused: Run step 1 first.']);
-      expect([await run('export'), await run('import'), await run('clear')]).toEqual([
-        '0 other.jsonl',
-        '1',
-        '3 Refused: Run step 2 first.',
-      ]);
+      expect([await run('export'), await run('import')]).toEqual(['0 other.jsonl', '1']);
       writeFileSync(at('imported'), '');
       writeFileSync(at('logs/version-2/log.b'), 'later');
       expect([await run('import'), await run('copy'), await run('clear'), files()]).toEqual([

@@ -234,7 +234,7 @@ class StepWriter {
         : [],
     );
     return {
-      ...local(inTurn([...commands, ...this.#mark(action)])),
+      ...local(inTurn(commands)),
       member: undefined,
       text: messages.import,
       otherwise: ['repeat', messages.otherwiseImport],
