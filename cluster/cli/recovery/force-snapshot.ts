@@ -1,5 +1,7 @@
 /** `force-snapshot`: makes running Apache servers write their tree to disk. */
+
 import type { Command } from 'commander';
+import { transactionsForSnapshots } from '../../base/forced-snapshots.ts';
 import { hexId } from '../../base/ids.ts';
 import { paddingTransactionsMax } from '../../base/limits.ts';
 import { ok } from '../../base/result.ts';
@@ -14,9 +16,6 @@ were deleted. The folder version-2 must exist and have room for both snapshots, 
 
 Example:
   $ muster force-snapshot --connection zk-1:2181 --allow-writes zk-1:2181`;
-
-/** The server's threshold can exceed `snapCount` by one, and a new log appears only with its first transaction. */
-const extraTransactions = 10;
 
 export function addForceSnapshotCommand(program: Command): void {
   withTreeOptions(program.command('force-snapshot'), { writes: true })
@@ -37,7 +36,7 @@ async function forceSnapshot(options: TreeOptions & { readonly snapCount: number
       usageFailure('No cluster was specified.', 'Name it with --connection.'),
       formatOf(options),
     );
-  const transactions = 2 * options.snapCount + extraTransactions;
+  const transactions = transactionsForSnapshots(options.snapCount);
   await withTree(
     options,
     async ({ send }) => {

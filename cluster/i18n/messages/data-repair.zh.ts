@@ -16,4 +16,19 @@ export const dataRepair: Translation<typeof dataRepairMessages> = {
   giveLoginInConsole: '请保存一个带有此类登录信息和这些主机的连接并将其打开，然后重新收集。',
   continueWithoutLogin: '如果不提供该登录信息而再次尝试，Muster 会恢复服务，导入则等待登录信息。',
   importWaits: '所有服务器都在提供服务，但另一段历史的修改尚未导入。',
+  unfinishedRepair:
+    '{time} 开始的一次修复尚未完成，因此服务器可能缺少它保存在 {computer} 上 {folder} 中的写入。',
+  finishRepair:
+    '请在那台计算机上继续该修复；或者将它的证据或各服务器上 `version-2.before-TIME` 目录的副本作为早先的证据加入。',
+  notMarked: 'Muster 未能在{server}上记录此修复尚未完成，因此其他计算机可能不会察觉。{problem}',
+  markerRemains:
+    'Muster 未能从{server}的 `dataDir` 中删除 `{file}`。请将其删除，否则之后的运行会报告此修复尚未完成。{problem}',
+  noElectionListener:
+    '{servers}的进程正在提供服务，但没有监听选举端口，因此{waiting}无法加入。重启{waiting}无济于事。',
+  restartLeaderForListener:
+    '请确认该端口未被其他程序占用，然后重启领导者{server}。在服务器选出新领导者期间，客户端需等待几秒。',
+  restartForListener: '请确认该端口未被其他程序占用，然后逐台重启{servers}。客户端可能需要等待一次选举。',
+  forcingSnapshots: '正在强制写入快照：{done} / {total} 个事务',
+  snapshotCost:
+    '为此，Muster 会提交 {total} 个不修改任何 znode 的事务。这可能需要几分钟，期间客户端的写入会变慢。',
 };

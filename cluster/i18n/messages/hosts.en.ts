@@ -6,6 +6,8 @@ export const hostsMessages = defineMessages('hosts', {
   collecting: 'Collecting {name}',
   received: 'Collecting {name}: {size}',
   waitingForHost: '{name} has not answered for {seconds} seconds. Muster waits for up to {limit} seconds.',
+  waitingForCollection:
+    'The collection on {name} has sent nothing for {seconds} seconds. Muster waits for up to {limit} seconds.',
   cancelled: 'The command was cancelled.',
   notInstalled: '`{program}` was not found. Install it, or add it to PATH.',
   silent: 'The command made no progress for {minutes} minutes.',

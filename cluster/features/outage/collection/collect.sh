@@ -172,6 +172,8 @@ is_newly_installed() {
   [ -f "$marker" ] && [ ! "$data_dir/version-2" -nt "$marker" ] && [ ! "$data_log_dir/version-2" -nt "$marker" ]
 }
 
+local_addresses() { sed -n '/32 host LOCAL/{x;s/.* //p;};h' /proc/net/fib_trie 2>/dev/null | sort -u; }
+
 add_manifest() {
   owned=$data_dir
   if [ -n "$pid" ] && [ -d /proc/self ]; then owned=/proc/$pid; fi
@@ -181,7 +183,7 @@ version=2
 name=$name
 host=$(uname -n)
 machine=$(head -c 12 /etc/machine-id 2>/dev/null)@$(uname -n)
-addresses=$(sed -n '/32 host LOCAL/{x;s/.* //p;};h' /proc/net/fib_trie 2>/dev/null | sort -u | tr '\n' ' ')
+addresses=$(local_addresses | tr '\n' ' ')
 realDataDir=${data_dir:+$(physical "$data_dir")}
 foldersFrom=$folders_from
 otherMount=$other_mount
@@ -352,8 +354,30 @@ find_address() {
 
 # Another program can have the port, so only ZooKeeper's answers count.
 ask_status() {
-  [ -n "$port" ] && [ "$mode" != volumes ] || return 0
+  [ -n "$port" ] && [ "$mode" != volumes ] && [ "$silence" != suspended ] || return 0
   ask "$host" "$port" | sed -En '/^(Zoo[Kk]eeper version|Zxid|Mode): |not currently serving|not in the whitelist/,$p'
+}
+
+# Prints the other addresses at which the process accepts clients. A container keeps only its name after a restart.
+other_addresses() {
+  grep -Eqs "^ *[0-9]+: 0+:$(printf %04X "$port") [0:]+ 0A " "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" || return 0
+  if [ -n "$container" ]; then uname -n; else local_addresses | grep -v '^127[.]' | head -n 3; fi
+} 2>/dev/null
+
+# Sets first_status, and silence if the process does not answer. A server closes a connection at once if its source has
+# reached maxClientCnxns, as programs on this host can cause for 127.0.0.1. Another address has its own count.
+ask_first_status() {
+  if grep -qs '^State:[[:space:]]*[Tt]' "/proc/${pid:-0}/status"; then silence=suspended; fi
+  asked_at=$(date +%s)
+  first_status=$(ask_status)
+  [ -z "$first_status$silence" ] && [ -n "$pid" ] && [ -n "$port" ] || return 0
+  if [ $(($(date +%s) - asked_at)) -ge 5 ]; then silence=timeout && return; fi
+  [ "$host" = localhost ] || return 0
+  for host in $(other_addresses); do
+    first_status=$(ask_status)
+    if [ -n "$first_status" ]; then client_host=$host && return; fi
+  done
+  host=localhost
 }
 
 # probe_port LABEL HOST PORT
@@ -396,7 +420,8 @@ add_entries() {
   # A snapshot that is finished before the next response holds no later transaction.
   [ "${newest_snapshots:-${start_snapshots:-0}}" -eq 0 ] || select_newest
   # The files are listed and read after this response, so they must reach its zxid.
-  zxid_before=$(ask_status | sed -n 's/^Zxid: \(0x[0-9a-f]*\).*/\1/p')
+  ask_first_status
+  zxid_before=$(printf '%s\n' "$first_status" | sed -n 's/^Zxid: \(0x[0-9a-f]*\).*/\1/p')
   set -- "$data_dir"
   [ "${data_log_dir:-$data_dir}" = "$data_dir" ] || set -- "$data_dir" "$data_log_dir"
   check_folders "$@"
@@ -421,6 +446,9 @@ data=${with_data:+$data_state}
 zxidBefore=$zxid_before
 deletedFiles=${deleted% }
 client=${port:+$host:$port}
+clientHost=$client_host
+silence=$silence
+unfinishedRepairs=$([ ! -s "$data_dir/.muster-unfinished" ] || tail -n 20 "$data_dir/.muster-unfinished" | tr '\n' '\t')
 firstLog=$first_log
 fileVersions=${file_versions# }
 logFolder=$log_folder
@@ -441,6 +469,7 @@ $problems"
 
 main() {
   ignore_login_settings
+  silence= client_host= first_status=
   file_versions= log_folder= log_count= output_file= padding_sum=
   has_timeout=$(timeout 5 true 2>/dev/null && echo yes) read_only= peer_ports= free_kib= supervisor= other_mount=
   folders_from=configuration config_option=--config plain_settings=

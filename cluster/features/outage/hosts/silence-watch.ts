@@ -35,7 +35,10 @@ export class SilenceWatch {
       else if (this.#silentSeconds >= seconds) this.end(hostsErrors.noAnswer({ name, seconds }));
       else if (this.#silentSeconds >= noticeSeconds && !isNamed && this.#stage !== 'creatingHelper') {
         isNamed = true;
-        onNotice(messages.waitingForHost({ name, seconds: noticeSeconds, limit: seconds }));
+        // A host that has begun to send is reachable, and may be waiting for its own server or disk.
+        const describe =
+          this.#stage === 'connecting' ? messages.waitingForHost : messages.waitingForCollection;
+        onNotice(describe({ name, seconds: noticeSeconds, limit: seconds }));
       }
     }, checkPeriodMs);
   }

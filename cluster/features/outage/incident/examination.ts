@@ -1,4 +1,5 @@
 /** Connects a diagnosis with its incident: the decisions that it takes into account, and the results that are saved. */
+
 import { mkdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { forConsole } from '../../../api/console-wording.ts';
@@ -15,6 +16,7 @@ import { shortId } from '../repair-plan/losses.ts';
 import { memberName } from '../repair-plan/names.ts';
 import { printedPhases } from '../repair-plan/phase-text.ts';
 import { type PlanContext, planId } from '../repair-plan/plan.ts';
+import { repairIdOf } from '../runner/repair-marker.ts';
 import type { Incident } from './incident-folder.ts';
 import { localEnsembleOf } from './local-ensemble.ts';
 
@@ -42,6 +44,7 @@ export function decisionsOf(incident: Incident, given: Choices): Choices {
     ...(localEnsembleOf(incident.state.sources) && { isOneEnsemble: true }),
     ...given,
     givenUp,
+    ownRepairId: repairIdOf(incident.folder),
     without: given.without ?? choices.without,
     confirm: [...confirmed, ...(given.confirm ?? [])],
     survivor: survivor === appliedSurvivor ? undefined : survivor,

@@ -31,6 +31,7 @@ import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import type { Incident } from './incident-folder.ts';
 import { stepsWithoutFault } from './next-steps.ts';
 import { ownActions, requestsOf } from './proposal.ts';
+import { removeMarkers } from './remove-markers.ts';
 import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
 import { onlyRestarted, startAgain } from './start-again.ts';
@@ -196,6 +197,7 @@ export class RecoveryRun {
     }
     const commits = await this.#testCommits(context);
     if (commits === null) return this.#plan(folder);
+    for (const warning of await removeMarkers(examined, this.#environment)) this.#report(warning);
     const isCompared = context.earlier !== null || context.omitted.length > 0;
     const { hasChanges } = this.#environment.incident.progress.value;
     const intact = hasChanges ? messages.intact : messages.nothingToRepair;

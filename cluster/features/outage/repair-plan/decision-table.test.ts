@@ -4,6 +4,7 @@ import { ok } from '../../../base/result.ts';
 import type { Repair } from './actions.ts';
 import { chooseRepair } from './choose-repair.ts';
 import type { Decision } from './decision-table.ts';
+import { endIdOf } from './losses.ts';
 import type { Recovery, Situation } from './situation.ts';
 import {
   type Sketch,
@@ -23,6 +24,10 @@ const standalone = { topology: 'standalone', majority: 1, smallestMajority: 1 } 
 const lostInMemory = {
   earlier: { copies: [], discrepancies: [{ kind: 'served', zxid: 12, what: 'It had 12.' }] },
 } as const;
+
+const unfinished = { id: 'a1', time: 'noon', endIds: ['end-b'], computer: 'desk', folder: '/incident' };
+const waitingFor = (id: number) =>
+  ({ ...stopped, state: 'running', blockedPorts: [{ id, isQuorumPort: false, port: 3888 }] }) as const;
 
 const previewing = (recovery: Recovery) => ({ previewRecovery: async () => ok(recovery) });
 const twoHistories = (changedInBoth: readonly string[]) =>
@@ -71,6 +76,8 @@ const cases: Readonly<Record<Decision, Case>> = {
       { ...stopped, state: 'running', blockedPorts: [{ id: 1, isQuorumPort: true, port: 2888 }] },
     ],
   ],
+  noElectionListener: ['blocked:', [{ ...leader, lacksElectionListener: true }, follower, waitingFor(1)]],
+  unfinishedRepair: ['blocked:', [leader, follower], { faults: [], unfinished: [unfinished] }],
   startFollowers: [
     'repair: start3',
     [{ state: 'serving', isLeader: true }, { state: 'serving' }, { behind: 'zk-1', wasCollected: false }],
@@ -286,4 +293,36 @@ it.each([
 it('starts every server before it imports after a recovery', async () => {
   const repair = await confirmed(situationOf(['', [stopped, stopped, stopped], twoHistories([]), [3]]));
   expect(outline(repair)).toMatch(/start1 start2 start3 import1$/);
+});
+
+it.each<[RegExp, readonly Sketch[]]>([
+  [/restart the leader, server 1/, cases.noElectionListener[1]],
+  [/restart server 2/, [leader, { ...follower, lacksElectionListener: true }, waitingFor(2)]],
+  [/keeps serving/, [leader, follower, waitingFor(1)]],
+  [/keeps serving/, [{ ...leader, lacksElectionListener: true }, follower, waitingFor(2)]],
+  [/keeps serving/, [leader, { ...follower, lacksElectionListener: true }, waitingFor(2), follower]],
+])('blames an election listener only if the waiting server needs it: %s (%#)', async (reason, servers) => {
+  expect(String((await chooseRepair(situationOf(['', servers]))).reasons)).toMatch(reason);
+});
+
+it.each<[string, Partial<Situation>]>([
+  ['^Not verified.*noon.*/incident on desk', {}],
+  ['^Verified.*evidence\\. Whether', { ownRepairId: 'a1' }],
+  ['^Verified.*except.*/incident on desk', { confirmed: ['abandon-a1'] }],
+  ['^Verified.*evidence\\. Whether', { unfinished: [{ ...unfinished, endIds: [endIdOf(9, 0)] }] }],
+  ['^Not verified', { unfinished: [{ ...unfinished, endIds: [] }] }],
+])('gives the verdict %s after an unfinished repair (%#)', (expected, rest) => {
+  const situation = situationOf(['', [leader, follower], { unfinished: [unfinished], ...rest }]);
+  expect(String(verdictText(situation))).toMatch(new RegExp(expected));
+});
+
+it('restores the service before it asks about an unfinished repair', async () => {
+  const situation = situationOf(['', [leader, follower, stopped], { unfinished: [unfinished] }]);
+  expect(outline(await chooseRepair(situation))).toBe('repair: start3');
+});
+
+it('gives the cost of forced snapshots', async () => {
+  expect(String((await chooseRepair(situationOf(cases.forceSnapshots))).reasons)).toMatch(
+    /200,?010 transactions/,
+  );
 });

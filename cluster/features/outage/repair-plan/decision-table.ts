@@ -1,4 +1,5 @@
 /** The first row whose condition holds gives the repair, so each row may assume that those above it do not apply. */
+
 import { assert } from '../../../base/assert.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
@@ -8,7 +9,9 @@ import { discrepancyLoss, historyNotes } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { formsQuorum, isListed, isServing } from './predicates.ts';
 import { chooseInQuorum } from './procedures/choose-in-quorum.ts';
+import { blockedByListeners, restoreListeners } from './procedures/election-listener.ts';
 import {
+  askAboutRepair,
   askAgain,
   askForData,
   askForFiles,
@@ -21,6 +24,7 @@ import { isReady, restart } from './procedures/prepare-member.ts';
 import { repairInQuorum } from './procedures/repair-in-quorum.ts';
 import { recoverAll, startComplete } from './procedures/restore-quorum.ts';
 import { forceSnapshots, formQuorumAroundMemory, resynchronizeFollowers } from './procedures/save-memory.ts';
+import { openRepairs } from './unfinished-repairs.ts';
 
 interface Row<Input extends readonly unknown[] = [Facts]> {
   readonly reason: string;
@@ -117,6 +121,11 @@ export const decisionTable = {
     when: ({ isCopyOutdated }) => isCopyOutdated,
     repair: (_, facts) => withoutRepair('evidence', facts, messages.leaderCopyOlder),
   }),
+  noElectionListener: inQuorum({
+    reason: 'A restart does not help a server that cannot receive the votes of the quorum.',
+    when: (quorum, facts) => keepsServing(quorum, facts) && blockedByListeners(quorum, facts).length > 0,
+    repair: restoreListeners,
+  }),
   repairInQuorum: inQuorum({
     reason: 'The quorum has every transaction, and can spare each target in turn.',
     when: (quorum, facts) => keepsServing(quorum, facts) && quorum.targets.length > 0,
@@ -153,6 +162,11 @@ export const decisionTable = {
       (facts.quorum === null ? facts.isAtRest : keepsServing(facts.quorum, facts)),
     repair: (facts) => ({ ...blocked(facts), loss: discrepancyLoss(facts.irreparable, facts) }),
   },
+  unfinishedRepair: inQuorum({
+    reason: 'The service is restored, but a repair from another computer may still owe writes.',
+    when: (quorum, facts) => keepsServing(quorum, facts) && openRepairs(facts).length > 0,
+    repair: (_, facts) => askAboutRepair(facts),
+  }),
   unlistedServer: inQuorum({
     reason: 'Only a person knows whether a server outside the leader’s list should join or leave.',
     when: (quorum, facts) => keepsServing(quorum, facts) && !facts.members.every(isListed),

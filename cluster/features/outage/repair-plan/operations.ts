@@ -14,6 +14,7 @@ import {
 } from './steps/file-changes.ts';
 import {
   exportArguments,
+  forcedTransactions,
   importArguments,
   recoverArguments,
   savedTreeFile,
@@ -48,7 +49,8 @@ type ServerChange =
       readonly isForSnapshot: boolean;
     }
   | { readonly kind: 'saveTree'; readonly words: ClientWords; readonly result: string }
-  | { readonly kind: 'snapshot' | 'import' | 'readBack'; readonly words: ClientWords };
+  | { readonly kind: 'snapshot'; readonly words: ClientWords; readonly transactions: number }
+  | { readonly kind: 'import' | 'readBack'; readonly words: ClientWords };
 
 type Change =
   | ({ readonly target: Member } & ServerChange)
@@ -117,7 +119,14 @@ function changesOf(action: Action, all: readonly Action[], context: OperationCon
       return [{ kind, target, result, words: (connection) => exportArguments(result, connection) }];
     }
     case 'snapshot':
-      return [{ kind, target, words: (connection) => snapshotArguments(context, connection) }];
+      return [
+        {
+          kind,
+          target,
+          transactions: forcedTransactions(context),
+          words: (connection) => snapshotArguments(context, connection),
+        },
+      ];
     case 'copy':
       return [{ kind, target, result: `before-${context.folder}-${target.site.name}.tar.gz` }];
     case 'checkSpace':

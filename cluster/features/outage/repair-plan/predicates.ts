@@ -1,7 +1,9 @@
 /** The planner's questions about members and their files. The safety check must not import them. */
+
 import { epochOf, includesIndex } from '../../../api/log-ranges.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import type { DataFiles, Difference, Fault, Member, Situation } from './situation.ts';
+import { openRepairs } from './unfinished-repairs.ts';
 
 export const isServing = ({ state }: Member): boolean => state === 'serving';
 export const isDown = ({ state }: Member): boolean => state === 'stopped' || state === 'running';
@@ -46,8 +48,10 @@ export const isDiscarded = ({ data: { files } }: Member, { confirmed }: Situatio
   files !== undefined && confirmed.includes(files.endId);
 
 /** These need a plan even if no rule of the diagnosis applies. */
-export const hasFaultWithoutCause = ({ members, foreign }: Situation): boolean =>
-  foreign.length > 0 || members.some(({ isStalled, hasUnsavedTree }) => isStalled || hasUnsavedTree);
+export const hasFaultWithoutCause = (situation: Situation): boolean =>
+  situation.foreign.length > 0 ||
+  openRepairs(situation).length > 0 ||
+  situation.members.some(({ isStalled, hasUnsavedTree }) => isStalled || hasUnsavedTree);
 
 /** Copies that could not be compared are never taken to include each other. */
 const unknownDifference: Difference = {
@@ -122,3 +126,17 @@ export const leaderLast = (members: readonly Member[]): readonly Member[] =>
 /** Whether its log ends with transactions that `source` lacks, and that may never have been committed. */
 export const hasProposals = ({ data: { files } }: Member, source: Member): boolean =>
   files !== undefined && source.data.files?.lacks.get(files)?.proposals !== undefined;
+
+/**
+ * The last transaction that the files include. An installed snapshot shows only the last one that left a trace in a
+ * Stat, so it seems to end before the `closeSession` with which the log of another copy ends.
+ */
+export function reachedZxid(files: DataFiles): number {
+  const included = [...files.lacks].filter(
+    ([, { transactions, isContinuation, proposals }]) => transactions === 0 && isContinuation && !proposals,
+  );
+  const ofSameEpoch = included
+    .map(([other]) => other.lastZxid)
+    .filter((it) => epochOf(it) === epochOf(files.lastZxid));
+  return Math.max(files.lastZxid, ...ofSameEpoch);
+}

@@ -109,6 +109,8 @@ export interface Member {
   readonly isSynchronizing: boolean;
   /** It reports a role, but has not committed a test transaction. */
   readonly isStalled: boolean;
+  /** Its process has no socket on its election port. ZooKeeper gives up after a few attempts to bind it. */
+  readonly lacksElectionListener?: boolean;
   /** The ports of other servers to which its host could not connect. */
   readonly blockedPorts: readonly {
     readonly id: number;
@@ -191,6 +193,18 @@ export interface Recovery extends Omit<CopiesComparison, 'plan'> {
 /** `keepsLeader` selects the history of the leader instead of the recommended one, and `endId` that of another copy. */
 export type PreviewRecovery = (keepsLeader: boolean, endId?: string) => Promise<Result<Recovery, ApiError>>;
 
+/** What a repair has recorded on the servers, until it is verified. */
+export interface UnfinishedRepair {
+  /** Identifies its incident. */
+  readonly id: string;
+  readonly time: string;
+  /** The `endId` of each history that it has to import. Empty if it has saved a tree from memory instead. */
+  readonly endIds: readonly string[];
+  /** Where its incident is. */
+  readonly computer: string;
+  readonly folder: string;
+}
+
 /** What a person has decided. */
 export interface Decisions {
   /** The history to keep. */
@@ -217,6 +231,9 @@ export interface Situation extends Decisions {
   readonly foreign: readonly DisplayText[];
   /** Where each backup came from, if the servers' data does not show that it is theirs. */
   readonly unproven: readonly DisplayText[];
+  readonly unfinished?: readonly UnfinishedRepair[];
+  /** The id of the repair whose earlier evidence this has. */
+  readonly ownRepairId?: string | undefined;
   /** Null unless a verification was requested. */
   readonly earlier: {
     readonly copies: readonly DataFiles[];

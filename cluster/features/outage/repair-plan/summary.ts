@@ -4,7 +4,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
 import { memberName, memberNames } from './names.ts';
-import { isServing, missingFrom, wasCopiedLater } from './predicates.ts';
+import { isServing, missingFrom, reachedZxid, wasCopiedLater } from './predicates.ts';
 import type { Member, Situation } from './situation.ts';
 import { savedProposals } from './verification.ts';
 
@@ -52,7 +52,7 @@ function dataTexts({ kind }: ChosenRepair, situation: Situation): readonly Displ
   if (newest.some(({ hasUnsavedTree }) => hasUnsavedTree))
     return [messages.newestInMemory({ servers: memberNames(newest) })];
   const best = newest[0]?.data.files;
-  const found = { servers: memberNames(newest), zxid: hex(best?.lastZxid ?? 0) };
+  const found = { servers: memberNames(newest), zxid: hex(best === undefined ? 0 : reachedZxid(best)) };
   const where =
     copies.length === situation.members.length ? messages.newest(found) : messages.newestSoFar(found);
   const nowhere = copies.some(({ files }) => files.lastZxid > 0)

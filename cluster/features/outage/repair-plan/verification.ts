@@ -11,6 +11,7 @@ import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './pr
 import { refusedClientsTexts } from './refused-clients.ts';
 import type { DataFiles, Member, Situation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
+import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
 
 /** Empty if the data is verified. */
 export function verificationFailures(situation: Situation): readonly DisplayText[] {
@@ -20,6 +21,7 @@ export function verificationFailures(situation: Situation): readonly DisplayText
   const discrepancies = [
     ...differenceTexts(members, { losesSecurity: true }),
     ...openDiscrepancies(situation).map(({ what }) => what),
+    ...openRepairs(situation).map(describeRepair),
   ];
   if (situation.foreign.length > 0) return situation.foreign;
   if (topology === 'unknown') return [messages.needsList];
@@ -54,8 +56,10 @@ export const rangeText = ({ from, to }: Situation['givenUp'][number]): string =>
   from === to ? hex(to) : `${hex(from)}-${hex(to)}`;
 
 /** Everything that a successful verification does not cover. */
-export function givenUpTexts({ earlier, givenUp, omitted }: Situation): readonly DisplayText[] {
+export function givenUpTexts(situation: Situation): readonly DisplayText[] {
+  const { earlier, givenUp, omitted } = situation;
   return [
+    ...abandonedRepairTexts(situation),
     ...(earlier?.discrepancies ?? []).map(({ what }) => what),
     ...(givenUp.length === 0
       ? []

@@ -15,6 +15,8 @@ export interface Operator {
   approve(phase: Pick<Phase, 'name' | 'text'>, commands: readonly string[]): Promise<boolean | 'ticked'>;
   /** Resolves to true once the person has done it. */
   request(texts: readonly DisplayText[]): Promise<boolean>;
+  /** Shows a warning that does not end the run. */
+  report?(text: DisplayText): void;
 }
 
 /** The part of an incident that the runner uses. */

@@ -272,6 +272,10 @@ describe.each([
       const whole = prepare();
       expect([await whole.run(), whole.servers.changes.join(' ')]).toEqual(['done', changes]);
       for (const [index, name] of whole.servers.calls.entries()) {
+        // A repair continues without its marker, and without the progress of its snapshots.
+        const readsProgress =
+          plan.includes('snapshot') && name === 'forward1' && whole.servers.calls[index + 1] === name;
+        if (name.startsWith('mark') || readsProgress) continue;
         const { servers, run } = prepare();
         let before: readonly string[] | undefined;
         // Only this call and its repetitions fail, so a run that went on would make its changes.

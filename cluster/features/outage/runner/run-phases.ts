@@ -45,7 +45,8 @@ export async function runPhases(
       phase,
       own.flatMap((it) => reviewLines(it, hostOf(it.target, hosts))),
     );
-    const [isApproved, isTicked] = [answer !== false, answer === 'ticked'];
+    const isApproved = answer !== false;
+    const isTicked = answer === 'ticked';
     incident.record('decision', { phase: phase.name, isApproved, isTicked, confirmed: context.confirmed });
     if (!isApproved) return { outcome: 'declined', texts: [messages.declined] };
     incident.keepEvidence();

@@ -1,4 +1,5 @@
 /** Runs the operations of one plan on hosts: first the checks of each, then its change. */
+
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { assert } from '../../../base/assert.ts';
@@ -22,8 +23,10 @@ import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
 import { withMemberClient } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
+import { markUnfinished } from './repair-marker.ts';
 import { inspectStart, reportText, type Start } from './server-log.ts';
 import { ServerProbe } from './server-probe.ts';
+import { showSnapshotProgress } from './snapshot-progress.ts';
 
 type OnServer = Operation & { readonly target: Member };
 
@@ -60,7 +63,8 @@ export class StepRunner {
   readonly #starts = new Map<Member, Start>();
 
   constructor(environment: RunnerEnvironment, operations: readonly Operation[]) {
-    [this.#environment, this.#operations] = [environment, operations];
+    this.#environment = environment;
+    this.#operations = operations;
   }
 
   async run(operation: Operation): Attempt {
@@ -72,7 +76,7 @@ export class StepRunner {
     assert(target === undefined || this.#host(target).refusal === null, 'the deployment can be repaired');
     const problem =
       (await this.#inTurn(checks, (check) => this.#check(check, target))) ??
-      (await this.#inTurn([operation], (it) => this.#change(it)));
+      (await this.#inTurn([operation], (it) => this.#mark(it).then(() => this.#change(it))));
     if (problem !== null) return problem;
     this.#succeeded.add(operation);
     if (this.#remaining(operation.action).length === 0) this.#environment.onDone?.(operation.action);
@@ -123,6 +127,19 @@ export class StepRunner {
     return this.run(operation);
   }
 
+  async #mark(operation: Operation): Promise<void> {
+    const { hosts, incident, operator } = this.#environment;
+    const host = hostOf(operation.target, hosts);
+    const warning = await markUnfinished(operation, {
+      plan: this.#operations,
+      host,
+      folder: incident.folder,
+    });
+    if (warning === null) return;
+    incident.progress.addOutput(String(warning));
+    operator.report?.(warning);
+  }
+
   async #change(operation: Operation): Attempt {
     switch (operation.kind) {
       case 'advice': {
@@ -162,7 +179,11 @@ export class StepRunner {
       }
       case 'saveTree':
         return this.#saveTree(operation);
-      case 'snapshot':
+      case 'snapshot': {
+        const { target, transactions } = operation;
+        const leader = { ...this.#environment, host: this.#host(target), site: target.site };
+        return showSnapshotProgress(leader, transactions, () => this.#asClient(operation));
+      }
       case 'import':
       case 'readBack':
         return this.#asClient(operation);
@@ -193,7 +214,8 @@ export class StepRunner {
     statements: readonly string[],
     { request, ...options }: Partial<ScriptRequest> & { readonly request?: DisplayText } = {},
   ): Attempt {
-    const [host, all] = [this.#host(operation.target), shellChecks(operation)];
+    const host = this.#host(operation.target);
+    const all = shellChecks(operation);
     const checks = host.container === null ? all.map(({ command }) => command) : commandsAt(all, 'files');
     if (checks.length + statements.length === 0) return null;
     const script = shellScript(statements, { checks, site: operation.target.site });
@@ -221,7 +243,8 @@ export class StepRunner {
 
   async #control(operation: OperationOf<'stop' | 'start'>): Attempt {
     const { kind, target } = operation;
-    const [{ container }, { site }] = [this.#host(target), target];
+    const { container } = this.#host(target);
+    const { site } = target;
     if (container === null) {
       const { command, user } = supervisorFor(site)[kind];
       if (command !== null) return this.#script(operation, [command], { user });
@@ -275,7 +298,8 @@ export class StepRunner {
 
   /** An export that lacks the znodes which an ACL hides exits with 1, and is still compared. */
   async #saveTree(operation: OperationOf<'saveTree'>): Attempt {
-    const [{ incident }, { result, action }] = [this.#environment, operation];
+    const { incident } = this.#environment;
+    const { result, action } = operation;
     const problem = await this.#asClient(operation);
     if (!this.#has(result)) return problem ?? failed(missingResult(action));
     incident.update({ earlier: { ...incident.state.earlier, [result]: result } });

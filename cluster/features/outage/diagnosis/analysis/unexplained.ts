@@ -1,7 +1,9 @@
 /** Reports the last error of each server that ended for a reason that no rule knows. */
+
 import type { Entry } from '../input/evidence.ts';
 import { clientCode, serverCode } from '../input/writers.ts';
 import type { Finding } from '../rules/cause-rule.ts';
+import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';
@@ -20,7 +22,7 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
     const isOnlyScript = server.streams.every(({ writer }) => writer !== 'server');
     const isExplained = fatal.some((finding) => finding.server === server || isOnlyScript);
     const entries = server.history.state === 'down' && !isExplained ? lastErrors(server) : [];
-    if (entries.length === 0) return [];
+    if (entries.length === 0 || hasRepairedCause(server, entries, findings)) return [];
     const evidence = entries.flatMap((entry) => evidenceOf({ entry, index: 0 }));
     return [
       {
@@ -37,6 +39,15 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
     ];
   });
 }
+
+/** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */
+const hasRepairedCause = (server: Participant, errors: readonly Entry[], findings: readonly Finding[]) =>
+  findings.some(
+    (finding) =>
+      finding.server === server &&
+      rules[finding.cause].isRepaired?.(server) === true &&
+      finding.entries.some(({ run }) => run === errors[0]?.run),
+  );
 
 /** The entry that reports the exit, and the error before it. Empty after an orderly stop. */
 function lastErrors(server: Participant): readonly Entry[] {

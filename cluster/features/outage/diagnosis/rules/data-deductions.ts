@@ -235,6 +235,12 @@ export const misplacedFiles: Deduce = ({ servers }) =>
 export const stoppedServers: Deduce = ({ servers }) =>
   servers.flatMap((server): Deduction[] => {
     const status = statusOf(server);
+    if (status === undefined && server.manifest?.values['silence'] === 'suspended') {
+      const evidence = [
+        { file: `${server.manifest.folder}result.txt`, line: null, text: 'silence=suspended' },
+      ];
+      return [{ scope: 'peer', server, evidence, what: messages.notResponding }];
+    }
     if (server.manifest === undefined || status === undefined || isServing(server)) return [];
     const empty = dataOf(server);
     if (empty?.lastZxid === 0 && !servers.some(hasResponded) && servers.some((it) => dataOf(it)?.lastZxid))

@@ -130,7 +130,8 @@ function userOf(located: Located, deployment: Deployment | undefined): string | 
 
 /** The generated configuration of a crashed container can be gone. Its peers have the same port. */
 function clientOf(located: Located, deployment: Deployment | undefined): Site['client'] {
-  const [{ id, server }, peers] = [located, peersOf(located)];
+  const { id, server } = located;
+  const peers = peersOf(located);
   const line = server?.settings.get(`server.${id}`)?.server?.client;
   const bound = server?.settings.get('clientPortAddress')?.value ?? withoutBrackets(line?.host ?? '');
   const ofPeers =
@@ -139,7 +140,11 @@ function clientOf(located: Located, deployment: Deployment | undefined): Site['c
   const port =
     server?.settings.get('clientPort')?.value ?? line?.port ?? ofPeers?.split(':').at(-1) ?? deployment?.port;
   return {
-    host: (bound === '0.0.0.0' ? undefined : asName(bound)) ?? 'localhost',
+    // A collection names another address if only that one has answered.
+    host:
+      (bound === '0.0.0.0' ? undefined : asName(bound)) ??
+      asName(server?.manifest?.values['clientHost'] ?? '') ??
+      'localhost',
     port: /^\d+$/.exec(String(port))?.[0] ?? '2181',
     isLoopbackOnly: isLoopback(bound),
   };

@@ -18,6 +18,7 @@ import { dataOf, documentsOf, factOf, hasResponded, hostNameOf, statusOf } from 
 import type { ServerData } from '../servers/server-data.ts';
 import { toFault } from './faults.ts';
 import { configOf, locate, type SiteOptions } from './locate.ts';
+import { isFrozen, lacksElectionListener } from './process-facts.ts';
 
 interface ListLine extends ServerSetting {
   readonly text: string;
@@ -194,7 +195,9 @@ export function groupsOf(servers: readonly Participant[]): Membership['groups'] 
 
 function observe(slot: Slot, list: ServerList, evidence: Evidence) {
   const { id, server, site, findings } = slot;
-  const [state, data] = [stateOf(server, evidence), dataStateOf(server, site, evidence)];
+  const logged = stateOf(server, evidence);
+  const state = logged === 'unknown' && isFrozen(server, findings) ? 'running' : logged;
+  const data = dataStateOf(server, site, evidence);
   const status = server && statusOf(server);
   const line = list?.find((it) => it.id === id);
   const collected = server?.manifest?.values['data'];
@@ -210,6 +213,7 @@ function observe(slot: Slot, list: ServerList, evidence: Evidence) {
     isSynchronizing:
       isLooking && state === 'running' && ['follower', 'observer'].includes(server?.history.role ?? ''),
     blockedPorts: blockedPortsOf(server),
+    lacksElectionListener: lacksElectionListener(server),
     behind: server?.manifest?.values['behind'],
     memoryZxid: server === undefined ? null : memoryZxidOf(server),
     hasUnsavedTree: isUnsaved,

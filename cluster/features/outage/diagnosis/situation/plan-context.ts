@@ -1,4 +1,5 @@
 /** Combines the evidence and the operator's decisions into the input of the planner. */
+
 import type { IndexRange } from '../../../../api/log.ts';
 import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
@@ -8,10 +9,12 @@ import type { RankedFinding } from '../rules/cause-rule.ts';
 import type { Ensemble } from '../servers/ensemble.ts';
 import { locate } from './locate.ts';
 import { assembleMembers, type MemberOptions } from './members.ts';
+import { unfinishedRepairsOf } from './process-facts.ts';
 
 export interface DecisionOptions extends MemberOptions {
   readonly survivor?: string | undefined;
   readonly confirm?: readonly string[] | undefined;
+  readonly ownRepairId?: string | undefined;
   readonly givenUp?: readonly IndexRange[] | undefined;
   /** Muster itself has started these servers as one ensemble, in which each has its own addresses for the others. */
   readonly isOneEnsemble?: boolean | undefined;
@@ -68,6 +71,7 @@ export function planContext(
     confirmed: confirm,
     givenUp,
     faults: [...faultOf.values()],
+    unfinished: unfinishedRepairsOf(ensemble),
     earlier: verify.length === 0 ? null : { copies: evidence.earlierCopies, discrepancies },
     previewRecovery:
       previewer &&

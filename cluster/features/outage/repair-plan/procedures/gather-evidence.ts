@@ -1,5 +1,7 @@
 /** Plans that change no transaction, and end with a decision or with new evidence. */
+import { assert } from '../../../../base/assert.ts';
 import { concatText, type DisplayText } from '../../../../i18n/message.ts';
+import { dataRepairMessages } from '../../../../i18n/messages/data-repair.en.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
@@ -7,6 +9,7 @@ import { confirmationId } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
 import { isServing, leaderLast } from '../predicates.ts';
 import type { Member, Situation } from '../situation.ts';
+import { abandonIdOf, describeRepair, openRepairs } from '../unfinished-repairs.ts';
 import { adviceFor, copyIfNeeded } from './prepare-member.ts';
 
 /** The advice is what can be done meanwhile. */
@@ -91,4 +94,14 @@ export function correctFolders({ wrongFolders }: Facts): Repair {
     reasons: [messages.correctFolders({ servers: memberNames(wrongFolders) })],
     actions,
   };
+}
+
+/** Only the incident of that repair knows what the servers lack, so a person must find it or do without. */
+export function askAboutRepair(facts: Facts): Repair {
+  const repairs = openRepairs(facts);
+  const [first] = repairs;
+  assert(first !== undefined, 'a repair is unfinished');
+  const texts = [...repairs.map(describeRepair), dataRepairMessages.finishRepair];
+  const loss = { id: abandonIdOf(first), texts, ranges: [], covers: repairs.map(abandonIdOf) };
+  return { ...withoutRepair('blocked', facts), loss };
 }

@@ -1,9 +1,11 @@
 /** Plans that get a tree from memory onto a disk. They end with a collection, which checks that disk. */
+import { dataRepairMessages } from '../../../../i18n/messages/data-repair.en.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { act, type Repair } from '../actions.ts';
 import type { Facts, Quorum } from '../facts.ts';
 import { memberName, memberNames } from '../names.ts';
 import { isServing, isVoter } from '../predicates.ts';
+import { forcedTransactions } from '../steps/muster-commands.ts';
 import { adviceFor, prepare, restart } from './prepare-member.ts';
 
 /** An empty follower receives a snapshot of the leader's memory, and writes it before it serves. */
@@ -14,15 +16,21 @@ export const resynchronizeFollowers = ({ leader, canReceiveTree }: Quorum): Repa
 });
 
 /** A server that cannot write the snapshot exits, so the folders of all that will write one are checked first. */
-export const forceSnapshots = ({ members, leaders, unsaved }: Facts): Repair => ({
-  kind: 'evidence',
-  reasons: [messages.forceSnapshots({ servers: memberNames(unsaved) })],
-  actions: [
-    ...act('saveTree', leaders),
-    ...act('checkSpace', members.filter(isServing)),
-    ...act('snapshot', leaders),
-  ],
-});
+export function forceSnapshots(facts: Facts): Repair {
+  const { members, leaders, unsaved } = facts;
+  return {
+    kind: 'evidence',
+    reasons: [
+      messages.forceSnapshots({ servers: memberNames(unsaved) }),
+      dataRepairMessages.snapshotCost({ total: forcedTransactions(facts) }),
+    ],
+    actions: [
+      ...act('saveTree', leaders),
+      ...act('checkSpace', members.filter(isServing)),
+      ...act('snapshot', leaders),
+    ],
+  };
+}
 
 /** Empty servers lose every election, and are too few to form a quorum of their own. */
 export function formQuorumAroundMemory({ members, majority, unsavedWithoutQuorum: sources }: Facts): Repair {

@@ -1,5 +1,7 @@
 /** The arguments of the `muster` commands that a plan runs on the operator's computer. */
+
 import { escapeControls, shellQuote } from '../../../../base/command-text.ts';
+import { transactionsForSnapshots } from '../../../../base/forced-snapshots.ts';
 import { recoveredFolder } from '../actions.ts';
 import type { Member, Recovery, Situation } from '../situation.ts';
 
@@ -27,11 +29,17 @@ export const importArguments = (file: string, connection: string) => [
   'unchanged',
 ];
 
-export const snapshotArguments = ({ members }: Situation, connection: string) => [
+const snapCountOf = ({ members }: Situation) => Math.max(...members.map(({ snapCount }) => snapCount));
+
+/** What `force-snapshot` sends with `snapshotArguments`. */
+export const forcedTransactions = (situation: Situation): number =>
+  transactionsForSnapshots(snapCountOf(situation));
+
+export const snapshotArguments = (situation: Situation, connection: string) => [
   'force-snapshot',
   ...forWriting(connection),
   '--snap-count',
-  String(Math.max(...members.map(({ snapCount }) => snapCount))),
+  String(snapCountOf(situation)),
 ];
 
 /** `recover` exits with 1 even after a confirmed loss, so only `result` shows its success. Null if it has nothing to write. */

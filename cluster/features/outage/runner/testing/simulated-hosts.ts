@@ -14,20 +14,21 @@ const scriptNames = {
   checksum: /latest_checksum/,
   space: /require_space/,
   transfer: /read -r sum/,
+  mark: /muster-unfinished/,
   install: /muster-installed/,
   stop: /zkServer\.sh stop|stop_unit/,
   start: /zkServer\.sh start|start_unit/,
   mv: /move_aside|\bmv /,
   write: /\S/,
 };
-const reading = /^(?:probe|checksum|space|check|state|log|forward|readBack)\d*$/;
+const reading = /^(?:probe|checksum|space|check|state|log|forward|mark|readBack)\d*$/;
 const lostConnection = fail(apiFailure('operationFailed', 'The connection was lost.'));
 
 export class SimulatedHosts {
   readonly hosts: readonly Host[];
   /** Such as `stop3`, with the id of the server. */
   readonly calls: string[] = [];
-  /** The calls that have succeeded and do more than read. */
+  /** The calls that have succeeded and do more than read or mark the repair as unfinished. */
   readonly changes: string[] = [];
   readonly scripts: (ScriptRequest & { readonly call: string })[] = [];
   readonly running: Set<number | null>;
