@@ -10,11 +10,13 @@ import { integerParser } from '../../cli/shared/option-values.ts';
 import { hostContext, stateFolder } from '../../control/console-server/state-folder.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { classArchive, Ensemble } from './ensemble.ts';
+import { lifeSettings } from './lives/life.ts';
+import { runLife } from './lives/run-life.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
 import { benchmarkCases } from './repair/benchmark.ts';
 import { fixedCases, seededCase } from './repair/cases.ts';
 import { leaderCrashes, ordinaryCase } from './repair/ordinary.ts';
-import { type RepairMode, type RepairResult, repairModes, runRepair } from './repair/run-repair.ts';
+import { type RepairMode, repairModes, runRepair } from './repair/run-repair.ts';
 import { type RestartTrials, runRestarts } from './restart/run-restarts.ts';
 import { layouts, runTraced, type TracedTrials } from './restart/traced/run-traced.ts';
 import { namedHost, sandboxHost } from './restart/traced/trial-hosts.ts';
@@ -32,6 +34,7 @@ interface Arguments {
   readonly repair?: true;
   readonly seeds?: number;
   readonly ordinary?: number;
+  readonly lives?: number;
   readonly bench?: true;
   readonly from: number;
   readonly with: RepairMode;
@@ -93,11 +96,12 @@ function repairCase(name: string) {
     : (kind === 'seed' ? seededCase : ordinaryCase)(Number(seed));
 }
 
-const selectRepairs = ({ repair, bench, seeds = 0, ordinary = 0, from }: Arguments) => [
+const selectRepairs = ({ repair, bench, seeds = 0, ordinary = 0, lives = 0, from }: Arguments) => [
   ...(repair ? [...fixedCases, ...leaderCrashes] : []),
   ...(bench ? benchmarkCases : []),
   ...Array.from({ length: seeds }, (_, index) => seededCase(from + index)),
   ...Array.from({ length: ordinary }, (_, index) => ordinaryCase(from + index)),
+  ...Array.from({ length: lives }, (_, index) => lifeSettings(from + index)),
 ];
 
 async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
@@ -111,6 +115,8 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   }
   const scenario = scenarios.find(({ name }) => name === job.scenario);
   if (scenario !== undefined) return runScenario(scenario, release, job.output);
+  const life = /^life-(\d+)$/.exec(job.scenario ?? '')?.[1];
+  if (life !== undefined) return runLife(lifeSettings(Number(life)), release, job.output);
   const repair = repairCase(job.scenario ?? '');
   if (repair !== undefined) return runRepair(repair, release, job.output, job.mode ?? 'plan');
   const zk = new Ensemble(release, 3, 1);
@@ -153,6 +159,11 @@ const parseArguments = () =>
     .option(
       '--ordinary <count>',
       'do that for seeded kills, pauses, partitions and reboots',
+      integerParser({ min: 1 }),
+    )
+    .option(
+      '--lives <count>',
+      'run muster recover on seeded lives: resizing, upgrades and restarts, and then an outage',
       integerParser({ min: 1 }),
     )
     .option('--bench', 'time muster recover, doctor and restart against the same work by hand')
@@ -205,7 +216,7 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
   const work = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const isDone = await spawnJob(next);
-      const { outcome, detail }: { outcome: RepairResult['outcome'] | 'saved' | 'FAILED'; detail: string } =
+      const { outcome, detail }: { outcome: string; detail: string } =
         isDone && repairs.length > 0
           ? JSON.parse(readFileSync(join(output, next.scenario ?? '', 'result.json'), 'utf8'))
           : { outcome: isDone ? 'saved' : 'FAILED', detail: '' };

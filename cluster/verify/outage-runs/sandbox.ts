@@ -23,7 +23,8 @@ export const namespaces = [
 ];
 
 export const clientHost = 50;
-const hosts = [1, 2, 3, 4, 5, clientHost];
+export const serverHosts: readonly number[] = [1, 2, 3, 4, 5, 6, 7];
+const hosts = [...serverHosts, clientHost];
 
 export const hostName = (host: number): string => (host === clientHost ? 'app-1' : `zk-${host}`);
 export const address = (host: number): string => `10.0.0.${host}`;

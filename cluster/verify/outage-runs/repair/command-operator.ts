@@ -17,10 +17,11 @@ const strangerHost = 5;
 const stepEntry = /"event":"step","phase":"(\w+)".*/g;
 const sshFolder = '/srv/ssh';
 const incidents = join(workFolder, 'home/incidents');
-const printed = z.object({
+export const printedEnding = z.object({
   outcome: z.string(),
   messages: z.array(z.string()),
   summary: z.array(z.string()),
+  phases: z.array(z.unknown()),
   confirm: z.string().nullable(),
   choices: repairPlan.shape.choices,
 });
@@ -143,7 +144,7 @@ export class CommandOperator {
         confirmed.length === 0 ? command : `${command} --confirm ${confirmed}`,
       );
       if (code === null) continue;
-      const result = printed.safeParse(JSON.parse(stdout || 'null'));
+      const result = printedEnding.safeParse(JSON.parse(stdout || 'null'));
       if (!result.success) return { kind: 'stuck', reason: `Exit code ${code}: ${stdout}` };
       const { outcome, messages, summary, confirm, choices } = result.data;
       const reason = [...(outcome === 'blocked' ? summary : []), ...messages].join(' ');

@@ -115,14 +115,19 @@ SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(
     return names.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)).map((name) => join(folder, name));
   }
 
-  #processes(id: number): number[] {
+  processes(id: number): number[] {
     return (shell(`pgrep -u ${userId(id)} -x java || :`).match(/\d+/g) ?? []).map(Number);
+  }
+
+  /** Returns a second after the start, when each server may still fail. */
+  async launch(...ids: number[]): Promise<void> {
+    await Promise.all(ids.map((id) => runOn(id, 'bin/zkServer.sh start')));
   }
 
   /** Returns once each server has exited or answers, and a running majority has had time to elect a leader. */
   async start(...ids: number[]): Promise<void> {
-    await Promise.all(ids.map((id) => runOn(id, 'bin/zkServer.sh start')));
-    const isRunning = (id: number) => this.#processes(id).length > 0;
+    await this.launch(...ids);
+    const isRunning = (id: number) => this.processes(id).length > 0;
     // A server answers while it loads its data, and can still fail.
     const hasLoaded = (id: number) =>
       /New election|FOLLOWING|LEADING|OBSERVING|Severe unrecoverable/.test(this.log(id));
@@ -148,8 +153,8 @@ SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(
 
   /** As in a power failure: no server outlives another for long enough to hold an election. */
   async kill(...ids: number[]): Promise<void> {
-    shell(`kill -9 ${ids.flatMap((id) => this.#processes(id)).join(' ')} 2>/dev/null || :`);
-    await until('the servers to end', () => ids.every((id) => this.#processes(id).length === 0));
+    shell(`kill -9 ${ids.flatMap((id) => this.processes(id)).join(' ')} 2>/dev/null || :`);
+    await until('the servers to end', () => ids.every((id) => this.processes(id).length === 0));
   }
 
   log(id: number): string {

@@ -24,7 +24,7 @@ function isolate({ zk }: Hosts, id: number): void {
 }
 
 /** Keeps three snapshots and their logs, as `autopurge` does. */
-function purge(hosts: Hosts, id: number): void {
+export function purge(hosts: Hosts, id: number): void {
   const zxidOf = (path = '.0') => Number(`0x${path.split('.').at(-1)}`);
   const snapshots = hosts.files(id, 'snapshot');
   const logs = hosts.files(id, 'log').filter((path) => zxidOf(path) <= zxidOf(snapshots.at(-3)));

@@ -37,7 +37,7 @@ async function recoverable(hosts: Hosts): Promise<Held> {
 }
 
 /** Compares every serving server with `held`. With null, it looks only for values that no client wrote. */
-async function readBack(hosts: Hosts, held: Held | null): Promise<RepairResult | null> {
+export async function readBack(hosts: Hosts, held: Held | null): Promise<RepairResult | null> {
   const acknowledged = new Set([...hosts.acknowledged.values()].flat());
   const isUnknown = (value: string) => hosts.attempted.has(value) && !acknowledged.has(value);
   for (const id of await hosts.serving()) {
