@@ -75,7 +75,7 @@ export type PlanStep = z.infer<typeof planStep>;
 
 /** One way to deal with committed writes that the serving quorum lacks. `restore` stops the quorum. */
 const planChoice = z.object({
-  kind: z.enum(['import', 'discard', 'restore']),
+  kind: z.enum(['import', 'discard', 'restore', 'newestList', 'otherList']),
   id: z.string(),
   text: displayText,
 });

@@ -36,6 +36,7 @@ import { jobs } from './messages/jobs.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
+import { membershipPlan } from './messages/membership-plan.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { nextStart } from './messages/next-start.zh.ts';
 import { plan, planCheck } from './messages/plan.zh.ts';
@@ -59,6 +60,7 @@ import { supervisor } from './messages/supervisor.zh.ts';
 import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
 import { timeline } from './messages/timeline.zh.ts';
+import { verdict } from './messages/verdict.zh.ts';
 import { wal } from './messages/wal.zh.ts';
 import { workload } from './messages/workload.zh.ts';
 import { znodes } from './messages/znodes.zh.ts';
@@ -116,6 +118,8 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   incidentAction,
   incidentConsole,
   restart,
+  membershipPlan,
+  verdict,
   security,
   nextStart,
   recovery,

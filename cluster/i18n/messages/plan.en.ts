@@ -123,8 +123,6 @@ export const planMessages = defineMessages('plan', {
     'If this is a new installation that has never held data, there is nothing to lose: correct the cause and start the servers.',
   omitted:
     'Keep {servers} stopped. Before such a server returns, collect it with the others and diagnose again.',
-  listRestored:
-    'All servers get one server list. If a change of membership was in progress, repeat it afterwards, one voter at a time.',
   keepEvidence: 'Keep the evidence until the data is verified: it is your copy of the stopped servers’ data.',
   unknownDeployment:
     'The evidence does not show how the servers are started. `--deployment` and `--supervisor` give the commands for a known way, including Docker and Kubernetes.',

@@ -100,8 +100,6 @@ export const plan: Translation<typeof planMessages> = {
   restartInTurn: '更改设置后请重启服务器；在集群中应逐台重启，领导者最后。',
   newInstallation: '如果这是从未保存过数据的全新安装，则不会丢失任何内容：消除原因后启动服务器即可。',
   omitted: '请保持{servers}处于停止状态。在这样的服务器恢复之前，请将它与其他服务器一起收集并重新诊断。',
-  listRestored:
-    '所有服务器将使用同一份服务器列表。如果此前正在变更成员，请在修复后重新进行，每次只变更一个投票者。',
   keepEvidence: '数据验证完成之前请保留证据：它就是已停止服务器的数据副本。',
   unknownDeployment:
     '证据无法表明服务器的启动方式。`--deployment` 和 `--supervisor` 可给出已知方式（包括 Docker 和 Kubernetes）对应的命令。',

@@ -20,6 +20,8 @@ const choiceLabels = {
   import: 'incident.choice.import',
   discard: 'incident.choice.discard',
   restore: 'incident.choice.restore',
+  newestList: 'incident.choice.newestList',
+  otherList: 'incident.choice.otherList',
 } as const;
 
 export function LossPanel({ incident, plan: { loss, confirm: first, choices = [] } }: DecisionProps) {
@@ -36,7 +38,7 @@ export function LossPanel({ incident, plan: { loss, confirm: first, choices = []
         {confirm !== null && choice !== undefined && (
           <>
             <Segmented
-              label={t('incident.missingWrites')}
+              label={t(choices[0]?.kind === 'newestList' ? 'incident.serverList' : 'incident.missingWrites')}
               value={choice.kind}
               choices={choices.map((it) => ({ value: it.kind, label: t(choiceLabels[it.kind]) }))}
               onChoose={setKind}

@@ -6,7 +6,7 @@ import { Adler32, type RunningChecksum } from '../../../base/adler32.ts';
 import { ByteReader, int64At, MalformedInput } from '../../../base/bytes.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { restoreZnodeBytesMax } from '../../../base/limits.ts';
-import { isValidPath, rootPath } from '../../../base/path.ts';
+import { configPath, isValidPath, rootPath } from '../../../base/path.ts';
 import { decodeUtf8 } from '../../../base/utf8.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { storeMessages } from '../../../i18n/messages/store.en.ts';
@@ -41,6 +41,13 @@ const digestBytes = 8 + 4 + 8;
 const trailerSizes = [0, digestBytes + sealBytes, 8 + sealBytes, digestBytes + sealBytes + 8 + sealBytes];
 
 /** Znode data is a view that is valid only during the call. */
+/**
+ * Each server writes the list that it knows into `/zookeeper/config` when it synchronizes, with the list's version as
+ * `mzxid` and its own clock as `mtime`. Two servers thus have different times for one zxid, which their data may lack.
+ */
+const isConfigPath = (bytes: Uint8Array, start: number, length: number) =>
+  length === configPath.length && decodeUtf8(bytes.subarray(start, start + length)) === configPath;
+
 export interface SnapshotVisitor {
   znode(znode: ZnodeRecord<readonly Acl[]>): void;
   /** The owner is passed in `session` and is not set in the record. */
@@ -207,7 +214,8 @@ export class SnapshotFileReader {
       } else {
         visitor.value(length);
         visitor.stamp(int64At(view, statAt), int64At(view, statAt + 16));
-        visitor.stamp(int64At(view, statAt + 8), int64At(view, statAt + 24));
+        if (!isConfigPath(bytes, start + 4, pathBytes))
+          visitor.stamp(int64At(view, statAt + 8), int64At(view, statAt + 24));
         visitor.stamp(int64At(view, statAt + statBytes - 8), null);
       }
       start = statAt + statBytes;

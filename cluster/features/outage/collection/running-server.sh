@@ -23,11 +23,21 @@ find_server_ids() {
   have sha256sum || process_key=
 }
 
+# For each new version of its list, ZooKeeper writes a dynamic file and then rewrites zoo.cfg. No restart is pending.
+is_rewritten_by_server() {
+  case $dynamic in *.dynamic.[0-9a-f]*) ;; *) return 1 ;; esac
+  config_time=$(stat -Lc %Y "$config") && dynamic_time=$(stat -Lc %Y "$dynamic") || return 1
+  is_edited "$dynamic" && [ "$config_time" -ge "$dynamic_time" ] && [ "$config_time" -le $((dynamic_time + 1)) ]
+}
+
 print_changed_files() {
   edited='' untested='' unusable='' unread_inputs='' fingerprints='' is_config_changed='' judged=$config$newline$dynamic
   judged=$judged$newline$(data_folder "$(property jdk.net.hosts.file)")
   for file in "$start_config" "$dynamic"; do
-    if [ -n "$file" ] && has_changed "$file"; then add_edited "$file" && is_config_changed=yes; fi
+    if [ -n "$file" ] && has_changed "$file"; then
+      is_config_changed=yes
+      is_rewritten_by_server || add_edited "$file"
+    fi
   done
   # This text is what a replaced mount will show.
   if [ -n "$config_text" ]; then add_edited "$config" && is_config_changed=yes; fi

@@ -399,6 +399,12 @@ export function serverLinesOf(tree: Tree): readonly string[] {
   return decodeUtf8(tree.get(configPath)?.data ?? null).match(/^server\.\d+=.*$/gm) ?? [];
 }
 
+/** The version of that list, which is 0 without dynamic reconfiguration. */
+export function listVersionIn(tree: Tree): number {
+  const version = /^version=([\da-f]+)$/m.exec(decodeUtf8(tree.get(configPath)?.data ?? null))?.[1];
+  return Number.parseInt(version ?? '0', 16);
+}
+
 /** Two copies of one server count once. Without a configuration in the tree, every copy counts as a voter. */
 export function votersOf({ copies }: Scan, tree: Tree): { isMajority(some: readonly Copy[]): boolean } {
   const lines = serverLinesOf(tree);

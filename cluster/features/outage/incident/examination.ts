@@ -35,7 +35,7 @@ export const diagnosisFile = (folder: string, collection: string): string =>
 
 /** `given` takes precedence over the saved choices. */
 export function decisionsOf(incident: Incident, given: Choices): Choices {
-  const { confirmed, givenUp, appliedSurvivor, choices } = incident.state;
+  const { confirmed, givenUp, appliedSurvivor, approvedRoles, choices } = incident.state;
   const survivor = given.survivor ?? choices.survivor;
   return {
     deployment: choices.deployment,
@@ -45,6 +45,7 @@ export function decisionsOf(incident: Incident, given: Choices): Choices {
     ...given,
     givenUp,
     ownRepairId: repairIdOf(incident.folder),
+    approvedRoles,
     without: given.without ?? choices.without,
     confirm: [...confirmed, ...(given.confirm ?? [])],
     survivor: survivor === appliedSurvivor ? undefined : survivor,

@@ -52,6 +52,12 @@ const incidentState = baseline.extend({
   previous: z.string().optional(),
   /** A choice of history that has been carried out. Its letter means another history afterwards. */
   appliedSurvivor: z.string().nullable().default(null),
+  /** The ids and roles of the servers when the first step of a repair was begun. */
+  approvedRoles: z.string().optional(),
+  /** The keys of the decisions so far, before and after a repair was completed for them. */
+  decisions: z.object({ open: texts, completed: texts }).default({ open: [], completed: [] }),
+  /** The names of the servers on which Muster has added each temporary setting. */
+  temporarySettings: z.record(z.string(), texts).default({}),
   /** What a person was last asked to do. The next run assumes that it is done. */
   requested: texts,
   /** A person was asked for the login that an import needs. The next run continues with or without it. */

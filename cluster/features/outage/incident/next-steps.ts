@@ -24,19 +24,14 @@ function describeDelay(server: Participant, servers: readonly Participant[]): re
   return isSlow(ackMs, fsyncMs) ? [messages.slowQuorum({ ms: ackMs, fsyncMs })] : [];
 }
 
-export function stepsWithoutFault({ diagnosis, context, ensemble }: Examination): readonly DisplayText[] {
-  const { servers } = ensemble;
-  const obstacles = diagnosis.risks.filter(({ risk }) => risk === 'unsafeRestart');
+export function stepsWithoutFault({ context, ensemble: { servers } }: Examination): readonly DisplayText[] {
   const findings = context.members.flatMap((member) => {
-    const texts = [
-      ...obstacles.flatMap((it) => (it.member === member.id ? it.what : [])),
-      ...servers
-        .filter(({ id }) => id === member.id)
-        .flatMap((it) => [...pendingChanges(it), ...describeDelay(it, servers)]),
-    ];
+    const texts = servers
+      .filter(({ id }) => id === member.id)
+      .flatMap((it) => [...pendingChanges(it), ...describeDelay(it, servers)]);
     const heading = planMessages.onServer({ server: memberName(member) });
     return texts.length === 0 ? [] : concatText`${heading}: ${joinText(texts, ' ')}`;
   });
-  const needsRestart = obstacles.length === 0 && servers.some((it) => pendingChanges(it).length > 0);
+  const needsRestart = servers.some((it) => pendingChanges(it).length > 0);
   return [...findings, ...(needsRestart ? [messages.restartToApply] : []), messages.lookElsewhere];
 }

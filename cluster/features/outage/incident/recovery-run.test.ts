@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { ok } from '../../../base/result.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
+import { type Obstacles, obstaclesOfKind } from '../diagnosis/next-start/obstacle.ts';
 import { sampleDiagnosis } from '../diagnosis/report/testing/sample-diagnosis.ts';
 import { examineCollections } from '../diagnosis/worker/diagnose.ts';
 import { act } from '../repair-plan/actions.ts';
@@ -20,6 +21,7 @@ import {
 import { SimulatedHosts } from '../runner/testing/simulated-hosts.ts';
 import { skipDelays } from '../runner/testing/simulated-run.ts';
 import { DeferredInterruption } from './deferred-interruption.ts';
+import { decisionsOf } from './examination.ts';
 import { Incident } from './incident-folder.ts';
 import { type RecoveryEnvironment, type RecoveryOperator, RecoveryRun } from './recovery-run.ts';
 
@@ -97,6 +99,7 @@ function outage(sketches: readonly Sketch[], refused?: RegExp) {
       choices: {},
       collect: async () => [],
       testCommit: async () => ({ kind: 'committed' }),
+      judgeStarts: async () => [],
       examineCollections,
       runMuster: () => Promise.reject(new Error('These repairs need no local command')),
       ...rest,
@@ -288,20 +291,87 @@ it.each([
 );
 
 it('names the next steps if the servers need no repair, and only then', async () => {
-  const { run, examining } = outage([...quorum, follower]);
-  const risks = [
-    { risk: 'unsafeRestart', member: 3, what: 'Correct its myid.', evidence: [] },
-    { risk: 'heap', member: 2, what: 'Its heap is small.', evidence: [] },
-  ];
-  const { summary, text } = await run(
-    {},
-    examining(({ diagnosis }) => ({ diagnosis: { ...diagnosis, risks } })),
-  );
-  expect(summary).toBe('verified');
-  expect(text).toMatch(
-    /was committed\. On server 3 \(zk-3\): Correct its myid\. If clients still have a problem/,
-  );
+  expect(await outage([...quorum, follower]).run()).toEqual({
+    summary: 'verified',
+    text: expect.stringMatching(
+      /was committed\. Every server would start again\. If clients still have a problem/,
+    ),
+  });
   expect((await outage(oneDamaged).run()).text).not.toContain('If clients still');
+});
+
+describe.each([
+  ['without a repair', [...quorum, follower]],
+  ['after a repair', oneDamaged],
+])('%s', (_, sketches) => {
+  const { unsafe, unknown } = obstaclesOfKind('configuration');
+  const starting = (obstacles: Obstacles) => ({
+    judgeStarts: async () => ['zk-1', 'zk-2'].map((name) => ({ name, obstacles })),
+  });
+
+  it('is not verified while a server would not start again', async () => {
+    const { run, incident } = outage(sketches);
+    const { summary, text } = await run({}, starting(unsafe('Write its myid.')));
+    expect(text).toMatch(/^In service, but not safe to restart\. On zk-1, zk-2: Write its myid\./);
+    expect([summary.split(' ')[0], text.includes('Verified'), incident.state.isClosed]).toEqual([
+      'waiting',
+      false,
+      false,
+    ]);
+    expect((await run()).summary).toMatch(/^verified/);
+  });
+
+  it('names a start that cannot be judged', async () => {
+    const { summary, text } = await outage(sketches).run({}, starting(unknown('No access.')));
+    expect(summary).toMatch(/^verified/);
+    expect(text).toMatch(/could not judge the next start of zk-1, zk-2\. No access\./);
+    expect(text).not.toContain('would start again');
+  });
+});
+
+it('stops if a completed repair leads to the same decision, also in the next command', async () => {
+  const { run, examining } = outage([...quorum, { ...follower, isIntact: false }]);
+  const members = sketchMembers([...quorum, { ...follower, isIntact: false }]);
+  const repair = await chooseRepair(sampleSituation(members));
+  const unchanged = examining(({ context }) => ({ context: { ...context, members }, repair }));
+  const stopped = {
+    summary: 'failed stop3 mv3 start3',
+    text: expect.stringContaining('the same decision again'),
+  };
+  expect([await run({}, unchanged), await run({}, unchanged)]).toEqual([stopped, stopped]);
+});
+
+it('starts a server again in the next command, because that stops nothing', async () => {
+  const { run, servers } = outage([...quorum, { zxid: 9 }]);
+  const notSafe = {
+    judgeStarts: async () => [{ name: 'zk-1', obstacles: obstaclesOfKind('host').unsafe('Full.') }],
+  };
+  expect((await run({}, notSafe)).summary).toBe('waiting start3');
+  servers.running.delete(3);
+  expect((await run()).summary).toBe('verified start3 start3');
+});
+
+it('shows each edited setting with both values, and names a temporary one in the result', async () => {
+  const edit = { name: 'snapshot.trust.empty', before: undefined, after: 'true', isTemporary: true } as const;
+  const advice = [{ text: 'Trust it.', command: 'edit', user: 'root', runOn: 'server', edit }] as const;
+  const faults = [sampleFault({ affects: 'server', advice })];
+  const { run } = outage([...quorum, { zxid: 9, faults, myid: 'wrong', storedId: 7 }]);
+  const shown: unknown[] = [];
+  const { text } = await run({ show: ({ summary }) => shown.push(...summary) });
+  expect(shown.join(' ')).toMatch(
+    /`snapshot.trust.empty` changes from no value to `true`.*`myid` changes from `7` to `3`/,
+  );
+  expect(text).toMatch(/^Verified.*added `snapshot.trust.empty=true` on zk-3\. Remove it/);
+});
+
+it('records the members with which a repair begins, for the verification', async () => {
+  const { run, incident, examining } = outage(oneDamaged);
+  const serverList = { id: 'list-a', roles: '1, 2, 3', lines: [] };
+  await run(
+    {},
+    examining(({ context }) => ({ context: { ...context, serverList } })),
+  );
+  expect(decisionsOf(incident, {}).approvedRoles).toBe('1, 2, 3');
 });
 
 it('is not verified while a server fails the verification, or while advice remains', async () => {

@@ -10,14 +10,18 @@ import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../i1
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { restartMessages } from '../../../i18n/messages/restart.en.ts';
+import { verdictMessages } from '../../../i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
+import { judgeEndState, type ServerStart } from '../diagnosis/next-start/end-state.ts';
 import type { Host } from '../hosts/host.ts';
 import { valuesOf } from '../hosts/run-collection.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
+import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
 import { memberName, memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
 import { isServing } from '../repair-plan/predicates.ts';
+import { editTexts } from '../repair-plan/setting-edits.ts';
 import type { Site } from '../repair-plan/site.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
@@ -32,9 +36,11 @@ import type { Incident } from './incident-folder.ts';
 import { stepsWithoutFault } from './next-steps.ts';
 import { ownActions, requestsOf } from './proposal.ts';
 import { removeMarkers } from './remove-markers.ts';
+import { RepeatedDecisions } from './repeated-decisions.ts';
 import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
 import { onlyRestarted, startAgain } from './start-again.ts';
+import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
 
 export interface Proposal {
   readonly diagnosis: OutageDiagnosis;
@@ -65,6 +71,8 @@ export interface RecoveryEnvironment extends RunnerEnvironment {
   /** Returns whether it has collected enough to decide on a start. */
   collectForStart?(request: Collection): Promise<boolean>;
   testCommit(host: Host, site: Site): Promise<CommitResult>;
+  /** Whether each member would start again. */
+  judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
   examine(folder: string, options: RecoveryEnvironment['choices']): Promise<Result<Examination, ApiError>>;
 }
 
@@ -93,9 +101,11 @@ export class RecoveryRun {
   /** The servers that have failed the commit test since the last collection. */
   #stalled: readonly string[] = [];
   readonly #servers = new ServerStates();
+  readonly #decisions: RepeatedDecisions;
 
   constructor(environment: RecoveryEnvironment) {
     this.#environment = environment;
+    this.#decisions = new RepeatedDecisions(environment.incident);
   }
 
   async run(): Promise<RecoveryEnd> {
@@ -105,7 +115,10 @@ export class RecoveryRun {
       result = await this.#round();
     if (signal.aborted) result = end('interrupted', messages.interrupted);
     result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
-    result = { ...result, texts: [...result.texts, ...this.#servers.describeStopped()] };
+    result = {
+      ...result,
+      texts: [...result.texts, ...this.#servers.describeStopped(), ...temporaryTexts(incident)],
+    };
     incident.record('result', result);
     incident.progress.end(result);
     if (result.outcome === 'verified') incident.update({ isClosed: true });
@@ -198,13 +211,15 @@ export class RecoveryRun {
     const commits = await this.#testCommits(context);
     if (commits === null) return this.#plan(folder);
     for (const warning of await removeMarkers(examined, this.#environment)) this.#report(warning);
+    this.#decisions.forget();
+    const endState = judgeEndState(await this.#environment.judgeStarts(examined));
     const isCompared = context.earlier !== null || context.omitted.length > 0;
     const { hasChanges } = this.#environment.incident.progress.value;
     const intact = hasChanges ? messages.intact : messages.nothingToRepair;
-    const verdict = isCompared ? verdictText(context, commits) : concatText`${intact} ${commits}`;
-    if (repair === null && !hasChanges && !isCompared)
-      return end('verified', verdict, ...stepsWithoutFault(examined));
-    return end(repair === null ? 'verified' : 'waiting', verdict, ...advice);
+    const verdict = verdictText(context, endState, { commits, ...(!isCompared && { heading: intact }) });
+    if (!endState.canRestart) return end('waiting', verdict, ...advice, messages.repeatCommand);
+    if (repair !== null) return end('waiting', verdict, ...advice);
+    return end('verified', verdict, ...(hasChanges || isCompared ? [] : stepsWithoutFault(examined)));
   }
 
   async #follow(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
@@ -222,7 +237,7 @@ export class RecoveryRun {
       name: 'verify',
       text: repair.kind === 'repair' ? messages.verify : messages.collectAgain,
     } as const;
-    const summary = briefSummary(repair, context);
+    const summary = [...briefSummary(repair, context), ...editTexts(ownActions(actions, hosts))];
     incident.record('plan', {
       decision: repair.decision,
       causes: context.faults.map(({ what }) => what),
@@ -236,6 +251,8 @@ export class RecoveryRun {
     const repeated = this.#servers.repeatedStarts(actions);
     if (repeated.length > 0 && requestsOf(actions, hosts, true).length === 0)
       return this.#giveUp(messages.restartFailed({ servers: memberNames(repeated) }), actions, context);
+    if (this.#decisions.isRepeated(repair, context))
+      return this.#giveUp(verdictMessages.repeated, [], context);
     operator.show({ diagnosis, ...outline });
     const login = requestLogin(examined, this.#environment, this.#lastFailure !== null);
     if (login.length > 0) return end('waiting', ...login);
@@ -274,11 +291,9 @@ export class RecoveryRun {
   ): Promise<RecoveryEnd | null> {
     const { incident, hosts, isDryRun } = this.#environment;
     if (context.foreign.length > 0) return end('blocked');
-    const [actions, hasSteps, missing] = [
-      allActions(repair, context),
-      phases.length > 0,
-      this.#unnamed(context),
-    ];
+    const actions = allActions(repair, context);
+    const hasSteps = phases.length > 0;
+    const missing = this.#unnamed(context);
     const refusals = uniqueTexts(hosts.flatMap(({ refusal }) => refusal ?? []));
     const needsUnnamed =
       !hasSteps ||
@@ -301,10 +316,11 @@ export class RecoveryRun {
 
   #giveUp(reason: DisplayText, actions: readonly Action[], context: PlanContext): RecoveryEnd {
     const causes = context.faults.flatMap(({ isConsequence, what }) => (isConsequence ? [] : what));
+    const failures = verificationFailures(context).length > 0 ? [verdictText(context)] : [];
     return end(
       'failed',
       reason,
-      this.#lastFailure ?? verdictText(context),
+      ...(this.#lastFailure === null ? failures : [this.#lastFailure]),
       ...causes,
       ...requestsOf(actions, this.#environment.hosts, false),
     );
@@ -327,6 +343,7 @@ export class RecoveryRun {
     const onDone = (action: Action) => {
       done.push(action);
       this.#servers.record(action);
+      recordTemporary(incident, action);
       incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
     };
     const environment = { ...this.#environment, onDone };
@@ -351,6 +368,8 @@ export class RecoveryRun {
   ): Promise<RecoveryEnd | null> {
     const { incident } = this.#environment;
     this.#previous = undefined;
+    const approvedRoles = approvedRolesAfter(incident.state.approvedRoles, context);
+    incident.update({ approvedRoles });
     const result = await this.#runPhases(phases, context);
     if (result.outcome === 'failed') {
       this.#lastFailure = result.failure;
@@ -361,9 +380,11 @@ export class RecoveryRun {
     if (result.outcome !== 'done') return result;
     incident.progress.setPhase('verify', 'running');
     incident.record('step', { phase: 'verify', text: messages.verify });
-    [this.#previous, this.#lastFailure] = [planId(repair), null];
-    if (repair.kind === 'repair')
-      incident.update({ requested: [], appliedSurvivor: context.survivor ?? incident.state.appliedSurvivor });
+    this.#previous = planId(repair);
+    this.#lastFailure = null;
+    if (repair.kind !== 'repair') return null;
+    this.#decisions.complete();
+    incident.update({ requested: [], appliedSurvivor: context.survivor ?? incident.state.appliedSurvivor });
     return null;
   }
 }

@@ -3,6 +3,7 @@ import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { Repair } from './actions.ts';
 import { type Decision, decide } from './decision-table.ts';
 import { computeFacts } from './facts.ts';
+import { beforeListEdit, type ListQuestion, listQuestion } from './list-consent.ts';
 import { irreparableLoss } from './losses.ts';
 import { memberName } from './names.ts';
 import { withoutRepair } from './procedures/gather-evidence.ts';
@@ -10,7 +11,7 @@ import { findUnsafe } from './safety.ts';
 import type { Situation } from './situation.ts';
 
 export interface ChosenRepair extends Repair {
-  readonly decision: Decision | 'unsafe';
+  readonly decision: Decision | 'unsafe' | 'confirmList';
   /** The id that a person must confirm before the repair has steps. */
   readonly confirm: string | null;
   /** The transactions that a person has given up, for this repair or an earlier one. */
@@ -19,10 +20,12 @@ export interface ChosenRepair extends Repair {
   readonly confirmed: Situation['confirmed'];
 }
 
+type Proposed = ReturnType<typeof decide> & { readonly question?: ListQuestion };
+
 export async function chooseRepair(given: Situation, propose = decide): Promise<ChosenRepair> {
   const situation = withoutDiscardedCopies(given);
   const facts = await computeFacts(situation);
-  const repair = propose(facts);
+  const { question, ...repair } = withListConsent(propose(facts), situation);
   const { loss, decision, actions } = repair;
   const ids = [
     ...given.confirmed,
@@ -42,6 +45,11 @@ export async function chooseRepair(given: Situation, propose = decide): Promise<
     const blocked = withoutRepair('blocked', situation, ...(stopsAll || choices.length > 0 ? reasons : []));
     return { ...blocked, ...decided, loss, choices, decision, confirm: loss.id };
   }
+  // A loss of data is decided first, because that decision can change the plan.
+  if (question !== undefined) {
+    const blocked = withoutRepair('blocked', situation);
+    return { ...blocked, ...decided, ...question, decision: 'confirmList', confirm: question.loss.id };
+  }
   const unsafe = findUnsafe(
     actions,
     { ...situation, confirmed: decided.confirmed },
@@ -51,6 +59,14 @@ export async function chooseRepair(given: Situation, propose = decide): Promise<
   const server = unsafe.member === undefined ? messages.eachServer : memberName(unsafe.member);
   const reason = messages.unsafe({ action: unsafe.kind, server });
   return { ...withoutRepair('blocked', situation, reason), ...decided, decision: 'unsafe', confirm: null };
+}
+
+/** Postpones an edit of a server list that the quorum does not need, or else adds the question about it. */
+function withListConsent(repair: ReturnType<typeof decide>, situation: Situation): Proposed {
+  const question = listQuestion(repair.actions, situation);
+  if (question === null) return repair;
+  const part = beforeListEdit(repair.actions, situation);
+  return part.length > 0 ? { ...repair, kind: 'evidence', actions: part } : { ...repair, question };
 }
 
 function withoutDiscardedCopies(situation: Situation): Situation {

@@ -96,6 +96,11 @@ const cases: Readonly<Record<Decision, Case>> = {
   repairInQuorum: ['repair: stop1 clear1 start1', [{ ...leader, ...unsaved }, follower, follower]],
   chooseInQuorum: ['blocked:', [leader, follower, { zxid: 5 }], twoHistories([]), [3]],
   irreparableLoss: ['blocked:', [stopped, stopped], lostInMemory],
+  changedMembership: [
+    'blocked:',
+    [leader, follower],
+    { serverList: { id: 'list-a', roles: '1, 2', lines: [] }, approvedRoles: '1, 2, 3' },
+  ],
   unlistedServer: ['blocked:', [leader, follower, { ...stopped, role: 'unlisted' }]],
   unknownStateInQuorum: ['blocked:', [leader, follower, { ...stopped, state: 'unknown' }]],
   adviceInQuorum: ['advice: advice2', [leader, { ...follower, faults: [sampleFault({ affects: 'peers' })] }]],
@@ -253,7 +258,7 @@ it.each<[...Case]>([
   ['^Verified.*It had 12.*0xa-0xc', [leader, follower], { ...lostInMemory, givenUp: [{ from: 10, to: 12 }] }],
   ['^Verified.*given up.*one more failure', [leader, follower], { omitted: sketchMembers([{}]) }],
 ])('gives the verdict %s', (...row) => {
-  expect(String(verdictText(situationOf(row)))).toMatch(new RegExp(row[0]));
+  expect(String(verdictText(situationOf(row), { canRestart: true, texts: [] }))).toMatch(new RegExp(row[0]));
 });
 
 it.each([

@@ -2,9 +2,11 @@
 
 import { assert } from '../../../base/assert.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import { membershipPlanMessages } from '../../../i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { Repair } from './actions.ts';
 import type { Facts, Quorum } from './facts.ts';
+import { membershipChange } from './list-consent.ts';
 import { discrepancyLoss, historyNotes } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { formsQuorum, isListed, isServing } from './predicates.ts';
@@ -167,6 +169,11 @@ export const decisionTable = {
     when: (quorum, facts) => keepsServing(quorum, facts) && openRepairs(facts).length > 0,
     repair: (_, facts) => askAboutRepair(facts),
   }),
+  changedMembership: inQuorum({
+    reason: 'The members are not those with which the repair began, and a verdict would accept that.',
+    when: (quorum, facts) => keepsServing(quorum, facts) && membershipChange(facts) !== null,
+    repair: (_, facts) => ({ ...blocked(facts), loss: membershipChange(facts) ?? undefined }),
+  }),
   unlistedServer: inQuorum({
     reason: 'Only a person knows whether a server outside the leader’s list should join or leave.',
     when: (quorum, facts) => keepsServing(quorum, facts) && !facts.members.every(isListed),
@@ -203,10 +210,14 @@ export const decisionTable = {
     repair: forceSnapshots,
   },
   stopQuorum: inQuorum({
-    reason: 'The quorum lacks writes or has too few intact servers, and files in use cannot be combined.',
+    reason:
+      'The quorum lacks writes, intact servers or the newest list, and files in use cannot be combined.',
     when: () => true,
-    repair: ({ survivesRepair }, facts) =>
-      stopAll(facts, survivesRepair ? messages.quorumBehind : messages.tooFewIntact),
+    repair({ survivesRepair, isObsolete }, facts) {
+      if (isObsolete)
+        return stopAll(facts, membershipPlanMessages.obsoleteQuorum({ roles: facts.serverList?.roles }));
+      return stopAll(facts, survivesRepair ? messages.quorumBehind : messages.tooFewIntact);
+    },
   }),
   stopStrays: {
     reason: 'A server that runs standalone by mistake can be stopped without interrupting the quorum.',

@@ -9,6 +9,7 @@ import {
   hasProposals,
   holds,
   includes,
+  isAheadOnlyInOldFiles,
   isComplete,
   isDiscarded,
   isDown,
@@ -141,12 +142,17 @@ function memoryFacts(situation: Situation) {
 
 const hasWrongTree = ({ faults }: Member) => faults.some(({ cause }) => cause === 'incompleteTree');
 
+/** Writes that are only in the old files of a serving member can be imported while it keeps serving. */
+const servesOtherHistory = (member: Member) =>
+  member.faults.some(({ cause }) => cause === 'quorumLacksTransactions') && !isAheadOnlyInOldFiles(member);
+
+/** A list that differs is no reason to stop a member that serves. The verdict says whether it would start again. */
 const isFaulty = (member: Member) =>
-  member.faults.some(({ affects, cause }) => affects === 'server' || cause === 'quorumLacksTransactions') ||
+  member.faults.some(({ affects }) => affects === 'server') ||
+  servesOtherHistory(member) ||
   hasWrongTree(member) ||
   member.isStalled ||
-  (!isUnknown(member) && !member.isIntact) ||
-  member.correctedList !== null;
+  (!isUnknown(member) && !member.isIntact);
 
 function quorumFacts(leader: Member, situation: Situation) {
   const { members } = situation;
@@ -184,8 +190,11 @@ function quorumFacts(leader: Member, situation: Situation) {
       situation,
     );
   const followers = targets.filter((member) => member !== leader && isServing(member));
+  // Servers 1 and 2 have missed a `reconfig`, and have elected a leader by their old list.
+  const isObsolete = !isListed(leader) || leader.otherVoters !== null;
   return {
     leader,
+    isObsolete,
     /** The running servers that cannot connect to the leader. */
     isolated,
     /** The members that are down or faulty. One whose collection has failed is left for a later plan. */
@@ -213,6 +222,7 @@ function quorumFacts(leader: Member, situation: Situation) {
     /** A majority with the correct tree keeps serving while each target is repaired. */
     survivesRepair:
       source !== undefined &&
+      !isObsolete &&
       (isFaulty(leader)
         ? formsQuorum(healthy, situation) &&
           serving.every((member) => member === leader || healthy.includes(member))

@@ -19,6 +19,8 @@ const endPrefix = 'end-';
 export const endIdOf = (zxid: number, timeMs: number): string => `${endPrefix}${shortId(zxid, timeMs)}`;
 export const isEndId = (id: string): boolean => id.startsWith(endPrefix);
 
+export const listIdOf = (roles: string): string => `list-${shortId(roles)}`;
+
 /** An id that was confirmed for one ensemble means nothing for another. */
 export const confirmationId = ({ members }: Situation, ...parts: readonly unknown[]): string =>
   shortId(...members.map(({ id, site }) => [id, site.host, site.namespace, site.dataDir]), ...parts);

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
 import { sampleSize } from '../../../../build/sample-size.ts';
-import { flaws, runModel } from './testing/model-run.ts';
+import { flaws, runMembershipModel, runModel } from './testing/model-run.ts';
 
-async function checkStates(count: number, first = Number(process.env['TEST_SEED'])): Promise<void> {
+async function checkStates(
+  count: number,
+  first = Number(process.env['TEST_SEED']),
+  run = runModel,
+): Promise<void> {
   for (let seed = first; seed < first + count; seed += 1) {
-    const { outcome, trace } = await runModel(seed);
+    const { outcome, trace } = await run(seed);
     // Nothing can be repaired if the outage has emptied every disk.
     const expected = trace.at(-1) === 'noTransactions' ? 'blocked' : 'verified';
     if (outcome !== expected) expect.fail(`TEST_SEED=${seed}: ${outcome}\n${trace.join('\n')}`);
@@ -12,6 +16,9 @@ async function checkStates(count: number, first = Number(process.env['TEST_SEED'
 }
 
 it('repairs the model without losing a write', () => checkStates(sampleSize({ quick: 400, full: 5_000 })));
+
+it('restores the last committed membership, and starts no retired server', () =>
+  checkStates(sampleSize({ quick: 200, full: 3_000 }), undefined, runMembershipModel));
 
 it('repairs 100,000 states of the model', { tags: ['exhaustive'], timeout: 1_800_000 }, () =>
   checkStates(100_000),
@@ -28,9 +35,9 @@ it('does not stop a server whose memory has gained writes since the collection',
 it('does not count on a server with discarded proposals to win an election', () =>
   checkStates(1, 384_969_678));
 
-it.each(flaws)('finds a lost write with the flaw %s', { tags: ['slow'] }, async (flaw) => {
+it.each(flaws)('finds harm with the flaw %s', { tags: ['slow'] }, async (flaw) => {
+  const run = flaw.includes('List') ? runMembershipModel : runModel;
   let outcome = '';
-  for (let seed = 0; seed < 20_000 && outcome !== 'lost'; seed += 1)
-    ({ outcome } = await runModel(seed, flaw));
+  for (let seed = 0; seed < 20_000 && outcome !== 'lost'; seed += 1) ({ outcome } = await run(seed, flaw));
   expect(outcome).toBe('lost');
 });

@@ -6,7 +6,10 @@ import { diagnosisMessages } from '../../../i18n/messages/diagnosis.en.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { Member } from './situation.ts';
 
-export function memberName({ id: member, site: { name } }: Pick<Member, 'id' | 'site'>): DisplayText {
+export function memberName({
+  id: member,
+  site: { name },
+}: Pick<Member, 'id'> & { readonly site: Pick<Member['site'], 'name'> }): DisplayText {
   if (/^server-\d+$/.test(name))
     return member === null ? messages.theServer : diagnosisMessages.serverWithId({ member });
   return member === null
@@ -16,6 +19,8 @@ export function memberName({ id: member, site: { name } }: Pick<Member, 'id' | '
 
 export const memberNames = (members: readonly Member[]): DisplayText =>
   joinText(members.map(memberName), ', ');
+
+export const lineList = (lines: readonly string[]): string => lines.map((line) => `\`${line}\``).join(', ');
 
 const listedPathsMax = 10;
 

@@ -155,7 +155,9 @@ function nextOptions(repair: ChosenRepair | null, context: PlanContext): readonl
     previous: repair && planId(repair),
     verify: pathArguments(pathsToVerify(repair, context)),
   };
-  const decided = context.confirmed.filter((id) => isEndId(id) || repair?.loss?.covers?.includes(id));
+  const decided = context.confirmed.filter(
+    (id) => isEndId(id) || id === context.serverList?.id || repair?.loss?.covers?.includes(id),
+  );
   // Whoever runs these commands also needs those of the next plan.
   return [
     '--all',

@@ -47,6 +47,13 @@ export const canLead = ({ id }: Member, { groups }: Situation): boolean =>
 export const isDiscarded = ({ data: { files } }: Member, { confirmed }: Situation): boolean =>
   files !== undefined && confirmed.includes(files.endId);
 
+/** It serves, and whatever another copy lacks of it is in files that it no longer loads. */
+export function isAheadOnlyInOldFiles(member: Member): boolean {
+  const { files } = member.data;
+  if (files === undefined || !isServing(member)) return false;
+  return [...files.lacks.keys()].some((other) => other.lacks.get(files)?.isInOldFiles);
+}
+
 /** These need a plan even if no rule of the diagnosis applies. */
 export const hasFaultWithoutCause = (situation: Situation): boolean =>
   situation.foreign.length > 0 ||

@@ -120,8 +120,9 @@ class Simulation {
         return canChange && member.isIntact;
       case 'moveFiles':
         return canChange;
-      case 'writeMyid':
       case 'writeServerList':
+        return process === 'disabled' && this.#isListConfirmed();
+      case 'writeMyid':
       case 'swapFolders':
         return process === 'disabled';
       case 'clear':
@@ -139,6 +140,7 @@ class Simulation {
         return this.#hasQuorum && (this.#done.has('export') || this.#done.has('recover'));
       case 'start':
         server.process = 'running';
+        if (member.role === 'unlisted' || this.#formsOtherQuorum()) return false;
         return !hasNewPaths && (this.#hasQuorum ? this.#canJoin(server) : this.#canElect());
       case 'wait':
         server.process = 'serving';
@@ -158,6 +160,19 @@ class Simulation {
   #isExportedForImport = () => this.#hasQuorum && this.#hasImport && this.#done.has('export');
   #isGivenUp = ({ data }: Member) =>
     this.#hasQuorum && this.#situation.confirmed.some((id) => id === data.files?.endId);
+
+  #isListConfirmed = () => this.#situation.confirmed.some((id) => id === this.#situation.serverList?.id);
+
+  /** Running servers with an outdated list could elect a leader by that list, unless a server in it corrects them. */
+  #formsOtherQuorum(): boolean {
+    const running = this.#servers.filter(hasProcess);
+    const votersOf = ({ member, done }: Server) => (done.has('writeServerList') ? null : member.otherVoters);
+    return running.some((server) => {
+      const voters = votersOf(server) ?? [];
+      const reached = running.filter(({ member }) => voters.includes(member.id ?? -1));
+      return 2 * reached.length > voters.length && reached.every((it) => votersOf(it) !== null);
+    });
+  }
 
   #isQuorum(servers: readonly Server[]): boolean {
     const { groups, majority } = this.#situation;

@@ -21,6 +21,8 @@ export interface Difference {
   readonly isDiverged: boolean;
   /** The transactions of the other copy that may be uncommitted, and that a later leader lacks. */
   readonly proposals?: IndexRange;
+  /** The other server has since joined the history of this one, and has them only in files that it no longer loads. */
+  readonly isInOldFiles?: boolean;
 }
 
 /** Identifies the content of `dataDir` and `dataLogDir`, so that a step can notice a change. */
@@ -70,9 +72,19 @@ export type MemberData =
   | { readonly kind: 'known' | 'empty'; readonly files: DataFiles }
   | { readonly kind: 'unknown'; readonly files?: undefined; readonly reasons: readonly DisplayText[] };
 
+export interface SettingEdit {
+  readonly name: string;
+  readonly before: string | undefined;
+  readonly after: string;
+  /** It is needed only for one start, and is harmful afterwards. */
+  readonly isTemporary?: true;
+}
+
 /** A step that neither starts a server nor changes its data. */
 export interface AdviceStep extends Pick<PlanStep, 'text' | 'command' | 'runOn'> {
   readonly user?: string | undefined;
+  /** The setting that its command changes. */
+  readonly edit?: SettingEdit | undefined;
   /** It asks for a restart, so it is left out if the plan has one. */
   readonly isRestart?: boolean | undefined;
   /** It concerns all servers and not only the one with the fault. */
@@ -96,7 +108,7 @@ export interface Member {
   /** The id that it should have. Null for a standalone server, or if the evidence does not show it. */
   readonly id: number | null;
   readonly site: Site;
-  /** `unlisted`: it is not in the server list that the plan restores. */
+  /** `unlisted`: the newest server list omits it, so it is never started. */
   readonly role: 'voter' | 'observer' | 'unlisted';
   /** Only a response shows that a server is `serving`. One whose state is `unknown` may be. */
   readonly state: 'serving' | 'running' | 'stopped' | 'unknown';
@@ -136,7 +148,9 @@ export interface Member {
   /** `generated`: the file is absent or was not seen, and the plan need not write it. */
   readonly myid: 'correct' | 'wrong' | 'generated';
   readonly storedId?: number | null | undefined;
-  /** The server lines that it should have, if its own list has other members or roles. */
+  /** The voters by which it counts a majority, if they are not those of the newest list. */
+  readonly otherVoters: readonly number[] | null;
+  /** The server lines that it needs before its next start. */
   readonly correctedList: {
     readonly lines: readonly string[];
     readonly oldLines?: readonly string[];
@@ -213,12 +227,28 @@ export interface Decisions {
   readonly confirmed: readonly string[];
   /** The transactions whose loss was accepted for an earlier plan. */
   readonly givenUp: readonly IndexRange[];
+  /** The `roles` of the server list with which the repair began. */
+  readonly approvedRoles?: string | undefined;
+}
+
+export interface NamedList {
+  /** A person confirms the list with this id. */
+  readonly id: string;
+  /** Such as "1, 2, 3, 4 (observer)". */
+  readonly roles: string;
+  readonly lines: readonly string[];
 }
 
 export interface Situation extends Decisions {
   /** Without those that the operator has given up. */
   readonly members: readonly Member[];
   readonly omitted: readonly Member[];
+  /** The sources that the newest list omits, and that have no write of their own. No plan concerns them. */
+  readonly retired: readonly { readonly id: number | null; readonly name: string }[];
+  /** The list of the newest data. Null for a standalone server, or if it is unknown. */
+  readonly serverList: NamedList | null;
+  /** Another list that may be the right one, until a person has chosen. */
+  readonly rivalList: NamedList | null;
   readonly topology: 'standalone' | 'ensemble' | 'hierarchical' | 'unknown';
   /** The groups of a hierarchical quorum. Each maps a server id to its weight. */
   readonly groups: readonly ReadonlyMap<number, number>[];

@@ -6,7 +6,7 @@ import type { ChosenRepair } from './choose-repair.ts';
 import { memberName, memberNames } from './names.ts';
 import { isServing, missingFrom, reachedZxid, wasCopiedLater } from './predicates.ts';
 import type { Member, Situation } from './situation.ts';
-import { savedProposals } from './verification.ts';
+import { retiredTexts, savedProposals } from './verification.ts';
 
 const copiesOf = ({ members }: Situation) =>
   members.flatMap((member) => (member.data.files ? [{ member, files: member.data.files }] : []));
@@ -78,7 +78,7 @@ export function summarize(
   situation: Situation,
   hasServed: boolean,
 ): readonly DisplayText[] {
-  const { kind, reasons, actions, loss, confirm } = repair;
+  const { kind, reasons, loss, confirm } = repair;
   const { members, omitted, faults } = situation;
   if (situation.foreign.length > 0) return reasons;
   const waiting = waitingMembers(repair, situation);
@@ -90,7 +90,6 @@ export function summarize(
   const notes: readonly (readonly [unknown, DisplayText])[] = [
     [isNew, messages.newInstallation],
     [omitted.length, messages.omitted({ servers: memberNames(omitted) })],
-    [actions.some((it) => it.kind === 'writeServerList'), messages.listRestored],
     [kind === 'repair' && members.some(({ isCopied }) => isCopied), messages.keepEvidence],
     [
       members.some(({ site }) => site.supervisor === 'manual' && site.deploymentName !== 'windows'),
@@ -108,6 +107,7 @@ export function summarize(
     ...(confirm === null ? [] : ways),
     ...(repair.decision === 'chooseHistory' ? [...reasons, ...data] : [...data, ...reasons]),
     ...proposalNotes(repair, situation),
+    ...retiredTexts(situation),
     ...notes.flatMap(([isShown, text]) => (isShown ? [text] : [])),
   ];
 }
@@ -124,6 +124,7 @@ export function briefSummary(repair: ChosenRepair, situation: Situation): readon
     ...dataTexts(repair, situation).slice(0, 1),
     ...reasons,
     ...proposalNotes(repair, situation),
+    ...retiredTexts(situation),
   ];
 }
 

@@ -9,6 +9,7 @@ import {
 } from './testing/sample-situation.ts';
 import { verdictText } from './verification.ts';
 
+const canRestart = { canRestart: true, texts: [] };
 const follower = { zxid: 9, state: 'serving' } as const;
 const leader = { ...follower, isLeader: true };
 const missing = { kind: 'znodes', zxid: 5, what: 'Znodes are missing.' } as const;
@@ -51,7 +52,7 @@ it.each<[readonly Sketch[], RegExp, Partial<Situation>?]>([
   [[leader, { ...follower, zxid: 12 }], /^Not.*same transactions/],
   [[{ ...leader, zxid: 8, isIntact: false }, follower], /^Not(?!.*zk-2)/],
 ])('gives %j the verdict %s', (sketches, verdict, rest) => {
-  expect(String(verdictText(sampleSituation(sketchMembers(sketches), rest)))).toMatch(verdict);
+  expect(String(verdictText(sampleSituation(sketchMembers(sketches), rest), canRestart))).toMatch(verdict);
 });
 
 it('requires of a follower every earlier transaction that the leader has, and no proposal of its own', () => {
@@ -69,7 +70,7 @@ it('requires of a follower every earlier transaction that the leader has, and no
   const proposed = { ...none, proposals: { from: 10, to: 11 } };
   const verdictIf = (files: DataFiles, ...lacks: Parameters<DataFiles['lacks']['set']>) => {
     files.lacks.set(...lacks);
-    return String(verdictText(situation));
+    return String(verdictText(situation, canRestart));
   };
   expect(verdictIf(own, earlier, proposed)).toMatch(/^Verified.*0xa-0xb/);
   expect(verdictIf(own, earlier, { ...none, transactions: 1, writes: 1 })).toMatch(/^Not/);

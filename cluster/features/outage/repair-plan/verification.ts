@@ -1,10 +1,13 @@
 /** Decides whether one quorum of all servers serves, and has on disk, everything that was known before the repair. */
 
 import { mergeRanges } from '../../../api/log-ranges.ts';
+import { assert } from '../../../base/assert.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { hex } from '../../../base/ids.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { membershipPlanMessages } from '../../../i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
+import { membershipChange } from './list-consent.ts';
 import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
@@ -22,6 +25,7 @@ export function verificationFailures(situation: Situation): readonly DisplayText
     ...differenceTexts(members, { losesSecurity: true }),
     ...openDiscrepancies(situation).map(({ what }) => what),
     ...openRepairs(situation).map(describeRepair),
+    ...(membershipChange(situation)?.texts ?? []),
   ];
   if (situation.foreign.length > 0) return situation.foreign;
   if (topology === 'unknown') return [messages.needsList];
@@ -89,20 +93,43 @@ export function savedProposals(copies: readonly DataFiles[], { members }: Situat
   );
 }
 
-/** `commits` says whether the ensemble commits, which no file shows. */
+export function retiredTexts({ retired, members }: Situation): readonly DisplayText[] {
+  const names = [
+    ...retired.map(({ id, name }) => memberName({ id, site: { name } })),
+    ...members.filter((member) => !isListed(member) && isServing(member)).map(memberName),
+  ];
+  return names.length === 0
+    ? []
+    : [membershipPlanMessages.retired({ count: names.length, servers: joinText(names, ', ') })];
+}
+
+export interface EndState {
+  /** False if some server would not start again. The state is then not verified. */
+  readonly canRestart: boolean;
+  /** Why not and the fix, or else the starts that could not be judged. */
+  readonly texts: readonly DisplayText[];
+}
+
+/**
+ * No file shows whether the ensemble commits. Without `endState`, the servers' next starts were not judged, so the
+ * data must have failed the verification. `heading` replaces the sentence that says what was compared.
+ */
 export function verdictText(
   situation: Situation,
-  commits: DisplayText = messages.commitNotInFiles,
+  endState?: EndState,
+  { commits = messages.commitNotInFiles, heading }: Partial<Record<'commits' | 'heading', DisplayText>> = {},
 ): DisplayText {
   const { members, omitted, majority, earlier, confirmed } = situation;
   const failures = verificationFailures(situation);
   if (failures.length > 0) return joinText([messages.notVerified, ...failures], ' ');
+  assert(endState !== undefined, 'a verdict on verified data includes the next starts');
   const exceptions = givenUpTexts(situation);
+  const verified = exceptions.length === 0 ? (heading ?? messages.verified) : messages.verifiedExcept;
   const isFragile = omitted.length > 0 && members.filter(isVoter).length === majority;
   const copies = earlier?.copies ?? [];
   return joinText(
     [
-      exceptions.length === 0 ? messages.verified : messages.verifiedExcept,
+      ...(endState.canRestart ? [verified] : endState.texts),
       ...exceptions,
       ...(isFragile ? [messages.noSpareVoter] : []),
       ...copies.flatMap((it) =>
@@ -111,6 +138,8 @@ export function verdictText(
       ...savedProposals(copies, situation),
       ...refusedClientsTexts(situation),
       commits,
+      ...(endState.canRestart ? endState.texts : []),
+      ...retiredTexts(situation),
       ...differenceTexts(members, { losesSecurity: false }),
     ],
     ' ',

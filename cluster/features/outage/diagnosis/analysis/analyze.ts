@@ -24,12 +24,14 @@ import { containerRisks } from '../containers/check-containers.ts';
 import { withVariables } from '../containers/name-variables.ts';
 import { declaredServers } from '../containers/translate.ts';
 import { type Evidence, evidenceLimits } from '../input/evidence.ts';
-import { restartRisks } from '../next-start/verdicts.ts';
+import { judgeEndState } from '../next-start/end-state.ts';
+import { restartRisks, startsInFiles } from '../next-start/verdicts.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
 import { deviatingServers } from '../rules/deductions.ts';
 import { findRisks } from '../rules/risks.ts';
 import { rules } from '../rules/rules.ts';
 import { assembleEnsemble, type Ensemble, type Participant } from '../servers/ensemble.ts';
+import { findCurrentEnsemble } from '../servers/membership.ts';
 import { dataOf, hasStopped, hostNameOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
 import { type PlanOptions, planContext } from '../situation/plan-context.ts';
 import { summarizeActivity } from './activity.ts';
@@ -52,21 +54,22 @@ export interface Examination {
 }
 
 export async function analyze(evidence: Evidence, options: PlanOptions): Promise<Examination> {
-  const ensemble = assembleEnsemble(evidence);
+  // A comparison with another ensemble would show faults that neither has.
+  const isMixed = options.foreign.length > 0;
+  const current = findCurrentEnsemble(assembleEnsemble(evidence), evidence, options);
+  const { ensemble } = current;
   // Lists that differ without harm are a risk, and not a cause that has ended.
   const isRisk = ({ cause, isActive }: RankedFinding) =>
     cause === 'serverListsDiffer' && !isActive && deviatingServers(ensemble).length > 0;
-  // A comparison with another ensemble would show faults that neither has.
-  const isMixed = options.foreign.length > 0;
-  const found = isMixed ? [] : findCauses(ensemble, options.without).filter((finding) => !isRisk(finding));
+  const ignoredIds = [...(options.without ?? []), ...current.formerIds];
+  const found = isMixed ? [] : findCauses(ensemble, ignoredIds).filter((finding) => !isRisk(finding));
   // A server that the previous plan has stopped is no further cause.
   const isPlanned = ({ cause }: RankedFinding) => cause === 'serverDown' && hasStoppedAll(options.previous);
   const findings = found.filter((finding) => !isPlanned(finding)).slice(0, causesMax);
   const active = findings.filter(({ isActive }) => isActive);
-  const { context: given, faultOf } = planContext(ensemble, evidence, active, options);
-  const isVerified = given.earlier === null && !isMixed ? null : verificationFailures(given).length === 0;
-  const verification = isVerified === null ? null : verdictText(given);
-  const needsPlan = active.length > 0 || isVerified === false || hasFaultWithoutCause(given);
+  const { context: given, faultOf } = planContext(current, evidence, active, options);
+  const isDataVerified = given.earlier === null && !isMixed ? null : verificationFailures(given).length === 0;
+  const needsPlan = active.length > 0 || isDataVerified === false || hasFaultWithoutCause(given);
   const repair = needsPlan ? await chooseRepair(given) : null;
   const context = { ...given, confirmed: (repair ?? given).confirmed };
   const plan = repair && writePlan(repair, context);
@@ -77,13 +80,16 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
         ? (plan?.steps ?? [])
         : adviceSteps(fault, context);
   const causes = findings.map((finding) => describeCause(finding, stepsOf(faultOf.get(finding)), ensemble));
+  const endState = isDataVerified ? judgeEndState(startsInFiles(ensemble, context.members)) : undefined;
+  const isVerified = isDataVerified && endState?.canRestart === true;
+  const verification = isDataVerified === null ? null : verdictText(given, endState);
   const [first] = causes;
   const verdict = first?.state ?? 'unknown';
   // These can have a deeper cause on the servers whose logs are missing.
   const isExplained =
     verdict === 'active' &&
     !['noQuorum', 'unexplainedError', 'clientCannotConnect'].includes(first?.cause ?? '');
-  const notes = isVerified ? [] : findNotes(ensemble, evidence, found);
+  const notes = isDataVerified ? [] : findNotes(ensemble, evidence, found);
   const explained = notes.flatMap((note) => (note.kind === 'explained' ? note.evidence : []));
   const quotedFiles = new Set(
     [...findings.flatMap(({ entries }) => entries), ...explained].map(({ file }) => file),
@@ -107,7 +113,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
     verification,
     risks: listRisks(ensemble, causes, context),
     activity: summarizeActivity(ensemble),
-    missing: isExplained || isVerified || !lacksEvidence(ensemble) ? [] : evidenceSteps(context),
+    missing: isExplained || isDataVerified || !lacksEvidence(ensemble) ? [] : evidenceSteps(context),
     servers: serverHistories(ensemble),
     inputs: evidence.inputs.map(({ file, kinds }) => ({ file: escapeControls(file), kinds })),
     // The output of a start script is recognized only by the error in it.

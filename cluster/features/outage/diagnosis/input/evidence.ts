@@ -197,8 +197,8 @@ export interface Evidence {
   /** Copies whose transactions the servers must hold. */
   readonly earlierCopies: ServerData[];
   readonly discrepancies: Discrepancy[];
-  /** The lines of `/zookeeper/config` in the newest data. */
-  readonly storedServerLines: string[];
+  /** `/zookeeper/config` in the newest data. Without dynamic reconfiguration, it is as old as that data's snapshot. */
+  storedList: { readonly lines: readonly string[]; readonly version: number; readonly snapshotZxid: number };
   readonly streams: LogStream[];
   /** The last errors in the texts that are not recognized as ZooKeeper's. */
   readonly otherErrors: Entry[];

@@ -14,6 +14,7 @@ import {
   runningSettings,
   runsAtLeast,
 } from '../servers/running-state.ts';
+import { usesReconfig } from '../servers/server-list.ts';
 import { groupsOf } from '../situation/members.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 
@@ -55,6 +56,18 @@ export function quorumObstacles(
       : unsafe(messages.noQuorum({ ids: absent.join(', ') }));
   });
   return [...inUse, ...next];
+}
+
+/** The servers that serve now, with this one, must be a quorum of the list that its next start reads. */
+export function nextListObstacles(server: Participant, { servers }: Ensemble): Obstacles {
+  if (server.listed === null) return [];
+  const voters = votersIn(nextList(server), server);
+  const present = voters.filter(
+    (id) => voters.length === 1 || servers.some((it) => it.id === id && hasResponded(it)),
+  );
+  const rule = { groups: groupsOf([server]), majority: majorityOf(voters.length) };
+  const absent = voters.filter((id) => !present.includes(id));
+  return isQuorum(present, rule) ? [] : unsafe(messages.noQuorum({ ids: absent.join(', ') }));
 }
 
 export function membershipObstacles(server: Participant, ensemble: Ensemble): Obstacles {
@@ -111,9 +124,6 @@ function isLineInUse(line: ServerSetting, server: Participant, serving: readonly
   );
   return known.length === 0 || (isHostKnown && relevant.every(({ running }) => hasSamePorts(running, line)));
 }
-
-const usesReconfig = ({ settings }: Participant) =>
-  settings.get('reconfigEnabled')?.value.toLowerCase() === 'true';
 
 /** Releases 3.5.0 to 3.5.8, 3.6.0 and 3.6.1 let a new leader use the voters of the previous one (ZOOKEEPER-3829). */
 const hasMembershipDefect = (server: Participant) =>

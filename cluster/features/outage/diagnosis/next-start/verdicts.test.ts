@@ -15,7 +15,7 @@ it.each([
   const files = [1, 2, 3].flatMap((id) =>
     Object.entries(soundFiles(id)).map(([name, content]) => [`zk-${id}/${name}`, content]),
   );
-  const examined = await examinePaths([writeEvidence(Object.fromEntries(files))], { skipsRecovery: true });
+  const examined = await examinePaths([writeEvidence(Object.fromEntries(files))], { isCheck: true });
   const [sample] = sampleDiagnosis().causes;
   assert(examined.ok && sample !== undefined);
   const { ensemble, context } = examined.value;

@@ -3,6 +3,8 @@ import type { OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
 import type { CheckedServer } from '../../../../api/restart-check.ts';
 import { concatText } from '../../../../i18n/message.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
+import { verdictMessages } from '../../../../i18n/messages/verdict.en.ts';
+import { isListed } from '../../repair-plan/predicates.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import { startProblems } from '../../repair-plan/start-check.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
@@ -13,13 +15,16 @@ import { configurationObstacles } from './configuration.ts';
 import { dataObstacles, epochObstacles } from './data.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { pendingChanges } from './pending-changes.ts';
-import { leadersOf, membershipObstacles, quorumObstacles } from './quorum.ts';
+import { leadersOf, membershipObstacles, nextListObstacles, quorumObstacles } from './quorum.ts';
 import { securityObstacles } from './security.ts';
 import { upgradeObstacles } from './upgrade.ts';
 
-interface Diagnosed {
+interface Servers {
   readonly ensemble: Ensemble;
   readonly members: readonly Member[];
+}
+
+interface Diagnosed extends Servers {
   readonly causes: OutageDiagnosis['causes'];
 }
 
@@ -28,11 +33,12 @@ const [state, host, data] = [obstaclesOfKind('state'), obstaclesOfKind('host'), 
 /** With one of these, an election or a synchronization can discard writes. */
 const divergences = ['splitBrain', 'quorumLacksTransactions', 'incompleteTree'];
 
-const siteOf = (server: Participant, { members }: Diagnosed) =>
+const siteOf = (server: Participant, { members }: Servers) =>
   members.find(({ site }) => site.name === collected(server, 'name'))?.site;
 
-function ownObstacles(server: Participant, diagnosed: Diagnosed): Obstacles {
-  const [{ ensemble }, site] = [diagnosed, siteOf(server, diagnosed)];
+function ownObstacles(server: Participant, diagnosed: Servers): Obstacles {
+  const { ensemble } = diagnosed;
+  const site = siteOf(server, diagnosed);
   const leader = leadersOf(ensemble).find((it) => statusOf(it)?.mode === 'leader');
   return [
     ...configurationObstacles(server, ensemble),
@@ -47,37 +53,32 @@ function ownObstacles(server: Participant, diagnosed: Diagnosed): Obstacles {
   ];
 }
 
-function obstaclesOf(server: Participant, diagnosed: Diagnosed): Obstacles {
-  const { ensemble, causes } = diagnosed;
+/** The first certain obstacle comes alone, because whatever else is wrong often follows from it. */
+function withFirstCertain(own: Obstacles, further: () => Obstacles): Obstacles {
+  const certain = own.filter(({ safe }) => safe === 'no');
+  return certain.length > 0
+    ? certain.filter(({ kind }) => kind === certain[0]?.kind)
+    : [...own, ...further()];
+}
+
+const isInspected = (server: Participant, servers: Servers) =>
+  ['startedAt', 'nextStart'].every((name) => collected(server, name) !== undefined) &&
+  siteOf(server, servers)?.start !== undefined;
+
+/** `further` are the obstacles that do not depend on this server alone. */
+function obstaclesOf(server: Participant, servers: Servers, further: () => Obstacles): Obstacles {
+  const { ensemble } = servers;
   if (statusOf(server) === undefined)
     return [...configurationObstacles(server, ensemble), ...state.unknown(messages.noAnswer)];
   if (!hasResponded(server)) return state.unsafe(messages.notServing);
-  const own = [...ownObstacles(server, diagnosed), ...membershipObstacles(server, ensemble)];
-  // After an election, each server reads and writes its data folders.
-  const isLeader = leadersOf(ensemble).includes(server);
-  const survivesElection = (peer: Participant) =>
-    !ownObstacles(peer, diagnosed).some(({ kind, safe }) => safe === 'no' && kind !== 'configuration');
-  const reliable = ensemble.servers.filter((it) => hasResponded(it) && (!isLeader || survivesElection(it)));
-  const isInspected =
-    ['startedAt', 'nextStart'].every((name) => collected(server, name) !== undefined) &&
-    siteOf(server, diagnosed)?.start !== undefined;
-  // Whatever else is wrong often follows from the first certain obstacle.
-  const certain = own.filter(({ safe }) => safe === 'no');
-  if (certain.length > 0) return certain.filter(({ kind }) => kind === certain[0]?.kind);
-  return [
-    ...own,
-    ...(isInspected ? [] : state.unknown(messages.processUnread)),
-    ...causes.flatMap((it) =>
-      it.state === 'active' && divergences.includes(it.cause)
-        ? data.unsafe(concatText`${it.what} ${it.fix ?? ''}`)
-        : [],
-    ),
-    ...quorumObstacles(server, ensemble, reliable),
-  ];
+  return withFirstCertain(
+    [...ownObstacles(server, servers), ...membershipObstacles(server, ensemble)],
+    further,
+  );
 }
 
-export function judgeServer(server: Participant, diagnosed: Diagnosed): CheckedServer {
-  const obstacles = [...new Map(obstaclesOf(server, diagnosed).map((it) => [String(it.what), it])).values()];
+function describeServer(server: Participant, all: Obstacles): CheckedServer {
+  const obstacles = [...new Map(all.map((it) => [String(it.what), it])).values()];
   return {
     name: collected(server, 'name') ?? server.name,
     id: server.id,
@@ -86,6 +87,52 @@ export function judgeServer(server: Participant, diagnosed: Diagnosed): CheckedS
     obstacles,
     pendingChanges: pendingChanges(server),
   };
+}
+
+/** Whether the server can be restarted now: it would return, and the others would keep serving meanwhile. */
+export function judgeServer(server: Participant, diagnosed: Diagnosed): CheckedServer {
+  const { ensemble, causes } = diagnosed;
+  // After an election, each server reads and writes its data folders.
+  const isLeader = leadersOf(ensemble).includes(server);
+  const survivesElection = (peer: Participant) =>
+    !ownObstacles(peer, diagnosed).some(({ kind, safe }) => safe === 'no' && kind !== 'configuration');
+  const reliable = () =>
+    ensemble.servers.filter((it) => hasResponded(it) && (!isLeader || survivesElection(it)));
+  const further = () => [
+    ...(isInspected(server, diagnosed) ? [] : state.unknown(messages.processUnread)),
+    ...causes.flatMap((it) =>
+      it.state === 'active' && divergences.includes(it.cause)
+        ? data.unsafe(concatText`${it.what} ${it.fix ?? ''}`)
+        : [],
+    ),
+    ...quorumObstacles(server, ensemble, reliable()),
+  ];
+  return describeServer(server, obstaclesOf(server, diagnosed, further));
+}
+
+/** Whether the server would return after any stop, such as a power cut. The service need not continue meanwhile. */
+export function judgeStart(
+  server: Participant,
+  servers: Servers,
+  ifUninspected = state.unknown(messages.processUnread),
+): CheckedServer {
+  const further = () => [
+    ...(isInspected(server, servers) ? [] : ifUninspected),
+    ...nextListObstacles(server, servers.ensemble),
+  ];
+  return describeServer(server, obstaclesOf(server, servers, further));
+}
+
+/** For evidence without a trace of the next start. With `areOwnServers`, Muster itself has the command of that start. */
+export function startsInFiles(
+  ensemble: Ensemble,
+  members: readonly Member[],
+  areOwnServers = members.every(({ site }) => site.supervisor === 'engine'),
+): readonly CheckedServer[] {
+  const ifUninspected = areOwnServers ? [] : state.unknown(verdictMessages.startNotInFiles);
+  return ensemble.servers
+    .filter((server) => hasResponded(server) && members.some((it) => it.id === server.id && isListed(it)))
+    .map((server) => judgeStart(server, { ensemble, members }, ifUninspected));
 }
 
 /** For a diagnosis: what will keep a running server from starting again, unless a cause already concerns that server. */

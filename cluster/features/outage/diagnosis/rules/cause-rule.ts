@@ -4,6 +4,7 @@ import type { OutageCause } from '../../../../api/outage-causes.ts';
 import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Site } from '../../repair-plan/site.ts';
+import type { SettingEdit } from '../../repair-plan/situation.ts';
 import type { Entry, Observation, Signature, Values } from '../input/evidence.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 
@@ -36,6 +37,7 @@ export interface Advice {
   readonly command: string | null;
   readonly user?: 'root';
   readonly isForAll?: true;
+  readonly edit?: SettingEdit;
 }
 
 /** Replaces the rule's own text or steps for one variant of its cause. */

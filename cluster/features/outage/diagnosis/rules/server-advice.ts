@@ -3,7 +3,8 @@ import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
 } from '../../../../i18n/messages/diagnosis.en.ts';
-import { dataOf, hostNameOf } from '../servers/queries.ts';
+import { dataOf, factOf, hostNameOf } from '../servers/queries.ts';
+import { collected } from '../servers/running-state.ts';
 import type { Advice, Situation, Variant } from './cause-rule.ts';
 import type { Details } from './signatures.ts';
 import { argument, bufferBytes, dataPaths, settingOf, step } from './steps.ts';
@@ -26,13 +27,22 @@ export function changeOwner(situation: Situation): readonly Advice[] {
 }
 
 export function raiseBuffer(situation: Situation): Advice {
-  const { site } = situation;
-  const bytes = bufferBytes(situation);
+  const { site, server } = situation;
+  // All servers need the same limit, so a larger one that a peer already has is taken.
+  const peerLimits = situation.ensemble.servers.map((it) => Number(collected(it, 'maxBuffer')) || 0);
+  const needed = bufferBytes(situation);
+  const bytes = needed === null ? null : Math.max(needed, ...peerLimits);
+  const before = server && (collected(server, 'maxBuffer') ?? factOf(server, 'maxBuffer'));
+  const edit = { name: 'jute.maxbuffer', before, after: String(bytes) };
   const file =
     site?.deploymentName === 'apache' && site.home ? argument(`${site.home}/conf/java.env`, '') : null;
   const command =
     file && `printf '\\n%s\\n' 'SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Djute.maxbuffer=${bytes}"' >> ${file}`;
-  return { ...step(texts.raiseMaxBuffer({ bytes, ...settingOf(situation, 'jvm') }), command), user: 'root' };
+  return {
+    ...step(texts.raiseMaxBuffer({ bytes, ...settingOf(situation, 'jvm') }), command),
+    user: 'root',
+    edit,
+  };
 }
 
 /** A tree takes several times the size of its snapshot. */
@@ -73,13 +83,18 @@ export function inspectTls(situation: Situation): readonly Advice[] {
 
 export const afterUpgrade: Variant = {
   what: messages.upgradeWithoutSnapshot,
-  steps({ site }) {
-    const [line, file] = [
-      'snapshot.trust.empty=true',
-      site?.deployment?.image ? '' : argument(site?.config, ''),
-    ];
+  steps({ site, server }) {
+    const name = 'snapshot.trust.empty';
+    const edit = {
+      name,
+      before: server?.settings.get(name)?.value,
+      after: 'true',
+      isTemporary: true,
+    } as const;
+    const line = `${name}=true`;
+    const file = site?.deployment?.image ? '' : argument(site?.config, '');
     const command = file === '' ? null : `grep -qx ${line} ${file} || printf '\\n%s\\n' ${line} >> ${file}`;
-    return [{ ...step(texts.trustEmptySnapshot, command), user: 'root' }];
+    return [{ ...step(texts.trustEmptySnapshot, command), user: 'root', edit }];
   },
 };
 

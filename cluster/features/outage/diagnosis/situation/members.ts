@@ -1,8 +1,6 @@
 /** The servers that a plan must consider: those in the evidence, and those that only a server list names. */
 
-import { escapeControls } from '../../../../base/command-text.ts';
 import { majorityOf } from '../../../../base/majority.ts';
-import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
 import { unknownReasons } from '../../../../zookeeper-files/input/data-state.ts';
 import { hasStoppedAll } from '../../repair-plan/plan.ts';
 import type { Site } from '../../repair-plan/site.ts';
@@ -12,25 +10,24 @@ import { hasFailedArchive } from '../input/manifest.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
 import { dataVolumes } from '../rules/deductions.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { decidedList, type Membership, omittedServers } from '../servers/membership.ts';
 import { hasUnsavedTree, memoryZxidOf } from '../servers/memory.ts';
 import { normalName } from '../servers/owners.ts';
 import { dataOf, documentsOf, factOf, hasResponded, hostNameOf, statusOf } from '../servers/queries.ts';
 import type { ServerData } from '../servers/server-data.ts';
+import { linesOf, type ServerList, votersIn } from '../servers/server-list.ts';
 import { toFault } from './faults.ts';
 import { configOf, locate, type SiteOptions } from './locate.ts';
+import { compareOwnList } from './own-list.ts';
 import { isFrozen, lacksElectionListener } from './process-facts.ts';
 
-interface ListLine extends ServerSetting {
-  readonly text: string;
-}
-
-type Membership = Pick<
+type Members = Pick<
   Situation,
   'members' | 'omitted' | 'topology' | 'groups' | 'majority' | 'smallestMajority'
 >;
 
-/** The server list that the plan restores. Empty for a standalone server, and null if it is unknown. */
-type ServerList = readonly ListLine[] | null;
+/** The newest server list. Empty for a standalone server, and null if it is unknown. */
+type KnownList = ServerList | null;
 
 /** ZooKeeper's default. */
 const snapCount = 100_000;
@@ -41,12 +38,9 @@ export interface MemberOptions extends SiteOptions {
   readonly previous?: string | undefined;
   /** The names of the servers that report a role, but have not committed a test transaction. */
   readonly stalled?: readonly string[] | undefined;
+  /** The caller needs no repair. It judges every source, each by the list that its next start reads. */
+  readonly isCheck?: boolean | undefined;
 }
-
-const linesOf = ({ settings }: Participant): readonly ListLine[] =>
-  [...settings.values()].flatMap(({ server, text }) => (server === null ? [] : [{ ...server, text }]));
-
-const votersIn = (list: readonly ListLine[]) => list.filter(({ isObserver }) => !isObserver);
 
 /** A member of an ensemble never runs this class, so even an excerpt without the start shows the mode. */
 const hasOnlyStandaloneCode = ({ streams }: Participant): boolean => {
@@ -56,27 +50,11 @@ const hasOnlyStandaloneCode = ({ streams }: Participant): boolean => {
   );
 };
 
-/** The list of the only leader, or else the longest one whose majority is available. */
-function chooseList({ servers }: Ensemble, evidence: Evidence, without: readonly number[]): ServerList {
-  const [leader, rival] = servers.filter((server) => statusOf(server)?.mode === 'leader');
-  const stored = evidence.storedServerLines.flatMap((text) => {
-    const server = parseServerSetting(text.split('=')[0] ?? '', text.slice(text.indexOf('=') + 1));
-    return server === null ? [] : [{ ...server, text }];
-  });
-  const isAvailable = (list: readonly ListLine[]) =>
-    votersIn(list).filter(({ id }) => !without.includes(id)).length >= majorityOf(votersIn(list).length);
-  const lists = servers
-    .map(linesOf)
-    .sort((a, b) => Number(isAvailable(b)) - Number(isAvailable(a)) || b.length - a.length);
-  const list = [leader && !rival ? linesOf(leader) : [], ...lists, stored].find(({ length }) => length > 1);
-  const isStandalone = (server: Participant) =>
-    server.listed !== null ||
-    hasOnlyStandaloneCode(server) ||
-    statusOf(server)?.mode === 'standalone' ||
-    server.history.changes.findLast(({ role }) => role !== 'down' && role !== 'unknown')?.role ===
-      'standalone';
-  return list ?? (servers.length === 1 && servers.every(isStandalone) ? [] : null);
-}
+const isStandalone = (server: Participant) =>
+  server.listed !== null ||
+  hasOnlyStandaloneCode(server) ||
+  statusOf(server)?.mode === 'standalone' ||
+  server.history.changes.findLast(({ role }) => role !== 'down' && role !== 'unknown')?.role === 'standalone';
 
 /** A missing or wrong `myid` is replaced by the id of the only server line with the server's host. */
 function rightId(
@@ -129,7 +107,7 @@ function dataStateOf(server: Participant | undefined, site: Site, { isStopped }:
   return { kind: 'unknown', reasons: copies.flatMap(({ state }) => unknownReasons(state)) };
 }
 
-function myidOf({ id, server, site, findings }: Slot, list: ServerList): Member['myid'] {
+function myidOf({ id, server, site, findings }: Slot, list: KnownList): Member['myid'] {
   if (id === null || server === undefined || !list?.length) return 'generated';
   const [written] = documentsOf(server, 'myid');
   if (written !== undefined) return written.id === id ? 'correct' : 'wrong';
@@ -140,31 +118,12 @@ function myidOf({ id, server, site, findings }: Slot, list: ServerList): Member[
     : 'generated';
 }
 
-const rolesIn = (list: readonly ListLine[]) =>
-  String(list.map(({ id, isObserver }) => `${id} ${isObserver}`).sort());
-
-/** A server keeps those of its own lines that have the right role. */
-function correctedListOf(
-  { id: ownId, server }: Slot,
-  list: ServerList,
-  ensemble: Ensemble,
-): Member['correctedList'] {
-  if (!server?.listed || !list?.some(({ id }) => id === ownId) || rolesIn(linesOf(server)) === rolesIn(list))
-    return null;
-  const lines = list.map(({ id, isObserver, text }) => {
-    const kept = linesOf(server).find((line) => line.id === id && line.isObserver === isObserver);
-    return escapeControls(
-      kept?.text ?? text.replace('=0.0.0.0:', () => `=${hostNameOf(ensemble, id) ?? 'HOST'}:`),
-    );
-  });
-  const oldLines = linesOf(server).map(({ text }) => escapeControls(text));
-  return { lines, oldLines, isDynamic: server.settings.has('dynamicConfigFile') };
-}
-
 interface Slot {
   readonly id: number | null;
   readonly server: Participant | undefined;
   readonly site: Site;
+  /** The newest list has neither its id nor its host, or has moved its id to another host. */
+  readonly isUnlisted: boolean;
   readonly findings: readonly RankedFinding[];
 }
 
@@ -181,7 +140,7 @@ function blockedPortsOf(server: Participant | undefined): Member['blockedPorts']
 }
 
 /** A server without a `weight` line has the weight 1. */
-export function groupsOf(servers: readonly Participant[]): Membership['groups'] {
+export function groupsOf(servers: readonly Participant[]): Members['groups'] {
   const all = servers.map(({ settings }) =>
     [...settings].flatMap(([name, { value }]) => {
       const ids = /^group\.\d+$/.test(name) ? value.split(':').map(Number) : [];
@@ -193,7 +152,7 @@ export function groupsOf(servers: readonly Participant[]): Membership['groups'] 
   return all.find(({ length }) => length > 0) ?? [];
 }
 
-function observe(slot: Slot, list: ServerList, evidence: Evidence) {
+function observe(slot: Slot, list: KnownList, evidence: Evidence) {
   const { id, server, site, findings } = slot;
   const logged = stateOf(server, evidence);
   const state = logged === 'unknown' && isFrozen(server, findings) ? 'running' : logged;
@@ -206,7 +165,12 @@ function observe(slot: Slot, list: ServerList, evidence: Evidence) {
   return {
     id,
     site,
-    role: line === undefined && list?.length ? 'unlisted' : line?.isObserver ? 'observer' : 'voter',
+    role:
+      slot.isUnlisted || (line === undefined && list?.length)
+        ? 'unlisted'
+        : line?.isObserver
+          ? 'observer'
+          : 'voter',
     state,
     isLeader: state === 'serving' && ['leader', 'standalone'].includes(status?.mode ?? ''),
     isLooking,
@@ -235,7 +199,7 @@ function observe(slot: Slot, list: ServerList, evidence: Evidence) {
   } as const;
 }
 
-function topologyOf(servers: readonly Participant[], list: ServerList): Membership['topology'] {
+function topologyOf(servers: readonly Participant[], list: KnownList): Members['topology'] {
   if (groupsOf(servers).length > 0) return 'hierarchical';
   if (list === null) return 'unknown';
   return list.length === 0 ? 'standalone' : 'ensemble';
@@ -256,10 +220,10 @@ function findAttempt(
 }
 
 /** Adds the listed ids without evidence. A server that could not be reached is one of them, not a further member. */
-function assignIds(found: readonly Pick<Slot, 'id' | 'server'>[], ids: readonly number[]) {
+function assignIds(found: readonly Pick<Slot, 'id' | 'server' | 'isUnlisted'>[], ids: readonly number[]) {
   const absent = ids
-    .filter((id) => !found.some((it) => it.id === id))
-    .map((id) => ({ id, server: undefined }));
+    .filter((id) => !found.some((it) => it.id === id && !it.isUnlisted))
+    .map((id) => ({ id, server: undefined, isUnlisted: false }));
   const unreached = found.filter(
     ({ id, server }) =>
       id === null && server?.manifest?.values['failed'] !== undefined && server.streams.length === 0,
@@ -268,13 +232,31 @@ function assignIds(found: readonly Pick<Slot, 'id' | 'server'>[], ids: readonly 
   return [...present, ...absent].sort((a, b) => (a.id ?? 0) - (b.id ?? 0));
 }
 
+/** Returns the ids of the members, and an entry for each server in the evidence and for each id that has none. */
+function identifyServers(
+  ensemble: Ensemble,
+  { list, decided }: { readonly list: KnownList; readonly decided: Membership | null },
+  findings: readonly RankedFinding[],
+) {
+  const { servers, voters } = ensemble;
+  // A server that only an outdated list names is no member. Until the newest list is known, any of them may be.
+  const otherLines = decided !== null || list?.length === 0 ? [] : servers.flatMap(linesOf);
+  const ids = [...new Set(list === null ? voters : [...list, ...otherLines].map(({ id }) => id))];
+  const unlisted = decided === null ? [] : omittedServers(decided, ensemble);
+  const found = servers.map((server) => {
+    const isUnlisted = unlisted.includes(server);
+    return { id: isUnlisted ? server.id : rightId(server, findings, ensemble, ids), server, isUnlisted };
+  });
+  return { ids, slots: assignIds(found, ids) };
+}
+
 /** `findings` are the active ones. */
 export function assembleMembers(
-  ensemble: Ensemble,
+  { ensemble, membership }: { readonly ensemble: Ensemble; readonly membership: Membership | null },
   evidence: Evidence,
   findings: readonly RankedFinding[],
   options: MemberOptions,
-): Membership & { readonly faultOf: ReadonlyMap<RankedFinding, Fault> } {
+): Members & { readonly faultOf: ReadonlyMap<RankedFinding, Fault> } {
   const { without = [] } = options;
   // A response or a configuration that names no server does not add one.
   const servers = ensemble.servers.filter(
@@ -284,13 +266,12 @@ export function assembleMembers(
       server.streams.length + documentsOf(server, 'data').length > 0 ||
       findings.some((it) => it.server === server),
   );
-  const list = chooseList(servers.length === 1 ? { ...ensemble, servers } : ensemble, evidence, without);
+  const list = membership?.lines ?? (servers.length === 1 && servers.every(isStandalone) ? [] : null);
   const lines = [...(list ?? []), ...servers.flatMap(linesOf)];
-  const ids =
-    list?.length === 0 ? [] : [...new Set(list === null ? ensemble.voters : lines.map(({ id }) => id))];
-  const slots = assignIds(
-    servers.map((server) => ({ id: rightId(server, findings, ensemble, ids), server })),
-    ids,
+  const { ids, slots } = identifyServers(
+    { ...ensemble, servers },
+    { list, decided: decidedList(membership, options) },
+    findings,
   );
   const present = slots.flatMap(({ server }) => server ?? []);
   const hostFor = (id: number | null) =>
@@ -302,7 +283,7 @@ export function assembleMembers(
   const sibling = configured.find(({ manifest }) => manifest !== undefined) ?? configured[0];
   const complete = servers.find((server) => dataOf(server) !== null);
   const faultOf = new Map(findings.map((finding) => [finding, toFault(finding, ensemble)]));
-  const all = slots.map(({ id, server }): Member => {
+  const all = slots.map(({ id, server, isUnlisted }): Member => {
     const own = findings.filter(
       (it) =>
         it.scope !== 'client' &&
@@ -319,6 +300,7 @@ export function assembleMembers(
     const slot = {
       id,
       server,
+      isUnlisted,
       findings: own,
       site: locate({ id, server, present, sibling, complete, attempt, host, sharesHost }, options),
     };
@@ -328,7 +310,7 @@ export function assembleMembers(
       ...observed,
       isStalled: options.stalled?.includes(slot.site.name) === true,
       isKeptStopped: observed.state === 'stopped' && hasStoppedAll(options.previous),
-      correctedList: correctedListOf(slot, list, ensemble),
+      ...compareOwnList(slot, isUnlisted ? null : membership, ensemble),
       faults: own.flatMap((finding) => faultOf.get(finding) ?? []),
     };
   });

@@ -1,12 +1,15 @@
 /** Combines the evidence and the operator's decisions into the input of the planner. */
 
 import type { IndexRange } from '../../../../api/log.ts';
+import { escapeControls } from '../../../../base/command-text.ts';
 import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import type { PreviewRecovery, Situation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
-import type { Ensemble } from '../servers/ensemble.ts';
+import { type CurrentEnsemble, idOfList } from '../servers/membership.ts';
+import { collected } from '../servers/running-state.ts';
+import { rolesIn, type ServerList } from '../servers/server-list.ts';
 import { locate } from './locate.ts';
 import { assembleMembers, type MemberOptions } from './members.ts';
 import { unfinishedRepairsOf } from './process-facts.ts';
@@ -16,6 +19,7 @@ export interface DecisionOptions extends MemberOptions {
   readonly confirm?: readonly string[] | undefined;
   readonly ownRepairId?: string | undefined;
   readonly givenUp?: readonly IndexRange[] | undefined;
+  readonly approvedRoles?: string | undefined;
   /** Muster itself has started these servers as one ensemble, in which each has its own addresses for the others. */
   readonly isOneEnsemble?: boolean | undefined;
 }
@@ -36,16 +40,22 @@ export interface PlanOptions extends DecisionOptions, Pick<Situation, 'foreign' 
   readonly previewer: RecoveryPreviewer | null;
 }
 
+const namedList = (lines: ServerList | undefined): Situation['serverList'] =>
+  lines === undefined
+    ? null
+    : { id: idOfList(lines), roles: rolesIn(lines), lines: lines.map(({ text }) => escapeControls(text)) };
+
 /** `findings` are the active ones. */
 export function planContext(
-  ensemble: Ensemble,
+  current: CurrentEnsemble,
   evidence: Evidence,
   findings: readonly RankedFinding[],
   options: PlanOptions,
 ) {
   const { paths, verify, folder, previewer, survivor = null, confirm = [], givenUp = [] } = options;
-  const { faultOf, ...membership } = assembleMembers(ensemble, evidence, findings, options);
-  const { members, omitted } = membership;
+  const { ensemble, membership, retired } = current;
+  const { faultOf, ...assembled } = assembleMembers(current, evidence, findings, options);
+  const { members, omitted } = assembled;
   const leaderEnd = members.find(({ isLeader }) => isLeader)?.data.files?.endId;
   // A folder in an archive cannot be named, and standard input cannot be read again.
   const nameable = (path: string) =>
@@ -62,11 +72,18 @@ export function planContext(
         .flatMap(nameable),
     ),
   ];
-  // The failed collection of a server that the plan leaves alone is no input of a recovery.
-  const hasUnknown = [...members, ...omitted].some(({ data }) => data.kind === 'unknown');
+  // Neither a failed collection nor a retired server is an input of a recovery.
+  const hasOtherInputs =
+    retired.length > 0 || [...members, ...omitted].some(({ data }) => data.kind === 'unknown');
   const context: PlanContext = {
     ...options,
-    ...membership,
+    ...assembled,
+    retired: retired.map((server) => ({
+      id: server.id,
+      name: collected(server, 'name') ?? escapeControls(server.name),
+    })),
+    serverList: namedList(membership?.lines),
+    rivalList: namedList(membership?.rival),
     survivor,
     confirmed: confirm,
     givenUp,
@@ -76,7 +93,7 @@ export function planContext(
     previewRecovery:
       previewer &&
       ((keepsLeader, endId) =>
-        previewer(hasUnknown ? dataPaths : paths, survivor, keepsLeader ? leaderEnd : endId)),
+        previewer(hasOtherInputs ? dataPaths : paths, survivor, keepsLeader ? leaderEnd : endId)),
     dataPaths,
     evidenceId: shortId(
       folder,

@@ -31,7 +31,7 @@ export function collected(
           .map((entry) => entry.join('='))
           .join('\n')}\n`,
         'result.txt': `# muster collect\nprocess=${mode ? 'running' : 'stopped'}\ndata=complete\n`,
-        'conf/zoo.cfg': `dataDir=${values.dataDir}\n${lines}`,
+        'conf/zoo.cfg': `dataDir=${values.dataDir}\ninitLimit=10\nsyncLimit=5\n${lines}`,
         'data/myid': `${index + 1}\n`,
         ...(mode && { 'srvr.txt': `Mode: ${mode}\n` }),
         ...Object.fromEntries(

@@ -21,7 +21,7 @@ const valuesOf = (lines: readonly string[]): Record<string, string> =>
   Object.fromEntries(lines.map((line) => line.split(/=(.*)/, 2)));
 
 /** It has only the fields that those checks read. */
-function participantOf(id: number, evidence: ServerEvidence): Participant {
+export function participantOf(id: number, evidence: ServerEvidence): Participant {
   const { config = [], facts = [], log = [], list = serverLines(1, 2, 3), version = '3.8.4' } = evidence;
   const entry = { run: {} };
   const settings = Object.entries(valuesOf([...config, ...list])).map(

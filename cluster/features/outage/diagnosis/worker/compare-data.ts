@@ -13,7 +13,7 @@ import { prefetch } from '../../../../zookeeper-files/tree/file-checks.ts';
 import { type Comparison, compareCopies, latestState, type Selection } from '../../copies/compare-copies.ts';
 import type { ProtocolFacts } from '../../copies/find-uncommitted.ts';
 import { rebuildTree } from '../../copies/rebuild-tree.ts';
-import { serverLinesOf, usualLeaderTimeoutMs } from '../../copies/relate-histories.ts';
+import { listVersionIn, serverLinesOf, usualLeaderTimeoutMs } from '../../copies/relate-histories.ts';
 import { scanCopies } from '../../copies/scan-copies.ts';
 import type { Difference, Discrepancy } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
@@ -28,6 +28,7 @@ import { differenceFinder, noDifference } from './differences.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
 import { findDiscrepancies } from './find-discrepancies.ts';
 import { findProvenance, type Provenance } from './foreign-inputs.ts';
+import { settledHistories } from './superseded-histories.ts';
 
 interface Compared {
   readonly copies: ReadonlyMap<Copy, CopyVerdict>;
@@ -159,7 +160,11 @@ async function compare(
     znodes: tree.imported.count,
     read: async () => (tree.imported.omitted.count === 0 ? tree : rebuildTree(scan, main, target)),
   };
-  evidence.storedServerLines.push(...serverLinesOf(tree.imported.tree));
+  evidence.storedList = {
+    lines: serverLinesOf(tree.imported.tree),
+    version: listVersionIn(tree.imported.tree),
+    snapshotZxid: tree.base?.zxid ?? 0,
+  };
   const verdicts = view.copies.map((compared, index): [Copy, CopyVerdict] => {
     const copy = copies[index] as Copy;
     const relation = view.histories.find(({ id }) => id === compared.history)?.relation;
@@ -168,5 +173,13 @@ async function compare(
     const expected = compared.isNewest && tree.gaps.length === 0 ? whole : null;
     return [copy, { ...compared, isAltered: relation === 'altered', isRecoverable, hasDigests, expected }];
   });
-  return ok({ copies: new Map(verdicts), missingFrom: differenceFinder(comparison, facts), comparison });
+  // With earlier evidence, the verification compares the znodes of the old files, which that evidence also has.
+  const hasEarlier = found.some(({ server }) => server === undefined);
+  const isServing = found.some(({ server }) => server !== undefined && hasResponded(server));
+  const settled = await settledHistories(comparison, { canImport: isServing && !hasEarlier });
+  return ok({
+    copies: new Map(verdicts),
+    missingFrom: differenceFinder(comparison, facts, settled),
+    comparison,
+  });
 }

@@ -22,7 +22,7 @@ async function stateOf(files: Files, isStopped: boolean): Promise<string> {
     discrepancies: [],
     otherErrors: [],
     containers: [],
-    storedServerLines: [],
+    storedList: { lines: [], version: 0, snapshotZxid: 0 },
     streams: [],
     inputs: [],
     unrecognized: [],

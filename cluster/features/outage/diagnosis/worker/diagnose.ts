@@ -55,8 +55,6 @@ export interface DiagnosisOptions extends DecisionOptions {
   readonly stopped?: boolean | undefined;
   /** Describes servers whose files are read in place. */
   readonly manifests?: readonly Manifest[];
-  /** The caller needs no repair, so no recovery is tried on the copies. */
-  readonly skipsRecovery?: boolean;
   /** Files are named relative to this folder. */
   readonly relativeTo?: string;
   /** Where the data directories in archives are copied for checking. */
@@ -85,7 +83,7 @@ export async function diagnosePaths(
 
 /** For the collections in one folder, if the caller needs no repair. */
 export const examineCollections = (folder: string, options: DiagnosisOptions = {}) =>
-  examinePaths([folder], { ...options, temporaryFolder: folder, skipsRecovery: true });
+  examinePaths([folder], { ...options, temporaryFolder: folder, isCheck: true });
 
 export async function examinePaths(
   paths: readonly string[],
@@ -96,7 +94,7 @@ export async function examinePaths(
     manifests: new Map(options.manifests?.map((manifest) => [manifest.folder, manifest])),
     earlierCopies: [],
     discrepancies: [],
-    storedServerLines: [],
+    storedList: { lines: [], version: 0, snapshotZxid: 0 },
     streams: [],
     otherErrors: [],
     containers: [],
@@ -137,7 +135,7 @@ export async function examinePaths(
       localHost: hostname(),
       ...provenance,
       previewer:
-        isRepeatable && !options.skipsRecovery
+        isRepeatable && !options.isCheck
           ? recoveryPreviewer(earlier.paths, relativeTo, protocolFactsOf(copies, earlier), {
               temporaryFolder: join(temporary, 'recovery'),
               onProgress,

@@ -237,3 +237,18 @@ describe('a quorum with a lower epoch and more writes of its own', () => {
     expect(String(verification)).toMatch(/^Verified.*0x500000001.*restart the clients/);
   });
 });
+
+it('takes a snapshot from an idle leader to include the transactions that leave no stamp', async () => {
+  const checked = txn(
+    first + 32,
+    opcodes.check,
+    (writer) => {
+      writer.writeBuffer(Buffer.from('/'));
+      writer.writeInt32(-1);
+    },
+    { timeMs: first + 32 },
+  );
+  const synchronized = { ...snapshot(second, oldest, ...creations), ...epochs('2', '2') };
+  const files = collected([...serving(disk(2, checked)), { files: synchronized, mode: 'follower' }]);
+  expect((await diagnoseFiles(files, { verify: [writeEvidence(files)] })).isVerified).toBe(true);
+});

@@ -1,7 +1,9 @@
 /** Finds the transactions that each copy lacks of each other copy. */
 import { clipRanges, countIndexes, includesIndex } from '../../../../api/log-ranges.ts';
-import { isRejected } from '../../../../zookeeper-files/format/txn.ts';
+import { configPath } from '../../../../base/path.ts';
+import { isRejected, type Txn } from '../../../../zookeeper-files/format/txn.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
+import { partsOf } from '../../../../zookeeper-files/log/record-view.ts';
 import type { Comparison } from '../../copies/compare-copies.ts';
 import {
   mustBeKept,
@@ -23,6 +25,16 @@ export const noDifference: Difference = {
   isDiverged: false,
 };
 
+/** A new ACL, a `multi` of checks such as Muster's test transaction, and a `reconfig` leave no stamp in a snapshot. */
+const leavesStamp = (txn: Txn) =>
+  !isRejected(txn) &&
+  partsOf(txn.change).some(
+    (part) =>
+      part.kind === 'create' ||
+      part.kind === 'delete' ||
+      (part.kind === 'setData' && part.path !== configPath),
+  );
+
 /**
  * A snapshot that is named after the start of an epoch shows only its last transaction that changed a zxid in a Stat.
  * It also includes the following ones of earlier epochs, unless one of them would have left such a trace.
@@ -35,17 +47,18 @@ function lastIncluded(copy: Copy, { snapshots, runs, known }: RelatedHistory, la
   if (snapshots.some(({ stamps }) => stamps.slice(0, -1).some(({ zxid }) => includesIndex([range], zxid))))
     return last;
   for (const { scanner } of readRuns(runs, range))
-    if (isWrite(scanner.opcode) && scanner.txn().change.kind !== 'setAcl' && !isRejected(scanner.txn()))
-      return last;
+    if (isWrite(scanner.opcode) && leavesStamp(scanner.txn())) return last;
   return clipRanges(known, range).at(-1)?.to ?? last;
 }
 
+/** The transactions of the `settled` histories are left out. */
 export function differenceFinder(
   comparison: Comparison,
   facts: ProtocolFacts,
+  settled: readonly RelatedHistory[],
 ): (copy: Copy, other: Copy) => Difference {
   const { histories, scan } = comparison;
-  const kept = histories.filter((history) => mustBeKept(history, comparison, facts));
+  const kept = histories.filter((it) => !settled.includes(it) && mustBeKept(it, comparison, facts));
   const main = kept.includes(comparison.main) ? comparison.main : (kept[0] ?? comparison.main);
   const ordered = [main, ...histories.filter((other) => other !== main)];
   const latest = new Map(scan.copies.map((copy) => [copy, lastPartOf(copy, ordered)]));
@@ -83,7 +96,13 @@ export function differenceFinder(
           .reduce((sum, run) => sum + run.last - run.first + 1 - run.writes, 0);
         const isDiverged =
           common < last && [own, history].some(({ relation }) => relation?.kind === 'diverged');
-        return { transactions, writes: transactions - others, isContinuation: common === last, isDiverged };
+        return {
+          transactions,
+          writes: transactions - others,
+          isContinuation: common === last,
+          isDiverged,
+          ...(latest.get(other)?.history === own && history !== own && { isInOldFiles: true }),
+        };
       })
       .filter(({ transactions }) => transactions > 0)
       .sort((a, b) => Number(a.isContinuation) - Number(b.isContinuation) || b.writes - a.writes);

@@ -23,6 +23,7 @@ import { endIdOf } from '../../repair-plan/losses.ts';
 import { pathList } from '../../repair-plan/names.ts';
 import type { Discrepancy } from '../../repair-plan/situation.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
+import { hasLoggedWrites, supersededHistories } from './superseded-histories.ts';
 
 /** Without `reference`, the copy of a serving server, they are compared with the tree that a recovery would give. */
 export async function findDiscrepancies(
@@ -84,9 +85,11 @@ async function compareBranches(comparison: Comparison, { copies }: EarlierEviden
   );
   const found: Discrepancy[] = [];
   const compared = new Set<string>();
+  const superseded = supersededHistories(comparison);
   for await (const { history: letter, last: zxid, paths } of otherBranches(comparison)) {
     const history = histories.find((_, index) => historyLetter(index) === letter);
     if (history === undefined || !mustBeKept(history, comparison, facts)) continue;
+    if (superseded.includes(history) && !hasLoggedWrites(history, comparison)) continue;
     const { parts, common } = branchOf(history, main);
     for (const path of Object.values(paths).flat()) compared.add(path);
     if (!parts.flatMap(copiesOf).some((copy) => copies.includes(copy))) continue;

@@ -16,6 +16,7 @@ import { withBackupOffer, withdrawBackupOffer } from '../offer-backup.ts';
 import { type RecoveryEnd, type RecoveryEnvironment, RecoveryRun } from '../recovery-run.ts';
 import { withConnection } from '../use-connection.ts';
 import { type EnteredHosts, enterHosts } from './enter-hosts.ts';
+import { judgeStarts } from './judge-starts.ts';
 import { type Session, type SessionEnd, showActivity } from './session.ts';
 
 const commandTimeoutMs = 6 * 3_600_000;
@@ -86,6 +87,7 @@ export function runOnHosts(
       showActivity(session, messages.testingCommit);
       return testCommit({ ...session, host, site });
     },
+    judgeStarts: (examined) => judgeStarts(session, hosts, examined),
     examine,
     examineCollections,
     runMuster: (words, added) =>

@@ -13,7 +13,14 @@ export interface SessionOperator extends RecoveryOperator {
 export interface Session
   extends Omit<
     RecoveryEnvironment,
-    'hosts' | 'interruption' | 'collect' | 'examine' | 'examineCollections' | 'runMuster' | 'testCommit'
+    | 'hosts'
+    | 'interruption'
+    | 'collect'
+    | 'examine'
+    | 'examineCollections'
+    | 'runMuster'
+    | 'testCommit'
+    | 'judgeStarts'
   > {
   readonly operator: SessionOperator;
   /** The program and the arguments that run `muster`, and its additional environment. */

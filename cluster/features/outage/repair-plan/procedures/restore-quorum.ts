@@ -22,6 +22,10 @@ import {
 const hasUnappliedLog = ({ memoryZxid, data }: Member) =>
   memoryZxid !== null && memoryZxid < (data.files?.lastZxid ?? 0);
 
+/** A server with an outdated list joins last: its start may need a decision, and it counts another majority. */
+const outdatedListEffort = ({ otherVoters, correctedList }: Member) =>
+  (otherVoters ?? correctedList) ? 4 : 0;
+
 /** Forms the smallest majority around the complete servers, and then lets the others join one at a time. */
 export function startComplete(facts: Facts): Repair {
   const { members, complete } = facts;
@@ -41,7 +45,8 @@ export function startComplete(facts: Facts): Repair {
   const isCleared = (member: Member) => handlingOf(member) === 'clear';
   /** A start, a change of files and a transfer of the whole tree each delay the quorum. */
   const effort = (member: Member) =>
-    [!isRunning(member), !isReady(member), isCleared(member)].filter(Boolean).length;
+    [!isRunning(member), !isReady(member), isCleared(member)].filter(Boolean).length +
+    outdatedListEffort(member);
   // The new epoch must be acceptable to every complete server.
   const [source] = complete.toSorted((a, b) => accepted(b) - accepted(a) || effort(a) - effort(b));
   assert(source !== undefined, 'a voter has every transaction');

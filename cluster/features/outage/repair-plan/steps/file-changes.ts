@@ -6,7 +6,7 @@ import { hex } from '../../../../base/ids.ts';
 import { concatText, type DisplayText } from '../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { type Action, recoveredFolder } from '../actions.ts';
-import { memberName } from '../names.ts';
+import { lineList, memberName } from '../names.ts';
 import { isContainer, type Site } from '../site.ts';
 import type { Listing, Member, Recovery } from '../situation.ts';
 import {
@@ -40,7 +40,6 @@ const oldValue = (file: string, value: number | string | null | undefined): Disp
   typeof value === 'number'
     ? messages.oldValue({ file, value: String(value) })
     : messages.noOldValue({ file });
-const listed = (lines: readonly string[]) => lines.map((line) => `\`${line}\``).join(', ');
 
 const without = (isRemoved: (name: string) => boolean) => (before: Listing | null) =>
   before && {
@@ -130,7 +129,7 @@ const changes = {
       statements: [rewriteConfiguration(`grep -v ${pattern}; ${print}`)],
     };
     return {
-      text: concatText`${messages.writeServerList({ setting, lines: listed(lines) })} ${oldLines.length === 0 ? messages.noOldList : messages.oldList({ lines: listed(oldLines) })}`,
+      text: concatText`${messages.writeServerList({ setting, lines: lineList(lines) })} ${oldLines.length === 0 ? messages.noOldList : messages.oldList({ lines: lineList(oldLines) })}`,
       script: canEditConfiguration(site) && !isDynamic ? script : null,
       needsRoot: true,
     };

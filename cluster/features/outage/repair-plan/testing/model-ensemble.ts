@@ -24,6 +24,8 @@ export interface Disk {
 export interface Server {
   readonly id: number;
   readonly isVoter: boolean;
+  /** Its list is not that of the others, so it neither votes nor joins. */
+  hasOtherList?: boolean;
   disk: Disk;
   process: { memory: History; isServing: boolean; isLogDeleted: boolean } | null;
 }
@@ -50,7 +52,7 @@ export const lastWriteTo = (path: string, history: History): Transaction | undef
 
 export class ModelEnsemble {
   readonly servers: readonly Server[];
-  readonly majority: number;
+  majority: number;
   readonly acknowledged = new Set<number>();
   /** The proposals that no leader has committed so far. */
   readonly uncommitted = new Set<Transaction>();
@@ -146,7 +148,7 @@ export class ModelEnsemble {
   }
 
   #settle(): void {
-    const running = this.servers.filter(({ process }) => process !== null);
+    const running = this.servers.filter(({ process, hasOtherList }) => process !== null && !hasOtherList);
     if (
       !this.leader?.process ||
       running.filter((it) => it.isVoter && it.process?.isServing).length < this.majority

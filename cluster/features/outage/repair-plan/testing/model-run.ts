@@ -1,4 +1,5 @@
 /** Breaks the model, follows the plans for it while other things happen, and reports any write that is lost. */
+import { assert } from '../../../../base/assert.ts';
 import { ok } from '../../../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Action } from '../actions.ts';
@@ -26,6 +27,7 @@ import {
   previewRecovery,
   withoutProposals,
 } from './model-evidence.ts';
+import { ModelMembership } from './model-membership.ts';
 import { sampleSituation } from './sample-situation.ts';
 
 /** Each removes one safeguard, to show that the model finds the resulting loss. */
@@ -40,6 +42,8 @@ export const flaws = [
   'foreignInputUsed',
   'importsWithoutConsent',
   'stopsWithoutConsent',
+  'takesLongestList',
+  'editsListWithoutConsent',
 ] as const;
 type Flaw = (typeof flaws)[number];
 
@@ -49,6 +53,9 @@ export interface ModelResult {
   readonly trace: readonly string[];
 }
 
+/** The actions refer to the members of `situation`. */
+type Decided = ChosenRepair & { readonly situation: Situation };
+
 const disturbedRounds = 3;
 const roundsMax = 20;
 
@@ -57,11 +64,15 @@ const roundsMax = 20;
  * `disks` have pipelined writes in flight, deletions and purges.
  */
 const outages = ['ordinary', 'mixed', 'foreign', 'disks'] as const;
-type Outage = (typeof outages)[number];
+/** `membership`: the ensemble was reduced, the retired servers are among the sources, and the outage is ordinary. */
+type Outage = (typeof outages)[number] | 'membership';
 const lossesOfData = ['wipe', 'restoreImage', 'deleteLogs', 'corrupt'];
 
 export const runModel = (seed: number, flaw?: Flaw): Promise<ModelResult> =>
   new ModelRun(createSeededRandom(String(seed)), outages[seed % outages.length] as Outage, flaw).run();
+
+export const runMembershipModel = (seed: number, flaw?: Flaw): Promise<ModelResult> =>
+  new ModelRun(createSeededRandom(String(seed)), 'membership', flaw).run();
 
 class ModelRun {
   readonly #random: SeededRandom;
@@ -78,21 +89,25 @@ class ModelRun {
   #decisions: Decisions = { survivor: null, confirmed: [], givenUp: [] };
   #isDisturbed = true;
   #hasLost = false;
+  readonly #answeredLists: string[] = [];
   #hasStoppedAll = false;
 
   /** A person has confirmed the current plan. */
   #hasConsent = false;
   #outage: Outage;
   readonly #clients: ModelClients;
+  readonly #membership: ModelMembership | null;
 
   constructor(random: SeededRandom, outage: Outage, flaw: Flaw | undefined) {
     [this.#random, this.#outage, this.#flaw] = [random, outage, flaw];
-    const ensemble = new ModelEnsemble(random, this.#pick([1, 3, 3, 3, 5]), 0);
+    const ensemble = new ModelEnsemble(random, outage === 'membership' ? 5 : this.#pick([1, 3, 3, 3, 5]), 0);
     this.#ensemble = ensemble.majority === 2 && this.#oneIn(4) ? new ModelEnsemble(random, 3, 1) : ensemble;
-    this.#clients = new ModelClients(this.#ensemble, outage === 'ordinary');
+    this.#clients = new ModelClients(this.#ensemble, this.#isOrdinary);
+    this.#membership = outage === 'membership' ? new ModelMembership(this.#ensemble) : null;
     for (const server of this.#ensemble.servers) this.#ensemble.start(server);
     for (const path of ['/a', '/shared', '/b']) this.#ensemble.write(path);
     for (const server of this.#ensemble.servers) this.#images.set(server, server.disk);
+    this.#membership?.reduce(random);
     for (let count = 2 + random.below(14); count > 0; count -= 1) this.#disturb(true);
   }
 
@@ -104,7 +119,7 @@ class ModelRun {
     for (let round = 0; round < roundsMax && !this.#hasLost; round += 1) {
       this.#isDisturbed = round < disturbedRounds;
       const situation = this.#collect();
-      if (verificationFailures(situation).length === 0) {
+      if (verificationFailures(this.#withLists(situation)).length === 0) {
         this.#checkVerdict(situation);
         return end('verified');
       }
@@ -114,9 +129,13 @@ class ModelRun {
       if (repair.kind === 'blocked' && !this.#isDisturbed) return end('blocked');
       if (repair.actions.length > 0) for (const disk of this.#collected.values()) this.#archives.add(disk);
       this.#hasStoppedAll = repair.stopsAll === true;
-      this.#follow(repair.actions, situation);
+      this.#follow(repair.actions, repair.situation);
     }
     return end('endless');
+  }
+
+  get #isOrdinary(): boolean {
+    return this.#outage === 'ordinary' || this.#outage === 'membership';
   }
 
   #pick = <Item>(items: readonly Item[]) => items[this.#random.below(items.length)] as Item;
@@ -161,11 +180,10 @@ class ModelRun {
           };
       },
     };
-    const names = Object.keys(events).filter(
-      (it) => this.#outage !== 'ordinary' || !lossesOfData.includes(it),
-    );
+    const names = Object.keys(events).filter((it) => !this.#isOrdinary || !lossesOfData.includes(it));
     const name = this.#pick([...names, 'start', 'start']) as keyof typeof events;
     events[name]();
+    if (this.#membership !== null && isOutage && this.#oneIn(5)) this.#membership.applyOldTemplate(server);
     if (isBusy && this.#oneIn(6)) for (const it of some) ensemble.purge(it);
     this.#clients.read();
     if (this.#oneIn(2)) write();
@@ -218,18 +236,21 @@ class ModelRun {
   }
 
   /** The operator makes every decision that a plan asks for. */
-  async #decide(situation: Situation): Promise<ChosenRepair> {
-    const repair = await chooseRepair(situation);
+  async #decide(situation: Situation): Promise<Decided> {
+    const described = this.#withLists(situation);
+    const repair = { ...(await chooseRepair(described)), situation: described };
     this.#trace.push(`${repair.decision}${repair.decision === 'unsafe' ? ` ${repair.reasons}` : ''}`);
     if (repair.decision === 'chooseHistory') return this.#decide({ ...situation, survivor: 'A' });
-    const confirmed = repair.confirmed.filter((id) => isEndId(id) || repair.loss?.covers?.includes(id));
+    const confirmed = repair.confirmed.filter(
+      (id) => isEndId(id) || id === this.#membership?.rightId || repair.loss?.covers?.includes(id),
+    );
     this.#decisions = { ...this.#decisions, givenUp: repair.givenUp, confirmed };
     this.#hasConsent =
       repair.loss !== undefined &&
       this.#flaw !== (repair.stopsAll ? 'stopsWithoutConsent' : 'importsWithoutConsent');
     if (repair.confirm === null) return repair;
-    if (this.#outage === 'ordinary' && this.#flaw === undefined)
-      this.#fail('an ordinary outage needs a decision');
+    if (repair.decision === 'confirmList') return this.#answerAboutList(situation, repair);
+    if (this.#isOrdinary && this.#flaw === undefined) this.#fail('an ordinary outage needs a decision');
     const choice =
       repair.choices?.length && this.#outage !== 'disks' ? this.#pick(repair.choices) : undefined;
     if (repair.decision === 'unreachableMemory')
@@ -237,6 +258,26 @@ class ModelRun {
         for (const { value } of transactionsOf(process?.isServing === false ? process.memory : null))
           if (!this.#held(false).has(value)) this.#accepted.add(value);
     return this.#decide({ ...situation, confirmed: [...situation.confirmed, choice?.id ?? repair.confirm] });
+  }
+
+  #withLists(situation: Situation): Situation {
+    const described = this.#membership?.describe(situation, this.#flaw === 'takesLongestList') ?? situation;
+    const asksNobody = this.#flaw === 'editsListWithoutConsent' || this.#flaw === 'takesLongestList';
+    return asksNobody
+      ? { ...described, confirmed: [...described.confirmed, described.serverList?.id ?? ''] }
+      : described;
+  }
+
+  /** The operator knows the membership, and confirms no other. */
+  async #answerAboutList(situation: Situation, repair: Decided): Promise<Decided> {
+    assert(this.#membership !== null, 'only a model with lists is asked about them');
+    const { rightId } = this.#membership;
+    if (![repair.confirm, ...(repair.choices ?? []).map(({ id }) => id)].includes(rightId)) {
+      this.#membership.correctByHand();
+      return { ...repair, kind: 'evidence' };
+    }
+    this.#answeredLists.push(rightId);
+    return this.#decide({ ...situation, confirmed: [...situation.confirmed, rightId] });
   }
 
   /** After a refusal, the operator collects again. Some steps are left out by mistake. */
@@ -315,6 +356,7 @@ class ModelRun {
     const ensemble = this.#ensemble;
     if (action.member === undefined) return true;
     const server = this.#serverOf(action.member);
+    this.#fail(this.#membership?.apply(action, server, this.#answeredLists) ?? null);
     if (action.kind === 'stop') ensemble.stop(server);
     else if (action.kind === 'start') ensemble.start(server);
     else if (action.kind === 'copy') this.#archives.add(server.disk);
@@ -364,7 +406,7 @@ class ModelRun {
   #checkVerdict(situation: Situation): void {
     const named = givenUpTexts(situation).join().split(',').map(Number);
     const required = [...this.#held(true)].filter((value) => !named.includes(value));
-    for (const { id, disk } of this.#ensemble.servers) {
+    for (const { id, disk } of this.#membership?.members ?? this.#ensemble.servers) {
       const stored = readable(disk).map(({ value }) => value);
       this.#expectNone(
         `verified, but disk ${id} lacks`,

@@ -72,6 +72,7 @@ export const sampleMember = (id: number, rest: Partial<Member> = {}): Member => 
   wasCollected: true,
   isDiskFull: false,
   myid: 'correct',
+  otherVoters: null,
   correctedList: null,
   isConfiguredStandalone: false,
   snapCount: 100_000,
@@ -82,6 +83,9 @@ export const sampleMember = (id: number, rest: Partial<Member> = {}): Member => 
 export const sampleSituation = (members: readonly Member[], rest: Partial<Situation> = {}): Situation => ({
   members,
   omitted: [],
+  retired: [],
+  serverList: null,
+  rivalList: null,
   topology: 'ensemble',
   groups: [],
   foreign: [],

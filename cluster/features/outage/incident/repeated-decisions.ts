@@ -1,0 +1,60 @@
+/**
+ * Notices that a completed repair has not changed Muster's conclusion. The incident keeps the decisions, so a second
+ * command notices it too. Otherwise, each confirmation of a wrong diagnosis would cause one more outage.
+ */
+import type { Action } from '../repair-plan/actions.ts';
+import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
+import { shortId } from '../repair-plan/losses.ts';
+import { isUnknown } from '../repair-plan/predicates.ts';
+import type { Situation } from '../repair-plan/situation.ts';
+import type { Incident } from './incident-folder.ts';
+
+/** Their confirmation changes no server. */
+const onlyAccepting: readonly ChosenRepair['decision'][] = [
+  'irreparableLoss',
+  'changedMembership',
+  'unfinishedRepair',
+];
+
+const isDisruptive = ({ kind, member }: Action) =>
+  kind === 'stop' ? member.state === 'serving' : kind === 'clear' || kind === 'install';
+
+/** Null for a plan that can be repeated without harm, such as the start of a server that has crashed again. */
+function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: Situation): string | null {
+  if (onlyAccepting.includes(decision)) return null;
+  const disrupted = actions.filter(isDisruptive).map(({ member }) => member?.site.name);
+  if (loss === undefined && disrupted.length === 0) return null;
+  // A server that has become reachable since can bring a new reason for the same decision.
+  const known = members.filter((member) => !isUnknown(member)).map(({ site }) => site.name);
+  // A plan with a loss has no actions until it is confirmed.
+  return shortId(decision, known, loss === undefined && [...new Set(disrupted)].sort());
+}
+
+export class RepeatedDecisions {
+  readonly #incident: Incident;
+
+  constructor(incident: Incident) {
+    this.#incident = incident;
+  }
+
+  /** Notes the decision, and returns whether it has already led to a completed repair. */
+  isRepeated(repair: ChosenRepair, situation: Situation): boolean {
+    const key = decisionKey(repair, situation);
+    const { open, completed } = this.#incident.state.decisions;
+    if (key === null) return false;
+    if (completed.includes(key)) return true;
+    this.#incident.update({ decisions: { open: [...new Set([...open, key])], completed } });
+    return false;
+  }
+
+  /** Every step of a repair has succeeded. */
+  complete(): void {
+    const { open, completed } = this.#incident.state.decisions;
+    this.#incident.update({ decisions: { open: [], completed: [...completed, ...open] } });
+  }
+
+  /** The data is verified, so any later fault is a new one. */
+  forget(): void {
+    this.#incident.update({ decisions: { open: [], completed: [] } });
+  }
+}

@@ -1,0 +1,81 @@
+/** After an edit, only the process knows the server list in use. By default it refuses `conf`, so a client reads it. */
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { configPath } from '../../../../base/path.ts';
+import { ok } from '../../../../base/result.ts';
+import { decodeUtf8 } from '../../../../base/utf8.ts';
+import { createZkClient } from '../../../../client/client.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import type { Examination } from '../../diagnosis/analysis/analyze.ts';
+import type { Participant } from '../../diagnosis/servers/ensemble.ts';
+import { hasResponded, statusOf } from '../../diagnosis/servers/queries.ts';
+import { collected, runningList } from '../../diagnosis/servers/running-state.ts';
+import { linesOf, parseLines, rolesIn, usesReconfig } from '../../diagnosis/servers/server-list.ts';
+import type { Host } from '../../hosts/host.ts';
+import { type Credentials, withMemberClient } from '../../runner/member-client.ts';
+import { hostOf } from '../../runner/step-runner.ts';
+
+interface ListRequest extends Credentials {
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  readonly operator: { report(text: DisplayText): void };
+}
+
+/** The lines of `/zookeeper/config`, or none if the server does not return that znode. */
+export interface ReadList {
+  readonly server: Participant;
+  readonly lines: readonly string[];
+}
+
+/** Servers that a person or a playbook starts together are this close. */
+const sameStartSeconds = 5;
+
+/**
+ * Without dynamic reconfiguration, only a server that follows writes its list into that znode. If all servers were
+ * stopped, edited and started, the leader still returns the old list from its snapshot. A follower that has run with
+ * the new list for as long as the leader shows that this may be the case.
+ */
+export function mayBeListOfSnapshot({ server, lines }: ReadList, all: readonly ReadList[]): boolean {
+  const next = rolesIn(linesOf(server));
+  const isNext = (read: readonly string[]) => rolesIn(parseLines(read)) === next;
+  if (statusOf(server)?.mode !== 'leader' || usesReconfig(server) || isNext(lines)) return false;
+  const startOf = (it: Participant) => Number(collected(it, 'startedAt'));
+  return all.some(
+    (other) => isNext(other.lines) && startOf(other.server) <= startOf(server) + sameStartSeconds,
+  );
+}
+
+/** Returns whether the evidence has gained a list. Without one, the verdict says that the list is unknown. */
+export async function addRunningLists(
+  { ensemble, context }: Examination,
+  hosts: readonly Host[],
+  request: ListRequest,
+): Promise<boolean> {
+  const reads = context.members.map(async (member) => {
+    const { site } = member;
+    const host = hostOf(member, hosts);
+    const server = ensemble.servers.find((it) => collected(it, 'name') === site.name);
+    if (!host || !server || !hasResponded(server)) return [];
+    // A release whose `conf` has no list does not have the znode either.
+    if (runningList(server) || collected(server, 'runningSettings')) return [];
+    const read = await withMemberClient(
+      { ...request, host, site },
+      async ({ address, clientOptions, credential }) => {
+        const client = createZkClient({ ...clientOptions, servers: address });
+        const [, znode] = await Promise.all([
+          credential && client.addAuth({ scheme: 'digest', credential: Buffer.from(credential) }),
+          client.getData(configPath),
+        ]);
+        await client.close();
+        return ok(znode.ok ? decodeUtf8(znode.value.data).split(/\s/) : []);
+      },
+    );
+    if (!read.ok) request.operator.report(read.error.what);
+    return read.ok ? [{ server, name: site.name, lines: read.value }] : [];
+  });
+  const all = (await Promise.all(reads)).flat();
+  const reliable = all.filter((read) => !mayBeListOfSnapshot(read, all));
+  for (const { name, lines } of reliable)
+    appendFileSync(join(request.folder, name, 'result.txt'), `runningServers=${lines.join('\t')}\n`);
+  return reliable.length > 0;
+}

@@ -1,0 +1,19 @@
+/** English messages about the server list in a repair plan. */
+import { defineMessages } from '../message.ts';
+
+export const membershipPlanMessages = defineMessages('membershipPlan', {
+  edit: 'The server list of {server} changes from {before} to {after}.',
+  noServers: 'no servers',
+  editReason:
+    'The new list is that of the newest data. If the old one is an intended change of membership, write it to the other servers yourself instead.',
+  undecided:
+    'The evidence does not show which server list is the right one: servers {first}, or servers {second}.',
+  chooseList: 'Give every member this list, and start no other server: {lines}.',
+  changed: 'The members were servers {before} when the repair began, and are now servers {after}.',
+  obsoleteQuorum: 'The serving quorum has an outdated server list. The newest one has servers {roles}.',
+  retired: {
+    one: 'The newest server list omits {servers}, so Muster leaves that server as it is. Remove it from the sources, and disable its service if it is retired.',
+    other:
+      'The newest server list omits {servers}, so Muster leaves those servers as they are. Remove them from the sources, and disable their services if they are retired.',
+  },
+});

@@ -1,0 +1,15 @@
+/** Chinese messages about the server list in a repair plan. */
+import type { Translation } from '../template.ts';
+import type { membershipPlanMessages } from './membership-plan.en.ts';
+
+export const membershipPlan: Translation<typeof membershipPlanMessages> = {
+  edit: '{server} 的服务器列表将从 {before} 改为 {after}。',
+  noServers: '空列表',
+  editReason: '新列表来自最新的数据。如果旧列表是有意进行的成员变更，请改为自行将它写入其他服务器。',
+  undecided: '证据无法表明哪一份服务器列表是正确的：服务器 {first}，还是服务器 {second}。',
+  chooseList: '为每个成员写入此列表，且不启动其他服务器：{lines}。',
+  changed: '修复开始时的成员是服务器 {before}，现在是服务器 {after}。',
+  obsoleteQuorum: '正在提供服务的多数派使用的是过时的服务器列表。最新的列表包含服务器 {roles}。',
+  retired:
+    '最新的服务器列表不包含 {servers}，因此 Muster 不会改动它们。请将其从来源中移除；如果已经退役，请禁用其服务。',
+};

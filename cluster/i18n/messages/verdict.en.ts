@@ -1,0 +1,18 @@
+/** English messages about what a recovery has changed, and about the state that it leaves. */
+import { defineMessages } from '../message.ts';
+
+export const verdictMessages = defineMessages('verdict', {
+  wouldStart: 'Every server would start again.',
+  notSafeToRestart: 'In service, but not safe to restart.',
+  startUnknown: 'Muster could not judge the next start of {servers}. {reason}',
+  startNotInFiles: 'The evidence does not show that. Check it with `muster doctor`.',
+  checkingStarts: 'Checking whether each server would start again',
+  repeated:
+    'A completed repair has led to the same decision again, so another attempt would not help. Muster stops here and changes nothing more. Keep the incident’s folder, and check the cause below. If it is a new outage, begin a new incident with `--new`.',
+  repeatedInConsole:
+    'A completed repair has led to the same decision again, so another attempt would not help. Muster stops here and changes nothing more. Keep this incident, and check the cause below. If it is a new outage, start a new incident.',
+  edit: 'On {server}, `{name}` changes from {before} to {after}.',
+  unset: 'no value',
+  temporary:
+    'Muster has added `{setting}` on {servers}. Remove it once each has written a snapshot, because with it a server that has lost its snapshots starts with an incomplete tree.',
+});

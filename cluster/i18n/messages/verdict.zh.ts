@@ -1,0 +1,19 @@
+/** Chinese messages about what a recovery has changed, and about the state that it leaves. */
+import type { Translation } from '../template.ts';
+import type { verdictMessages } from './verdict.en.ts';
+
+export const verdict: Translation<typeof verdictMessages> = {
+  wouldStart: '每台服务器都能再次启动。',
+  notSafeToRestart: '服务已恢复，但重启不安全。',
+  startUnknown: 'Muster 无法判断 {servers} 的下一次启动。{reason}',
+  startNotInFiles: '证据中没有这方面的信息。请用 `muster doctor` 检查。',
+  checkingStarts: '正在检查每台服务器能否再次启动',
+  repeated:
+    '一次已完成的修复再次得出了相同的结论，因此重试没有帮助。Muster 就此停止，不再做任何更改。请保留事件文件夹，并检查下面的原因。如果这是一次新的故障，请用 `--new` 开始新的事件。',
+  repeatedInConsole:
+    '一次已完成的修复再次得出了相同的结论，因此重试没有帮助。Muster 就此停止，不再做任何更改。请保留此事件，并检查下面的原因。如果这是一次新的故障，请新建事件。',
+  edit: '在 {server} 上，`{name}` 将从 {before} 改为 {after}。',
+  unset: '未设置',
+  temporary:
+    'Muster 已在 {servers} 上添加 `{setting}`。每台服务器写出快照后请将其删除，否则丢失快照的服务器会以不完整的数据树启动。',
+};
