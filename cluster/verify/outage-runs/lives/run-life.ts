@@ -6,8 +6,8 @@ import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { debianClassPath } from '../ensemble.ts';
 import { isAtLeast, type Release } from '../releases.ts';
-import { printedEnding, runWithSsh, sourcesOf } from '../repair/command-operator.ts';
-import { Hosts, workFolder } from '../repair/hosts.ts';
+import { printedEnding, sourcesOf } from '../repair/command-operator.ts';
+import { Hosts, runLocally, workFolder } from '../repair/hosts.ts';
 import { readBack } from '../repair/run-repair.ts';
 import { address, hostFolder, hostName, serverHosts } from '../sandbox.ts';
 import { chooseWeighted, events, type LifeEvent, protectedAcl, setClassPath } from './events.ts';
@@ -29,6 +29,7 @@ class Failure extends Error {
 }
 
 const commandsMax = 4;
+const transcript = join(workFolder, 'transcript.txt');
 
 async function beginLife(settings: LifeSettings, release: Release): Promise<Life> {
   const hosts = new Hosts(release, { ...settings, voters: serverHosts.length });
@@ -52,12 +53,14 @@ async function beginLife(settings: LifeSettings, release: Release): Promise<Life
   };
 }
 
-async function recover({ hosts, members }: Life, { namesRetired }: LifeSettings, options: string) {
+async function recover({ members }: Life, { namesRetired }: LifeSettings, options: string) {
   const named = [...members.memberHosts, ...(namesRetired ? members.retired : [])].sort();
-  const { isSuccess, stdout } = await runWithSsh(
-    hosts,
-    `muster recover ${sourcesOf(named)} --json ${options}`,
-  );
+  // A real sshd would take a quarter of the time, and the other proofs use one.
+  const command = `MUSTER_HOME=${workFolder}/home muster recover ${sourcesOf(named)} --json ${options}`;
+  const { isSuccess, stdout, stderr } = await runLocally(command);
+  appendFileSync(transcript, `
+## ${command}
+${stderr}${stdout}`);
   const ending = printedEnding.safeParse(JSON.parse(stdout || 'null'));
   if (!ending.success) throw new Failure('stuck', `The command printed ${stdout}`);
   const { outcome, summary, messages } = ending.data;
@@ -184,7 +187,7 @@ export async function runLife(settings: LifeSettings, release: Release, output: 
   const steps = [`${settings.voters} voters${settings.usesReconfig ? ' with reconfig' : ''}`];
   const record = (step: string) => {
     steps.push(step);
-    appendFileSync(join(workFolder, 'transcript.txt'), `\n# ${step}; before: ${members.description}\n`);
+    appendFileSync(transcript, `\n# ${step}; before: ${members.description}\n`);
   };
   try {
     const failures = await live(life, settings, record).catch((cause) => {

@@ -83,8 +83,8 @@ export class Hosts {
   }
 
   /**
-   * Debian ships Apache's `zkServer.sh`. `ssh` enters the namespaces of a host, unless that host is switched off. With
-   * `INPUT_BYTES`, it truncates its input.
+   * Debian ships Apache's `zkServer.sh`. `ssh` enters the namespaces of a host, unless that host is switched off. It
+   * ignores options. With `INPUT_BYTES`, it truncates its input.
    */
   #install(): void {
     shell(
@@ -94,6 +94,7 @@ export class Hosts {
       '/srv/opt/zookeeper/bin/zkEnv.sh': `ZOOCFGDIR=${conf} ZOOCFG=${conf}/zoo.cfg ZOO_LOG_DIR=/opt/zookeeper/logs JAVA=java JMXDISABLE=true
 CLASSPATH=${shellQuote(this.zk.classPath('lib'))} JVMFLAGS=${shellQuote(this.zk.jvmFlags.join(' '))}; . ${conf}/java.env`,
       '/srv/bin/ssh': `[ -z "$INPUT_BYTES" ] || { head -c "$INPUT_BYTES" | INPUT_BYTES= ssh "$@"; exit; }
+case $1 in -*) while [ "\${1:---}" != -- ]; do shift; done; shift ;; esac
 host=$(echo "$1" | sed 's/^10[.]0[.]0[.]/zk-/'); shift; [ -d "/srv/$host" ] && [ ! -e "/srv/$host/off" ] || { echo "ssh: $host: No route to host" >&2; exit 255; }
 SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(0)} + \${host#zk-}))}" sh -c "$*"`,
       '/srv/bin/muster': `exec ${[process.execPath, join(dirname(process.argv[1] ?? ''), 'muster.js')].map(shellQuote).join(' ')} "$@"`,
