@@ -3,6 +3,7 @@
 import type { DisplayText } from '../i18n/message.ts';
 import { dataRepairMessages } from '../i18n/messages/data-repair.en.ts';
 import { incidentConsoleMessages as messages } from '../i18n/messages/incident.en.ts';
+import { membershipPlanMessages } from '../i18n/messages/membership-plan.en.ts';
 import { restartMessages } from '../i18n/messages/restart.en.ts';
 import { verdictMessages } from '../i18n/messages/verdict.en.ts';
 import { rewriteText } from '../i18n/rewrite.ts';
@@ -28,6 +29,7 @@ export const consoleWording = new Map<string, DisplayText | typeof messages.unna
   ['incident.declined', messages.paused],
   ['incident.interrupted', messages.paused],
   ['incident.repeatCommand', messages.thenContinue],
+  ['membershipPlan.confirm', membershipPlanMessages.confirmInConsole],
   ['verdict.repeated', verdictMessages.repeatedInConsole],
   ['restart.offerWithout', restartMessages.offerWithoutInConsole],
   ['restart.finishing', restartMessages.finishingInConsole],

@@ -81,6 +81,10 @@ const planChoice = z.object({
 });
 export type PlanChoice = z.infer<typeof planChoice>;
 
+/** Such an id confirms a server list, and not a loss. */
+export const listIdPrefix = 'list-';
+export const isListId = (id: string | null): boolean => id?.startsWith(listIdPrefix) === true;
+
 export const repairPlan = z.object({
   /**
    * `repair` ends by verifying the data. `evidence` ends with another diagnosis. `blocked` needs a decision, or evidence

@@ -199,7 +199,7 @@ export const incidentConsoleMessages = defineMessages('incidentConsole', {
     'The plan needs your decision about a loss. If you have a backup or another copy, add it as evidence first.',
   unnamedServers:
     'The configuration also lists {servers}. Add each to the hosts, or give it up under Decisions.',
-  choose: 'The plan needs your choice about the writes that the quorum lacks.',
+  choose: 'The plan needs your choice.',
   keepOtherHistory:
     'Keeping the other history instead needs a stop of all servers. To see that plan, choose it on the Data tab.',
   useSudo: 'To give Muster that right, turn on sudo under Hosts.',

@@ -174,7 +174,7 @@ export const incidentConsole: Translation<typeof incidentConsoleMessages> = {
   unknownDeployment: '证据未显示服务器的启动方式。请在“决定”中选择，以获得相应的命令。',
   confirm: '计划需要您对数据丢失做出决定。如果有备份或其他副本，请先将其添加为证据。',
   unnamedServers: '配置中还列出了{servers}。请将其加入主机列表，或在“决定”中放弃。',
-  choose: '计划需要您就多数派缺少的写入做出选择。',
+  choose: '计划需要您做出选择。',
   keepOtherHistory: '改为保留另一段历史需要停止所有服务器。要查看该计划，请在“数据”标签页中选择它。',
   useSudo: '如要授予 Muster 该权限，请在“主机”中启用 sudo。',
   allowHelper: '请重新收集，并在询问时允许。',

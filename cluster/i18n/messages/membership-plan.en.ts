@@ -5,7 +5,10 @@ export const membershipPlanMessages = defineMessages('membershipPlan', {
   edit: 'The server list of {server} changes from {before} to {after}.',
   noServers: 'no servers',
   editReason:
-    'The new list is that of the newest data. If the old one is an intended change of membership, write it to the other servers yourself instead.',
+    'The new list is that of the newest data. If the old one belongs to a change of membership that you have begun, complete that change by hand instead.',
+  confirm: 'To accept this server list, repeat the command with `--confirm {id}`.',
+  confirmInConsole: 'The plan needs your decision about the server list.',
+  confirmed: 'This server list was confirmed: {summary}',
   undecided:
     'The evidence does not show which server list is the right one: servers {first}, or servers {second}.',
   chooseList: 'Give every member this list, and start no other server: {lines}.',

@@ -5,7 +5,10 @@ import type { membershipPlanMessages } from './membership-plan.en.ts';
 export const membershipPlan: Translation<typeof membershipPlanMessages> = {
   edit: '{server} 的服务器列表将从 {before} 改为 {after}。',
   noServers: '空列表',
-  editReason: '新列表来自最新的数据。如果旧列表是有意进行的成员变更，请改为自行将它写入其他服务器。',
+  editReason: '新列表来自最新的数据。如果旧列表属于您已经开始的成员变更，请改为手动完成该变更。',
+  confirm: '如要接受此服务器列表，请加上 `--confirm {id}` 重新运行命令。',
+  confirmInConsole: '计划需要您对服务器列表做出决定。',
+  confirmed: '已确认此服务器列表：{summary}',
   undecided: '证据无法表明哪一份服务器列表是正确的：服务器 {first}，还是服务器 {second}。',
   chooseList: '为每个成员写入此列表，且不启动其他服务器：{lines}。',
   changed: '修复开始时的成员是服务器 {before}，现在是服务器 {after}。',

@@ -35,3 +35,17 @@ it.skipIf(!hasNamespaces || !findApache().ok).each([
     expect(stdout).toContain(`\n${names.length} service\n`);
   },
 );
+
+it.skipIf(!hasNamespaces || !findApache().ok)(
+  'recovers ensembles that were resized and restarted (needs root, iproute2, Maven and ZooKeeper)',
+  { tags: ['exhaustive'], timeout: 1_800_000 },
+  async () => {
+    const folder = writeEvidence({});
+    const program = join(repositoryRoot, 'dist/node/outages.js');
+    const lives = ['--lives', '3', '--from', process.env['TEST_SEED'] ?? '1', '--parallel', '2'];
+    const { stdout } = await promisify(execFile)(process.execPath, [program, ...lives, '--output', folder], {
+      env: { ...process.env, MUSTER_HOME: folder },
+    });
+    expect(stdout).toContain('\n3 service\n');
+  },
+);

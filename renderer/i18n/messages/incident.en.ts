@@ -98,6 +98,7 @@ export const en = {
   'incident.typeLoss': 'To accept this, type {id}',
   'incident.acceptLoss': 'Accept the loss',
   'incident.missingWrites': 'Writes that the quorum lacks',
+  'incident.acceptList': 'Accept the list',
   'incident.serverList': 'Server list',
   'incident.choice.newestList': 'Use the first list',
   'incident.choice.otherList': 'Use the second list',

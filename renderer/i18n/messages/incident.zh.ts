@@ -97,6 +97,7 @@ export const zh = {
   'incident.typeLoss': '如要接受，请输入 {id}',
   'incident.acceptLoss': '接受损失',
   'incident.missingWrites': '多数派缺少的写入',
+  'incident.acceptList': '接受此列表',
   'incident.serverList': '服务器列表',
   'incident.choice.newestList': '使用第一份列表',
   'incident.choice.otherList': '使用第二份列表',

@@ -1,7 +1,7 @@
 /** What a person states or decides for a plan: an accepted loss, a server to give up, and how the servers run. */
 import { useState } from 'react';
 import type { IncidentPlan } from '../../../cluster/api/incidents.ts';
-import { deploymentNames, supervisorNames } from '../../../cluster/api/repair-plan.ts';
+import { deploymentNames, isListId, supervisorNames } from '../../../cluster/api/repair-plan.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -31,14 +31,17 @@ export function LossPanel({ incident, plan: { loss, confirm: first, choices = []
   const t = useIncidentTranslate();
   const { decide, state, isBusy } = useDecision(incident);
   if (loss.length === 0 && confirm === null) return null;
+  const isAboutList = isListId(confirm);
+  const question = isAboutList ? 'incident.serverList' : 'incident.loss';
+  const acceptance = isAboutList ? 'incident.acceptList' : 'incident.acceptLoss';
   return (
-    <Panel title={t(confirm === null ? 'incident.lossAccepted' : 'incident.loss')}>
+    <Panel title={t(confirm === null ? 'incident.lossAccepted' : question)}>
       <div className="flex flex-col gap-3 px-3 pb-3">
         <Texts texts={loss} className="text-bad" />
         {confirm !== null && choice !== undefined && (
           <>
             <Segmented
-              label={t(choices[0]?.kind === 'newestList' ? 'incident.serverList' : 'incident.missingWrites')}
+              label={t(isAboutList ? 'incident.serverList' : 'incident.missingWrites')}
               value={choice.kind}
               choices={choices.map((it) => ({ value: it.kind, label: t(choiceLabels[it.kind]) }))}
               onChoose={setKind}
@@ -51,7 +54,7 @@ export function LossPanel({ incident, plan: { loss, confirm: first, choices = []
             key={confirm}
             phrase={confirm}
             request={t('incident.typeLoss', { id: confirm })}
-            action={t(choice === undefined ? 'incident.acceptLoss' : choiceLabels[choice.kind])}
+            action={t(choice === undefined ? acceptance : choiceLabels[choice.kind])}
             disabled={isBusy}
             onConfirm={() => decide({}, confirm)}
           />

@@ -629,3 +629,9 @@ describe('an incident', () => {
     expect(() => open(parent)).toThrow('Cannot read the incident');
   });
 });
+
+it('keeps a confirmed loss while it asks about a server list', async () => {
+  const { run, incident, planning } = outage(oneDamaged);
+  const { text } = await run({}, planning({ confirm: 'list-a', confirmed: ['loss'] }));
+  expect([text, incident.state.confirmed]).toEqual([expect.stringContaining('this server list'), ['loss']]);
+});

@@ -4,36 +4,32 @@ import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
 import type { RunEnding } from '../../../api/incidents.ts';
 import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
-import type { PlanChoice } from '../../../api/repair-plan.ts';
+import { isListId, type PlanChoice } from '../../../api/repair-plan.ts';
 import type { Result } from '../../../base/result.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
+import { membershipPlanMessages } from '../../../i18n/messages/membership-plan.en.ts';
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { restartMessages } from '../../../i18n/messages/restart.en.ts';
 import { verdictMessages } from '../../../i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
-import { judgeEndState, type ServerStart } from '../diagnosis/next-start/end-state.ts';
-import type { Host } from '../hosts/host.ts';
 import { valuesOf } from '../hosts/run-collection.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
-import { memberName, memberNames } from '../repair-plan/names.ts';
+import { memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
-import { isServing } from '../repair-plan/predicates.ts';
 import { editTexts } from '../repair-plan/setting-edits.ts';
-import type { Site } from '../repair-plan/site.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
-import type { CommitResult } from '../runner/commit-test.ts';
 import type { Operator, RunnerEnvironment } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
 import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
 import type { DeferredInterruption } from './deferred-interruption.ts';
 import { type Choices, decisionsOf, saveExamination } from './examination.ts';
+import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
 import type { Incident } from './incident-folder.ts';
-import { stepsWithoutFault } from './next-steps.ts';
 import { ownActions, requestsOf } from './proposal.ts';
 import { removeMarkers } from './remove-markers.ts';
 import { RepeatedDecisions } from './repeated-decisions.ts';
@@ -60,7 +56,7 @@ export interface RecoveryOperator extends Operator {
 
 type Collection = ReturnType<Incident['nextCollection']>;
 
-export interface RecoveryEnvironment extends RunnerEnvironment {
+export interface RecoveryEnvironment extends RunnerEnvironment, LiveChecks {
   readonly operator: RecoveryOperator;
   readonly incident: Incident;
   readonly interruption: DeferredInterruption;
@@ -70,9 +66,6 @@ export interface RecoveryEnvironment extends RunnerEnvironment {
   collect(request: Collection): Promise<readonly ApiError[]>;
   /** Returns whether it has collected enough to decide on a start. */
   collectForStart?(request: Collection): Promise<boolean>;
-  testCommit(host: Host, site: Site): Promise<CommitResult>;
-  /** Whether each member would start again. */
-  judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
   examine(folder: string, options: RecoveryEnvironment['choices']): Promise<Result<Examination, ApiError>>;
 }
 
@@ -174,30 +167,6 @@ export class RecoveryRun {
       : end('failed', examined.error.what, examined.error.todo);
   }
 
-  /** Returns the verdict's sentence about the commit test, or null if a server has stalled. */
-  async #testCommits({ members }: PlanContext): Promise<DisplayText | null> {
-    const { hosts, testCommit } = this.#environment;
-    const results = await Promise.all(
-      members.filter(isServing).flatMap((member) => {
-        const host = hostOf(member, hosts);
-        return host === undefined ? [] : testCommit(host, member.site).then((it) => ({ ...it, member }));
-      }),
-    );
-    const stalled = results.flatMap(({ kind, member }) => (kind === 'stalled' ? member : []));
-    // Every transaction passes through the leader.
-    const leaders = stalled.filter(({ isLeader }) => isLeader);
-    this.#stalled = (leaders.length > 0 ? leaders : stalled).map(({ site }) => site.name);
-    if (stalled.length > 0) return null;
-    const untested = results.flatMap((it) => (it.kind === 'untested' ? it : []));
-    const server = joinText(
-      untested.map(({ member }) => memberName(member)),
-      ', ',
-    );
-    return untested.length === 0
-      ? messages.commits
-      : messages.commitUntested({ server, reason: untested[0]?.reason });
-  }
-
   /** The ending if no step is left for Muster. */
   async #conclude(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
     const { context, repair } = examined;
@@ -208,18 +177,13 @@ export class RecoveryRun {
       const steps = next.length > 0 ? next : [messages.notVerifiedAdvice, messages.repeatCommand];
       return end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
     }
-    const commits = await this.#testCommits(context);
-    if (commits === null) return this.#plan(folder);
+    const { stalled, text: commits } = await testCommits(context, this.#environment);
+    this.#stalled = stalled;
+    if (stalled.length > 0) return this.#plan(folder);
     for (const warning of await removeMarkers(examined, this.#environment)) this.#report(warning);
     this.#decisions.forget();
-    const endState = judgeEndState(await this.#environment.judgeStarts(examined));
-    const isCompared = context.earlier !== null || context.omitted.length > 0;
     const { hasChanges } = this.#environment.incident.progress.value;
-    const intact = hasChanges ? messages.intact : messages.nothingToRepair;
-    const verdict = verdictText(context, endState, { commits, ...(!isCompared && { heading: intact }) });
-    if (!endState.canRestart) return end('waiting', verdict, ...advice, messages.repeatCommand);
-    if (repair !== null) return end('waiting', verdict, ...advice);
-    return end('verified', verdict, ...(hasChanges || isCompared ? [] : stepsWithoutFault(examined)));
+    return finalVerdict(examined, { commits, advice, hasChanges }, this.#environment);
   }
 
   async #follow(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
@@ -264,22 +228,25 @@ export class RecoveryRun {
   }
 
   /** Returns null if the operator has given consent. */
-  async #askForConsent({ loss, choices = [] }: ChosenRepair, id: string): Promise<RecoveryEnd | null> {
+  async #askForConsent(repair: ChosenRepair, id: string): Promise<RecoveryEnd | null> {
     const { incident, operator, isDryRun } = this.#environment;
+    const { loss, choices = [] } = repair;
+    const isAboutList = isListId(id);
+    // A loss that this command has confirmed is not asked about again when the next one confirms the list.
+    if (isAboutList && !isDryRun) incident.update({ confirmed: [...repair.confirmed] });
     const typed = isDryRun ? null : await operator.acceptLoss(id, choices);
     const choice = choices.find((it) => it.id === typed);
     if (typed !== id && choice === undefined) {
+      const howToAccept = (isAboutList ? membershipPlanMessages.confirm : messages.lossNotAccepted)({ id });
       // The recommended choice is printed last, next to the prompt of the shell.
-      const texts =
-        choices.length > 0
-          ? choices.toReversed().map(planMessages.choice)
-          : [messages.lossNotAccepted({ id })];
+      const texts = choices.length > 0 ? choices.toReversed().map(planMessages.choice) : [howToAccept];
       return { ...end('blocked', ...texts), confirm: id, choices };
     }
     incident.update({ confirmed: [...incident.state.confirmed, choice?.id ?? id] });
+    const summary = choice?.text ?? joinText(loss?.texts ?? [], ' ');
     incident.progress.update(
       {},
-      messages.lossAccepted({ summary: choice?.text ?? joinText(loss?.texts ?? [], ' ') }),
+      (isAboutList ? membershipPlanMessages.confirmed : messages.lossAccepted)({ summary }),
     );
     return null;
   }

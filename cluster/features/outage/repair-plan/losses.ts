@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { includesIndex } from '../../../api/log-ranges.ts';
+import { listIdPrefix } from '../../../api/repair-plan.ts';
 import { hexId } from '../../../base/ids.ts';
 import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
@@ -19,7 +20,7 @@ const endPrefix = 'end-';
 export const endIdOf = (zxid: number, timeMs: number): string => `${endPrefix}${shortId(zxid, timeMs)}`;
 export const isEndId = (id: string): boolean => id.startsWith(endPrefix);
 
-export const listIdOf = (roles: string): string => `list-${shortId(roles)}`;
+export const listIdOf = (roles: string): string => `${listIdPrefix}${shortId(roles)}`;
 
 /** An id that was confirmed for one ensemble means nothing for another. */
 export const confirmationId = ({ members }: Situation, ...parts: readonly unknown[]): string =>

@@ -1,6 +1,8 @@
 /** The sentences that precede the steps of a plan. A loss comes first. */
+import { isListId } from '../../../api/repair-plan.ts';
 import { hex } from '../../../base/ids.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import { membershipPlanMessages } from '../../../i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
 import { memberName, memberNames } from './names.ts';
@@ -101,7 +103,10 @@ export function summarize(
     ...(waiting.length === 0 ? [] : [messages.doNotStart({ servers: memberNames(waiting) })]),
   ];
   const { choices = [] } = repair;
-  const ways = choices.length > 0 ? choices.map(messages.choice) : [messages.confirm({ id: confirm })];
+  const ways =
+    choices.length > 0
+      ? choices.map(messages.choice)
+      : [(isListId(confirm) ? membershipPlanMessages.confirm : messages.confirm)({ id: confirm })];
   return [
     ...(loss?.texts ?? []),
     ...(confirm === null ? [] : ways),

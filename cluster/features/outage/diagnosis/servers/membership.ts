@@ -53,11 +53,14 @@ function hasWritesOf(server: Participant, other: Participant): boolean {
 
 function holdersIn({ servers }: Ensemble, usesNextLists: boolean): readonly (ListHolder & Candidate)[] {
   const leaders = servers.filter((server) => statusOf(server)?.mode === 'leader');
+  // Until the first write, a follower reports a zxid of the previous epoch.
+  const followedEpoch = (server: Participant) =>
+    epochOfServer(leaders.length === 1 && hasResponded(server) ? (leaders[0] ?? server) : server);
   return servers.flatMap((server) => {
     const lines = (usesNextLists ? null : processLinesOf(server)) ?? linesOf(server);
     if (lines.length <= 1) return [];
-    const epoch = epochOfServer(server);
-    const later = servers.filter((other) => epochOfServer(other) > epoch && dataOf(other) !== null);
+    const epoch = followedEpoch(server);
+    const later = servers.filter((other) => followedEpoch(other) > epoch && dataOf(other) !== null);
     const isOnlyLeader = leaders.length === 1 && leaders[0] === server;
     // A collection shows whether the files have changed since the start. A pasted configuration is taken as it is.
     const isListInUse = usesNextLists || server.manifest === undefined || processLinesOf(server) !== null;
@@ -110,8 +113,8 @@ function findMembership(
     return lines.length > 1 ? { lines, holder: undefined, rival: undefined, isDated: true } : null;
   }
   const { holder: newest, rival } = findNewestList(holders);
-  const isServing = ensemble.servers.some(hasResponded);
-  const stored = isServing ? null : overwrittenList(newest.lines, ensemble, evidence);
+  const isInUse = ensemble.servers.some((it) => rolesIn(processLinesOf(it) ?? []) === rolesIn(newest.lines));
+  const stored = newest.isLeader || isInUse ? null : overwrittenList(newest.lines, ensemble, evidence);
   const [first, second]: [Candidate, Candidate | undefined] =
     stored === null ? [newest, rival] : [{ lines: stored, holder: undefined }, newest];
   const chosen = confirm

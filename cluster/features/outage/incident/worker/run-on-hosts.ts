@@ -17,6 +17,7 @@ import { type RecoveryEnd, type RecoveryEnvironment, RecoveryRun } from '../reco
 import { withConnection } from '../use-connection.ts';
 import { type EnteredHosts, enterHosts } from './enter-hosts.ts';
 import { judgeStarts } from './judge-starts.ts';
+import { withRunningLists } from './running-lists.ts';
 import { type Session, type SessionEnd, showActivity } from './session.ts';
 
 const commandTimeoutMs = 6 * 3_600_000;
@@ -39,7 +40,11 @@ export function recoverSources(
     incident.update({ sources: [...sources], restart: null });
     withdrawBackupOffer(incident);
     const offer = { incident, operator, hosts: entered.hosts, home: join(incident.folder, '../..') };
-    const examine = withConnection(examinerOf(session), { ...session, ...offer });
+    const examine = withRunningLists(
+      withConnection(examinerOf(session), { ...session, ...offer }),
+      entered.hosts,
+      session,
+    );
     return ok(
       await runOnHosts(session, entered, session.ignoresBackups ? examine : withBackupOffer(examine, offer)),
     );

@@ -9,11 +9,20 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Examination } from '../../diagnosis/analysis/analyze.ts';
 import type { Participant } from '../../diagnosis/servers/ensemble.ts';
 import { hasResponded, statusOf } from '../../diagnosis/servers/queries.ts';
-import { collected, runningList } from '../../diagnosis/servers/running-state.ts';
-import { linesOf, parseLines, rolesIn, usesReconfig } from '../../diagnosis/servers/server-list.ts';
+import { collected, isConfigurationEdited, runningList } from '../../diagnosis/servers/running-state.ts';
+import {
+  linesOf,
+  listVersionOf,
+  parseLines,
+  rolesIn,
+  usesReconfig,
+} from '../../diagnosis/servers/server-list.ts';
 import type { Host } from '../../hosts/host.ts';
 import { type Credentials, withMemberClient } from '../../runner/member-client.ts';
 import { hostOf } from '../../runner/step-runner.ts';
+import type { RecoveryEnvironment } from '../recovery-run.ts';
+
+type Examine = RecoveryEnvironment['examine'];
 
 interface ListRequest extends Credentials {
   readonly folder: string;
@@ -43,6 +52,29 @@ export function mayBeListOfSnapshot({ server, lines }: ReadList, all: readonly R
   return all.some(
     (other) => isNext(other.lines) && startOf(other.server) <= startOf(server) + sameStartSeconds,
   );
+}
+
+/**
+ * A template has written five servers into the files of three that run. Only their processes show that the other two
+ * are retired, so a plan that starts a server or edits a list is made again with the lists in use.
+ */
+export function withRunningLists(
+  examine: Examine,
+  hosts: readonly Host[],
+  request: Omit<ListRequest, 'folder'>,
+): Examine {
+  const isListInDoubt = (server: Participant) =>
+    hasResponded(server) &&
+    isConfigurationEdited(server) &&
+    listVersionOf(server) === 0 &&
+    !runningList(server);
+  return async (folder, choices) => {
+    const first = await examine(folder, choices);
+    if (!first.ok || first.value.repair === null || !first.value.ensemble.servers.some(isListInDoubt))
+      return first;
+    const hasNew = await addRunningLists(first.value, hosts, { ...request, folder });
+    return hasNew ? examine(folder, choices) : first;
+  };
 }
 
 /** Returns whether the evidence has gained a list. Without one, the verdict says that the list is unknown. */

@@ -1,0 +1,78 @@
+/** The part of the verification that needs the running servers: they commit, and each would start again. */
+import type { RunEnding } from '../../../api/incidents.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
+import type { Examination } from '../diagnosis/analysis/analyze.ts';
+import { judgeEndState, type ServerStart } from '../diagnosis/next-start/end-state.ts';
+import type { Host } from '../hosts/host.ts';
+import { memberName } from '../repair-plan/names.ts';
+import { isListed, isServing } from '../repair-plan/predicates.ts';
+import type { Site } from '../repair-plan/site.ts';
+import type { Situation } from '../repair-plan/situation.ts';
+import { verdictText } from '../repair-plan/verification.ts';
+import type { CommitResult } from '../runner/commit-test.ts';
+import { hostOf } from '../runner/step-runner.ts';
+import { stepsWithoutFault } from './next-steps.ts';
+
+export interface LiveChecks {
+  readonly hosts: readonly Host[];
+  testCommit(host: Host, site: Site): Promise<CommitResult>;
+  /** Whether each member would start again. */
+  judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
+}
+
+/** `stalled` names the servers that the next plan must restart. `text` is the verdict's sentence if there is none. */
+export async function testCommits(
+  { members }: Situation,
+  { hosts, testCommit }: LiveChecks,
+): Promise<{ readonly stalled: readonly string[]; readonly text: DisplayText }> {
+  const results = await Promise.all(
+    members
+      .filter((member) => isServing(member) && isListed(member))
+      .flatMap((member) => {
+        const host = hostOf(member, hosts);
+        return host === undefined ? [] : testCommit(host, member.site).then((it) => ({ ...it, member }));
+      }),
+  );
+  const stalled = results.flatMap(({ kind, member }) => (kind === 'stalled' ? member : []));
+  // Every transaction passes through the leader.
+  const leaders = stalled.filter(({ isLeader }) => isLeader);
+  const untested = results.flatMap((it) => (it.kind === 'untested' ? it : []));
+  const server = joinText(
+    untested.map(({ member }) => memberName(member)),
+    ', ',
+  );
+  return {
+    stalled: (leaders.length > 0 ? leaders : stalled).map(({ site }) => site.name),
+    text:
+      untested.length === 0
+        ? messages.commits
+        : messages.commitUntested({ server, reason: untested[0]?.reason }),
+  };
+}
+
+interface Findings {
+  readonly commits: DisplayText;
+  /** What a person must still do about the faults that remain. */
+  readonly advice: readonly DisplayText[];
+  /** The incident has changed a server. */
+  readonly hasChanges: boolean;
+}
+
+/** Call it only if the data is verified and no server has stalled. */
+export async function finalVerdict(
+  examined: Examination,
+  { commits, advice, hasChanges }: Findings,
+  { judgeStarts }: LiveChecks,
+): Promise<RunEnding> {
+  const { context, repair } = examined;
+  const endState = judgeEndState(await judgeStarts(examined));
+  const isCompared = context.earlier !== null || context.omitted.length > 0;
+  const intact = hasChanges ? messages.intact : messages.nothingToRepair;
+  const verdict = verdictText(context, endState, { commits, ...(!isCompared && { heading: intact }) });
+  if (!endState.canRestart)
+    return { outcome: 'waiting', texts: [verdict, ...advice, messages.repeatCommand] };
+  if (repair !== null) return { outcome: 'waiting', texts: [verdict, ...advice] };
+  const foundNothing = !hasChanges && !isCompared;
+  return { outcome: 'verified', texts: [verdict, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
+}
