@@ -343,9 +343,15 @@ ask() {
   fi 2>/dev/null
 }
 
+# The client address can be in the server's own line. A serving process has its id in the name of a thread, even if
+# myid was deleted or edited since. Without an id, an address that all lines have is also its own.
 find_address() {
-  id=$(tr -cd 0-9 2>/dev/null <"$data_dir/myid")
-  address=$(setting "server.$id" "${dynamic:-$config}" | sed -n 's/^[^;]*;\([^;]*\).*/\1/p')
+  id=$(cat "/proc/${pid:-0}"/task/*/comm 2>/dev/null | sed -n 's/^SyncThread:\([1-9][0-9]\{0,2\}\)$/\1/p' | head -n 1)
+  id=${id:-$(tr -cd 0-9 2>/dev/null <"$data_dir/myid")}
+  address=$({
+    if [ -n "$id" ]; then setting "server.$id" "${dynamic:-$config}"; else logical_lines "${dynamic:-$config}" | grep '^server[.]'; fi
+  } | sed -n 's/^[^;]*;\([^;]*\).*/\1/p' | sort -u)
+  case $address in *"$newline"*) address='' ;; esac
   port=$(setting clientPort) host=$(setting clientPortAddress)
   case $address in *:*) host=${host:-$(printf %s "${address%:*}" | tr -d '[]')} ;; esac
   case $host in '' | 0.0.0.0 | ::) host=localhost ;; esac
