@@ -7,7 +7,7 @@ import { assert } from '../../../base/assert.ts';
 /** A fact can need a replay of all logs, so it is computed only when a row reaches it. */
 export type Facts<Name extends string> = Readonly<Record<Name, () => boolean | Promise<boolean>>>;
 
-interface Rule<Name extends string, Verdict> {
+export interface Rule<Name extends string, Verdict> {
   readonly when: Readonly<Partial<Record<Name, boolean>>>;
   readonly verdict: Verdict;
   readonly reason: string;

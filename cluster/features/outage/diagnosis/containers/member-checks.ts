@@ -16,196 +16,187 @@ const entriesOf = cached((server: DeclaredServer) => {
   return entries.length > 1 && !hasMalformedList(server) ? entries : [];
 });
 
-/** The evidence can hold several ensembles, and several versions of one definition. */
-function peersOf(server: DeclaredServer, all: readonly DeclaredServer[]): readonly DeclaredServer[] {
-  const isAlone = (it: DeclaredServer) =>
-    all.every((other) => other === it || other.container.file !== it.container.file);
-  const isOther = (other: DeclaredServer) =>
-    other.container.form === server.container.form &&
-    (other.container.file === server.container.file
-      ? other.name !== server.name
-      : isAlone(server) && isAlone(other));
-  const isListed = (other: DeclaredServer) =>
-    entriesOf(server).some(
-      ({ host, ports }) =>
-        other.container.hostNames.includes(host) ||
-        entriesOf(other).some((it) => it.host === host && !localHost.test(host) && it.ports[0] === ports[0]),
-    ) || listOf(server).text === listOf(other).text;
-  return entriesOf(server).length === 0
-    ? []
-    : all.filter((other) => entriesOf(other).length > 0 && isOther(other) && isListed(other));
-}
+type Entry = ReturnType<typeof entriesOf>[number];
+type Servers = readonly DeclaredServer[];
 
 const namesOf = ({ image }: DeclaredServer) => ({ id: image.idVariable, list: image.serversVariable });
 const idOf = ({ container, image }: DeclaredServer) => variableLine(container, image.idVariable);
 const listOf = cached(({ container, image }: DeclaredServer) =>
   variableLine(container, image.serversVariable),
 );
+const hasName = ({ container }: DeclaredServer, host: string) => container.hostNames.includes(host);
+const hasReplicas = ({ container }: DeclaredServer) => (container.replicas ?? 1) > 1;
+const listensEverywhere = ({ settings }: DeclaredServer) =>
+  settings.get('quorumListenOnAllIPs')?.value === 'true';
 
-/** Finds the first entry of the server's list that is wrong. `owner` is the container with the entry's id. */
+/**
+ * The containers of an ensemble are defined in one file, or each in a file of its own. Two files with several containers
+ * each are two ensembles, or two versions of one definition.
+ */
+function areDefinedTogether(server: DeclaredServer, other: DeclaredServer, all: Servers): boolean {
+  if (other.container.form !== server.container.form) return false;
+  if (other.container.file === server.container.file) return other.name !== server.name;
+  const hasOwnFile = (one: DeclaredServer) =>
+    all.every((it) => it === one || it.container.file !== one.container.file);
+  return hasOwnFile(server) && hasOwnFile(other);
+}
+
+/** Whether the list of `server` names the other container, or both lists have an address in common. */
+function isListedBy(server: DeclaredServer, other: DeclaredServer): boolean {
+  if (listOf(server).text === listOf(other).text) return true;
+  // Every list can have `0.0.0.0:2888`, so that shows nothing.
+  const isSharedAddress = ({ host, ports }: Entry) =>
+    !localHost.test(host) && entriesOf(other).some((it) => it.host === host && it.ports[0] === ports[0]);
+  return entriesOf(server).some((entry) => hasName(other, entry.host) || isSharedAddress(entry));
+}
+
+function peersOf(server: DeclaredServer, all: Servers): Servers {
+  if (entriesOf(server).length === 0) return [];
+  return all.filter(
+    (other) =>
+      entriesOf(other).length > 0 && areDefinedTogether(server, other, all) && isListedBy(server, other),
+  );
+}
+
+function findUnlistedId(server: DeclaredServer): Problem | null {
+  const ids = entriesOf(server).map(({ id }) => id);
+  if (server.id === null || ids.length === 0 || ids.includes(server.id)) return null;
+  return {
+    fix: messages.unlistedId({ ...namesOf(server), ids: ids.join(', ') }),
+    evidence: [idOf(server), listOf(server)],
+  };
+}
+
+function findSharedId(server: DeclaredServer, all: Servers): Problem | null {
+  if (server.id === null || entriesOf(server).length === 0) return null;
+  // All replicas get the same variables, unless a command that the evidence lacks derives the id.
+  if (hasReplicas(server))
+    return {
+      fix: messages.replicatedId(namesOf(server)),
+      evidence: [idOf(server)],
+      isUncertain: !server.container.isComplete,
+    };
+  const twin = peersOf(server, all).find(({ id }) => id === server.id);
+  if (twin === undefined) return null;
+  return { fix: messages.sharedId(namesOf(server)), evidence: [server, twin].map(idOf) };
+}
+
+function findDifferentLists(server: DeclaredServer, all: Servers): Problem | null {
+  const other = peersOf(server, all).find(
+    ({ listed }) => String(listed?.voters) !== String(server.listed?.voters),
+  );
+  if (other === undefined) return null;
+  return { fix: messages.differentLists(namesOf(server)), evidence: [server, other].map(listOf) };
+}
+
+/** One entry in the list of `server`. `owner` is the member with the entry's id, if the evidence has it. */
+interface ListedEntry {
+  readonly entry: Entry;
+  readonly server: DeclaredServer;
+  readonly owner: DeclaredServer | undefined;
+  readonly members: Servers;
+}
+
+/** Makes a check that finds the first wrong entry of a list. */
 const entryCheck =
-  (
-    message: typeof messages.localPeer,
-    isWrong: (
-      entry: ReturnType<typeof entriesOf>[number],
-      context: {
-        server: DeclaredServer;
-        owner: DeclaredServer | undefined;
-        members: readonly DeclaredServer[];
-      },
-    ) => boolean,
-  ) =>
-  (server: DeclaredServer, all: readonly DeclaredServer[]): Problem | null => {
+  (message: typeof messages.localPeer, isWrong: (listed: ListedEntry) => boolean) =>
+  (server: DeclaredServer, all: Servers): Problem | null => {
     const members = [server, ...peersOf(server, all)];
-    if (
-      new Set(members.map(({ id }) => id)).size < members.length ||
-      !entriesOf(server).some(({ id }) => id === server.id)
-    )
-      return null;
-    const entry = entriesOf(server).find((it) =>
-      isWrong(it, { server, members, owner: members.find(({ id }) => id === it.id) }),
+    // The checks of the ids report these two mistakes, after which no entry has a certain owner.
+    const hasSharedIds = new Set(members.map(({ id }) => id)).size < members.length;
+    const isListed = entriesOf(server).some(({ id }) => id === server.id);
+    if (hasSharedIds || !isListed) return null;
+    const wrong = entriesOf(server).find((entry) =>
+      isWrong({ entry, server, members, owner: members.find(({ id }) => id === entry.id) }),
     );
-    return entry === undefined
-      ? null
-      : { fix: message({ ...namesOf(server), member: entry.id }), evidence: [idOf(server), entry.line] };
+    if (wrong === undefined) return null;
+    return { fix: message({ ...namesOf(server), member: wrong.id }), evidence: [idOf(server), wrong.line] };
   };
 
-const isNamed =
-  (host: string) =>
-  ({ container }: DeclaredServer) =>
-    container.hostNames.includes(host);
+/** In its own network, `server.2=localhost` leads server 1 to itself, and its own `localhost` keeps its peers out. */
+function isLocalAddress({ entry, server }: ListedEntry): boolean {
+  if (!server.container.hasOwnNetwork || !localHost.test(entry.host)) return false;
+  if (entry.id !== server.id) return true;
+  const acceptsPeers = entry.host === '0.0.0.0' || listensEverywhere(server);
+  return !acceptsPeers;
+}
+
+/** For example, `server.1=zk-2`, while the container `zk-2` has the id 2. */
+function namesOtherContainer({ entry, members }: ListedEntry): boolean {
+  const named = members.filter((member) => hasName(member, entry.host));
+  const hasOtherId = ({ container, id }: DeclaredServer) =>
+    container.hasOwnNetwork && id !== null && id !== entry.id;
+  return named.length > 0 && named.every(hasOtherId);
+}
+
+/** The owner listens on the ports of its own entry. A connection to its name does not pass a published port. */
+function hasOtherPorts({ entry, owner }: ListedEntry): boolean {
+  if (owner === undefined || !hasName(owner, entry.host)) return false;
+  return entriesOf(owner).some((own) => own.id === entry.id && String(own.ports) !== String(entry.ports));
+}
+
+/** A name without a domain is probably meant for a container, but none of the members has it. */
+function hasUnknownName({ entry: { host }, owner, members }: ListedEntry): boolean {
+  if (!owner?.container.hasOwnNetwork) return false;
+  const isContainerName = /^[\w-]+$/.test(host) && !localHost.test(host);
+  return isContainerName && !members.some((member) => hasName(member, host));
+}
+
+/** A server binds the address of its own entry. A container that publishes these ports does not have its host's address. */
+function bindsHostAddress({ entry: { id, host, ports }, server }: ListedEntry): boolean {
+  const { container } = server;
+  const bindsEntry = id === server.id && container.hasOwnNetwork && !listensEverywhere(server);
+  const isOutsideAddress = host.includes('.') && !localHost.test(host) && !hasName(server, host);
+  const isPublished = container.ports.some(({ target }) => ports.includes(Number(target)));
+  return bindsEntry && isOutsideAddress && isPublished;
+}
+
+/** The list names the pods `zk-0.…` to `zk-2.…`, but the StatefulSet `zk` has fewer. */
+function findTooFewReplicas(server: DeclaredServer): Problem | null {
+  const { replicas, form } = server.container;
+  const voters = entriesOf(server).filter(({ isObserver }) => !isObserver);
+  const areOwnPods =
+    form === 'kubernetes' && voters.every(({ host }) => host.replace(/-\d+\..*/, '') === server.name);
+  if (!areOwnPods || replicas === null || replicas >= voters.length) return null;
+  return {
+    fix: messages.tooFewReplicas({ ...namesOf(server), voters: voters.length }),
+    evidence: [listOf(server)],
+    isUncertain: replicas >= majorityOf(voters.length),
+  };
+}
+
+/** Without a list, a container runs standalone and has a tree of its own. */
+const lacksList = ({ hasDefaults, container, image }: DeclaredServer) =>
+  hasDefaults && !container.variables.has(image.serversVariable);
+
+function findStandaloneReplicas(server: DeclaredServer): Problem | null {
+  if (!hasReplicas(server) || !lacksList(server)) return null;
+  return { fix: messages.standaloneReplicas(namesOf(server)), evidence: [listOf(server)] };
+}
+
+/** Different ids in one file show that the containers were meant to form an ensemble. */
+function findUnlistedServers(server: DeclaredServer, all: Servers): Problem | null {
+  const hasOnlyId = (it: DeclaredServer) => lacksList(it) && it.container.variables.has(it.image.idVariable);
+  if (!hasOnlyId(server)) return null;
+  const other = all.find(
+    (it) => it.container.file === server.container.file && hasOnlyId(it) && it.id !== server.id,
+  );
+  if (other === undefined) return null;
+  return { fix: messages.unlistedServers(namesOf(server)), evidence: [server, other].map(idOf) };
+}
+
+const separatesPeers = ['invalidConfiguration', 'peer'] as const;
 
 export const memberChecks: Readonly<Record<string, ContainerCheck>> = {
-  unlistedId: {
-    effect: ['idNotInPeerList', 'startup'],
-    find(server) {
-      const ids = entriesOf(server).map(({ id }) => id);
-      if (server.id === null || ids.length === 0 || ids.includes(server.id)) return null;
-      return {
-        fix: messages.unlistedId({ ...namesOf(server), ids: ids.join(', ') }),
-        evidence: [idOf(server), listOf(server)],
-      };
-    },
-  },
-  sharedId: {
-    effect: ['duplicateId', 'peer'],
-    find(server, all) {
-      if (server.id === null || entriesOf(server).length === 0) return null;
-      if ((server.container.replicas ?? 1) > 1)
-        return {
-          fix: messages.replicatedId(namesOf(server)),
-          evidence: [idOf(server)],
-          isUncertain: !server.container.isComplete,
-        };
-      const twin = peersOf(server, all).find(({ id }) => id === server.id);
-      return twin === undefined
-        ? null
-        : { fix: messages.sharedId(namesOf(server)), evidence: [server, twin].map(idOf) };
-    },
-  },
-  differentLists: {
-    effect: ['serverListsDiffer', 'peer'],
-    find(server, all) {
-      const other = peersOf(server, all).find(
-        ({ listed }) => String(listed?.voters) !== String(server.listed?.voters),
-      );
-      return other === undefined
-        ? null
-        : { fix: messages.differentLists(namesOf(server)), evidence: [server, other].map(listOf) };
-    },
-  },
-  localPeer: {
-    effect: ['invalidConfiguration', 'peer'],
-    find: entryCheck(
-      messages.localPeer,
-      ({ id, host }, { server }) =>
-        server.container.hasOwnNetwork &&
-        localHost.test(host) &&
-        (id !== server.id || (host !== '0.0.0.0' && !listensEverywhere(server))),
-    ),
-  },
-  otherContainer: {
-    effect: ['invalidConfiguration', 'peer'],
-    find: entryCheck(messages.otherContainer, ({ id, host }, { members }) => {
-      const named = members.filter(isNamed(host));
-      return (
-        named.length > 0 && named.every((it) => it.container.hasOwnNetwork && it.id !== null && it.id !== id)
-      );
-    }),
-  },
-  otherPeerPorts: {
-    effect: ['invalidConfiguration', 'peer'],
-    find: entryCheck(
-      messages.otherPeerPorts,
-      ({ id, host, ports }, { owner }) =>
-        owner !== undefined &&
-        isNamed(host)(owner) &&
-        entriesOf(owner).some((own) => own.id === id && String(own.ports) !== String(ports)),
-    ),
-  },
-  unknownName: {
-    find: entryCheck(
-      messages.unknownName,
-      ({ host }, { owner, members }) =>
-        owner?.container.hasOwnNetwork === true &&
-        /^[\w-]+$/.test(host) &&
-        !localHost.test(host) &&
-        !members.some(isNamed(host)),
-    ),
-  },
-  hostAddress: {
-    find: entryCheck(
-      messages.hostAddress,
-      ({ id, host, ports }, { server }) =>
-        id === server.id &&
-        server.container.hasOwnNetwork &&
-        host.includes('.') &&
-        !localHost.test(host) &&
-        !isNamed(host)(server) &&
-        !listensEverywhere(server) &&
-        server.container.ports.some(({ target }) => ports.includes(Number(target))),
-    ),
-  },
-  tooFewReplicas: {
-    effect: ['noQuorum', 'peer'],
-    find(server) {
-      const {
-        name,
-        container: { replicas, form },
-      } = server;
-      const voters = entriesOf(server).filter(({ isObserver }) => !isObserver);
-      const arePods =
-        form === 'kubernetes' && voters.every(({ host }) => host.replace(/-\d+\..*/, '') === name);
-      if (!arePods || replicas === null || replicas >= voters.length) return null;
-      return {
-        fix: messages.tooFewReplicas({ ...namesOf(server), voters: voters.length }),
-        evidence: [listOf(server)],
-        isUncertain: replicas >= majorityOf(voters.length),
-      };
-    },
-  },
-  standaloneReplicas: {
-    find: (server) =>
-      server.hasDefaults &&
-      (server.container.replicas ?? 1) > 1 &&
-      !server.container.variables.has(server.image.serversVariable)
-        ? { fix: messages.standaloneReplicas(namesOf(server)), evidence: [listOf(server)] }
-        : null,
-  },
-  unlistedServers: {
-    find(server, all) {
-      const lacksList = ({ hasDefaults, container, image }: DeclaredServer) =>
-        hasDefaults &&
-        container.file === server.container.file &&
-        container.variables.has(image.idVariable) &&
-        !container.variables.has(image.serversVariable);
-      const other = lacksList(server) ? all.find((it) => lacksList(it) && it.id !== server.id) : undefined;
-      return other === undefined
-        ? null
-        : { fix: messages.unlistedServers(namesOf(server)), evidence: [server, other].map(idOf) };
-    },
-  },
+  unlistedId: { effect: ['idNotInPeerList', 'startup'], find: findUnlistedId },
+  sharedId: { effect: ['duplicateId', 'peer'], find: findSharedId },
+  differentLists: { effect: ['serverListsDiffer', 'peer'], find: findDifferentLists },
+  localPeer: { effect: separatesPeers, find: entryCheck(messages.localPeer, isLocalAddress) },
+  otherContainer: { effect: separatesPeers, find: entryCheck(messages.otherContainer, namesOtherContainer) },
+  otherPeerPorts: { effect: separatesPeers, find: entryCheck(messages.otherPeerPorts, hasOtherPorts) },
+  unknownName: { find: entryCheck(messages.unknownName, hasUnknownName) },
+  hostAddress: { find: entryCheck(messages.hostAddress, bindsHostAddress) },
+  tooFewReplicas: { effect: ['noQuorum', 'peer'], find: findTooFewReplicas },
+  standaloneReplicas: { find: findStandaloneReplicas },
+  unlistedServers: { find: findUnlistedServers },
 };
-
-const listensEverywhere = ({ settings }: DeclaredServer): boolean =>
-  settings.get('quorumListenOnAllIPs')?.value === 'true';

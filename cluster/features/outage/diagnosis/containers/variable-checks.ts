@@ -4,128 +4,128 @@ import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { reusedPortLines, serverLines } from '../rules/deductions.ts';
 import { invalidSettings } from '../rules/invalid-settings.ts';
 import { versionOf } from '../servers/queries.ts';
-import type { ContainerCheck } from './container-check.ts';
+import type { ContainerCheck, Problem } from './container-check.ts';
 import { images, namedImage, variablesOf } from './images.ts';
 import { type DeclaredServer, isYes, variableLine } from './translate.ts';
 
-const effect = ['invalidConfiguration', 'startup'] as const;
-
 const isRelease34 = (server: DeclaredServer): boolean => /^3\.4\b/.test(versionOf(server) ?? '');
 
+/** Release 3.4 does not accept a client port in a server line, as in `server.1=zk-1:2888:3888;2181`. */
+const hasUnsupportedClientPort = (server: DeclaredServer) =>
+  isRelease34(server) && serverLines(server).some(({ value }) => value.includes(';'));
+
+const hasInvalidServerLine = (server: DeclaredServer) =>
+  invalidSettings(server).some((setting) => setting.server !== null);
+
 export const hasMalformedList = (server: DeclaredServer): boolean =>
-  server.strayEntries.length > 0 ||
-  invalidSettings(server).some((setting) => setting.server !== null) ||
-  (isRelease34(server) && serverLines(server).some(({ value }) => value.includes(';')));
+  server.strayEntries.length > 0 || hasInvalidServerLine(server) || hasUnsupportedClientPort(server);
+
+/** The entry point exits without one of the variables in `required`, and a member of an ensemble also needs its id. */
+function findMissingVariable({ container, image, hasDefaults, listed }: DeclaredServer): Problem | null {
+  if (!hasDefaults) return null;
+  const isBitnami = image.name === 'bitnami';
+  function isSet(name: string): boolean {
+    const variable = container.variables.get(name);
+    if (variable === undefined) return false;
+    // Bitnami's variables are switches, so `ALLOW_ANONYMOUS_LOGIN=no` does not count. An unresolved one may be on.
+    return !isBitnami || isYes(variable.value ?? 'yes');
+  }
+  const needsId = image.defaultId === undefined && Boolean(listed?.all.length);
+  const alternatives = [image.required, needsId ? [image.idVariable] : []];
+  const [variable] = alternatives.filter((names) => !names.some(isSet)).flat();
+  if (variable === undefined) return null;
+  const fix = isBitnami ? fixMessages.anonymousLogin : messages.missingVariable({ variable });
+  return { fix, evidence: [variableLine(container, variable)] };
+}
+
+function findMalformedList(server: DeclaredServer): Problem | null {
+  if (!hasMalformedList(server)) return null;
+  const { serversVariable: variable, example, name } = server.image;
+  const isOld = isRelease34(server);
+  return {
+    fix: messages.malformedList({ variable, example: isOld ? example.replaceAll(';2181', '') : example }),
+    evidence: [variableLine(server.container, variable)],
+    // Bitnami's images of that release had other entry points.
+    isUncertain: isOld && name === 'bitnami',
+  };
+}
+
+function findInvalidValue(server: DeclaredServer): Problem | null {
+  const { container, image, id } = server;
+  // For example, `ZOO_MY_ID=zk-1`. A standalone server does not read its id.
+  const hasIdValue = Boolean(container.variables.get(image.idVariable)?.value);
+  const hasInvalidId = id === null && hasIdValue && serverLines(server).length > 1;
+  const line = hasInvalidId
+    ? variableLine(container, image.idVariable)
+    : invalidSettings(server).find((setting) => setting.server === null);
+  if (line === undefined) return null;
+  // Kubernetes sets `ZOOKEEPER_PORT=tcp://…` in each pod if there is a Service with the name `zookeeper`.
+  const isFromService = line.text.includes('tcp://');
+  const fix = isFromService
+    ? fixMessages.serviceVariable
+    : messages.invalidValue({ variable: line.text.split(':')[0] });
+  return { fix, evidence: [line] };
+}
+
+function findReusedPort(server: DeclaredServer): Problem | null {
+  const evidence = reusedPortLines(server);
+  if (evidence.length === 0) return null;
+  return { fix: messages.reusedPort({ variable: server.image.serversVariable }), evidence };
+}
+
+/** From 3.5, the official image writes no `clientPort`, so the server's own line must end with `;2181`. */
+function findMissingClientPort(server: DeclaredServer): Problem | null {
+  const { container, image, settings, hasDefaults } = server;
+  const takesPortFromList = image.name === 'official' && !isRelease34(server);
+  if (!takesPortFromList || hasMalformedList(server)) return null;
+  const ownLines = serverLines(server).filter((line) => server.id === null || line.server?.id === server.id);
+  if (ownLines.length === 0) return null;
+  const hasPortSetting = settings.has('clientPort') || settings.has('secureClientPort');
+  if (hasPortSetting || ownLines.some((line) => line.server?.client)) return null;
+  const hasUnresolvedSettings = container.variables.get('ZOO_CFG_EXTRA')?.value === null;
+  return {
+    fix: messages.noClientPort,
+    evidence: [variableLine(container, image.serversVariable)],
+    isUncertain: !hasDefaults || hasUnresolvedSettings,
+  };
+}
+
+/** For example, the official image ignores Bitnami's `ZOO_SERVER_ID`, and reads `ZOO_MY_ID` instead. */
+function findOtherImageVariable({ container, image }: DeclaredServer): Problem | null {
+  if (namedImage(container) === undefined || !container.isComplete) return null;
+  for (const [setting, own] of variablesOf(image)) {
+    if (container.variables.has(own)) continue;
+    const variable = images
+      .map((other) => variablesOf(other).get(setting) ?? '')
+      .find((name) => container.variables.has(name));
+    if (variable !== undefined)
+      return {
+        fix: messages.otherImageVariable({ variable, own }),
+        evidence: [variableLine(container, variable)],
+      };
+  }
+  return null;
+}
+
+/** The entry point writes no configuration if one is mounted. It still uses the id and the folders. */
+function findIgnoredVariable({ container, image, hasMountedConfiguration }: DeclaredServer): Problem | null {
+  if (!hasMountedConfiguration) return null;
+  const isStillUsed = (name: string) => name === image.idVariable || name.endsWith('_DIR');
+  const variable = [...variablesOf(image).values()].find(
+    (name) => container.variables.has(name) && !isStillUsed(name),
+  );
+  if (variable === undefined) return null;
+  return { fix: messages.ignoredVariable({ variable }), evidence: [variableLine(container, variable)] };
+}
+
+const preventsStart = ['invalidConfiguration', 'startup'] as const;
 
 export const variableChecks: Readonly<Record<string, ContainerCheck>> = {
-  missingVariable: {
-    effect,
-    find({ container, image, hasDefaults, listed }) {
-      if (!hasDefaults) return null;
-      const isSet = (name: string) =>
-        container.variables.has(name) &&
-        (image.name !== 'bitnami' || isYes(container.variables.get(name)?.value ?? 'yes'));
-      const needsId = image.defaultId === undefined && Boolean(listed?.all.length);
-      const [variable] = [image.required, needsId ? [image.idVariable] : []].flatMap((names) =>
-        names.some(isSet) ? [] : names,
-      );
-      if (variable === undefined) return null;
-      const fix =
-        image.name === 'bitnami' ? fixMessages.anonymousLogin : messages.missingVariable({ variable });
-      return { fix, evidence: [variableLine(container, variable)] };
-    },
-  },
-  malformedList: {
-    effect,
-    find(server) {
-      const { serversVariable: variable, example, name } = server.image;
-      if (!hasMalformedList(server)) return null;
-      const isOld = isRelease34(server);
-      return {
-        fix: messages.malformedList({ variable, example: isOld ? example.replaceAll(';2181', '') : example }),
-        evidence: [variableLine(server.container, variable)],
-        // Bitnami's images of that release had other entry points.
-        isUncertain: isOld && name === 'bitnami',
-      };
-    },
-  },
-  invalidValue: {
-    effect,
-    find(server) {
-      const { container, image, id } = server;
-      const hasInvalidId =
-        id === null &&
-        Boolean(container.variables.get(image.idVariable)?.value) &&
-        serverLines(server).length > 1;
-      const line = hasInvalidId
-        ? variableLine(container, image.idVariable)
-        : invalidSettings(server).find((setting) => setting.server === null);
-      if (line === undefined) return null;
-      const fix = line.text.includes('tcp://')
-        ? fixMessages.serviceVariable
-        : messages.invalidValue({ variable: line.text.split(':')[0] });
-      return { fix, evidence: [line] };
-    },
-  },
-  reusedPort: {
-    effect,
-    find(server) {
-      const evidence = reusedPortLines(server);
-      return evidence.length === 0
-        ? null
-        : { fix: messages.reusedPort({ variable: server.image.serversVariable }), evidence };
-    },
-  },
-  noClientPort: {
-    effect: ['invalidConfiguration', 'request'],
-    find(server) {
-      const { container, image, settings, hasDefaults } = server;
-      const lines = serverLines(server).filter((line) => server.id === null || line.server?.id === server.id);
-      const hasPort =
-        settings.has('clientPort') ||
-        settings.has('secureClientPort') ||
-        lines.some((line) => line.server?.client);
-      if (
-        image.name !== 'official' ||
-        isRelease34(server) ||
-        lines.length === 0 ||
-        hasPort ||
-        hasMalformedList(server)
-      )
-        return null;
-      const isUncertain = !hasDefaults || container.variables.get('ZOO_CFG_EXTRA')?.value === null;
-      return {
-        fix: messages.noClientPort,
-        evidence: [variableLine(container, image.serversVariable)],
-        isUncertain,
-      };
-    },
-  },
-  otherImageVariable: {
-    find({ container, image }) {
-      if (namedImage(container) === undefined || !container.isComplete) return null;
-      const [problem = null] = [...variablesOf(image)].flatMap(([setting, own]) => {
-        const variable = images
-          .map((other) => variablesOf(other).get(setting) ?? '')
-          .find((name) => container.variables.has(name));
-        return variable === undefined || container.variables.has(own)
-          ? []
-          : {
-              fix: messages.otherImageVariable({ variable, own }),
-              evidence: [variableLine(container, variable)],
-            };
-      });
-      return problem;
-    },
-  },
-  ignoredVariable: {
-    find({ container, image, hasMountedConfiguration }) {
-      const variable = [...variablesOf(image).values()].find(
-        (name) => name !== image.idVariable && !name.endsWith('_DIR') && container.variables.has(name),
-      );
-      return hasMountedConfiguration && variable !== undefined
-        ? { fix: messages.ignoredVariable({ variable }), evidence: [variableLine(container, variable)] }
-        : null;
-    },
-  },
+  missingVariable: { effect: preventsStart, find: findMissingVariable },
+  malformedList: { effect: preventsStart, find: findMalformedList },
+  invalidValue: { effect: preventsStart, find: findInvalidValue },
+  reusedPort: { effect: preventsStart, find: findReusedPort },
+  noClientPort: { effect: ['invalidConfiguration', 'request'], find: findMissingClientPort },
+  otherImageVariable: { find: findOtherImageVariable },
+  ignoredVariable: { find: findIgnoredVariable },
 };

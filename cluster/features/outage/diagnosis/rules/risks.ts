@@ -3,7 +3,7 @@
 import type { EvidenceLine, OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { diagnosisRisks as texts } from '../../../../i18n/messages/diagnosis.en.ts';
-import type { Ensemble, Participant, Setting } from '../servers/ensemble.ts';
+import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { documentsOf, evidenceOf } from '../servers/queries.ts';
 import { skipsFsync } from '../servers/running-state.ts';
 import { deviatingServers, listEvidence, mayAnnounceWildcard, serverLines } from './deductions.ts';
@@ -13,6 +13,7 @@ import { unknownSettings } from './unknown-settings.ts';
 /** Returns the lines that show the risk, or null if the server does not have it. */
 type RiskCheck = (server: Participant, ensemble: Ensemble) => readonly EvidenceLine[] | null;
 
+/** Makes a check of a setting in the configuration. */
 const setting =
   (name: string, isRisky: (value: string) => boolean): RiskCheck =>
   ({ settings }) => {
@@ -20,15 +21,9 @@ const setting =
     return found !== undefined && isRisky(found.value) ? [found] : null;
   };
 
-const voterLines =
-  (isRisky: (count: number) => boolean): RiskCheck =>
-  ({ listed, settings }) =>
-    listed !== null && isRisky(listed.voters.length)
-      ? listed.voters.flatMap((id): Setting | never[] => settings.get(`server.${id}`) ?? [])
-      : null;
-
 const isTemporary = (folder: string): boolean => /^(?:\/private|\/var)?\/tmp(?:\/|$)/.test(folder);
 
+/** Makes a check of the last value that the server has logged. */
 const fact =
   (name: string, isRisky: (value: string) => boolean = Boolean): RiskCheck =>
   ({ observations }) => {
@@ -36,9 +31,48 @@ const fact =
     return last !== undefined && isRisky(last.values[name] ?? '') ? evidenceOf(last) : null;
   };
 
+/** Release 3.4 can run on logs alone, but a later one refuses to start on them. */
 const noSnapshot: RiskCheck = (server) => {
+  if (server.settings.has('snapshot.trust.empty')) return null;
   const data = documentsOf(server, 'data').find(({ predatesSnapshots }) => predatesSnapshots);
-  return data === undefined || server.settings.has('snapshot.trust.empty') ? null : [data.evidence];
+  return data === undefined ? null : [data.evidence];
+};
+
+const noAutopurge: RiskCheck = ({ settings }) => {
+  // An excerpt may have no `dataDir`. The output of `conf` has `serverId`, and omits this setting.
+  const isWholeConfiguration = settings.has('dataDir') && !settings.has('serverId');
+  const interval = settings.get('autopurge.purgeInterval');
+  const purges = Number(interval?.value) > 0;
+  if (!isWholeConfiguration || purges) return null;
+  return interval === undefined ? [] : [interval];
+};
+
+/** Four voters tolerate no more failures than three. */
+const evenVoters: RiskCheck = ({ listed, settings }) => {
+  const voters = listed?.voters ?? [];
+  const isEven = voters.length > 0 && voters.length % 2 === 0;
+  return isEven ? voters.flatMap((id) => settings.get(`server.${id}`) ?? []) : null;
+};
+
+/** Some releases announce `0.0.0.0` to their peers, which then cannot connect back after a restart. */
+const wildcardHost: RiskCheck = (server) => {
+  const lines = serverLines(server);
+  const isMember = lines.length > 1;
+  if (!isMember || !mayAnnounceWildcard(server)) return null;
+  const wildcards = lines.filter((line) => line.server?.hosts[0] === '0.0.0.0');
+  return wildcards.length > 0 ? wildcards : null;
+};
+
+const differentLists: RiskCheck = (server, ensemble) => {
+  const isMember = Boolean(server.listed?.all.length);
+  return isMember && deviatingServers(ensemble).includes(server) ? listEvidence(server, ensemble) : null;
+};
+
+const noForceSync: RiskCheck = (server) => {
+  if (!skipsFsync(server)) return null;
+  // A flag of the JVM has no line to quote.
+  const line = server.settings.get('forceSync');
+  return line === undefined ? [] : [line];
 };
 
 /** For a server whose configuration is not in the evidence. */
@@ -52,28 +86,12 @@ const logChecks: Readonly<Partial<Record<keyof typeof texts, RiskCheck>>> = {
 
 const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
   noSnapshot,
-  noAutopurge: ({ settings }) => {
-    const interval = settings.get('autopurge.purgeInterval');
-    // The output of `conf` has `serverId` and omits this setting.
-    if (!settings.has('dataDir') || settings.has('serverId') || Number(interval?.value) > 0) return null;
-    return interval === undefined ? [] : [interval];
-  },
-  evenVoters: voterLines((count) => count > 0 && count % 2 === 0),
-  wildcardHost: (server) => {
-    const lines = serverLines(server);
-    const wildcards = lines.filter((line) => line.server?.hosts[0] === '0.0.0.0');
-    return lines.length > 1 && wildcards.length > 0 && mayAnnounceWildcard(server) ? wildcards : null;
-  },
-  differentLists: (server, ensemble) =>
-    server.listed?.all.length && deviatingServers(ensemble).includes(server)
-      ? listEvidence(server, ensemble)
-      : null,
+  noAutopurge,
+  evenVoters,
+  wildcardHost,
+  differentLists,
   temporaryDataDir: setting('dataDir', isTemporary),
-  noForceSync: (server, ensemble) => {
-    if (!skipsFsync(server)) return null;
-    // A flag of the JVM has no line to quote.
-    return setting('forceSync', (value) => value === 'no')(server, ensemble) ?? [];
-  },
+  noForceSync,
   skipsAcl: setting('skipACL', (value) => value === 'yes'),
   unlimitedConnections: setting('maxClientCnxns', (value) => value === '0'),
 };
@@ -86,34 +104,43 @@ const urgencies: Readonly<Record<string, number>> = {
   noForceSync: 0.2,
 };
 
+type Risk = OutageDiagnosis['risks'][number];
+type RankedRisk = Risk & { readonly urgency: number };
+
 /** The most urgent comes first. A risk that several servers have is listed once, without a member. */
 export function findRisks(ensemble: Ensemble): OutageDiagnosis['risks'] {
-  const measured = Object.entries(measuredRisks).flatMap(([risk, measure]) => {
-    const found = ensemble.servers
-      .flatMap((server) => measure(server).map((it) => ({ ...it, risk, member: server.id, evidence: [] })))
-      .filter(({ urgency }) => urgency >= 0);
-    return [...new Map(found.map((it) => [String(it.what), it]))].map(([text, it]) =>
-      found.some(({ what, member }) => String(what) === text && member !== it.member)
-        ? { ...it, member: null }
-        : it,
-    );
-  });
-  const settings = [...unknownSettings(ensemble), ...settingRisks(ensemble)];
-  return [...settings.map((it) => ({ ...it, urgency: urgencies[it.risk] ?? 0 })), ...measured]
+  const ofSettings = [...unknownSettings(ensemble), ...settingRisks(ensemble)].map(
+    (it): RankedRisk => ({ ...it, urgency: urgencies[it.risk] ?? 0 }),
+  );
+  return [...ofSettings, ...findMeasuredRisks(ensemble)]
     .sort((a, b) => b.urgency - a.urgency)
     .map(({ urgency: _, ...risk }) => risk);
 }
 
-function settingRisks(ensemble: Ensemble): OutageDiagnosis['risks'] {
+function findMeasuredRisks({ servers }: Ensemble): readonly RankedRisk[] {
+  return Object.entries(measuredRisks).flatMap(([risk, measure]) => {
+    const found = servers
+      .flatMap((server) => measure(server).map((it) => ({ ...it, risk, member: server.id, evidence: [] })))
+      .filter(({ urgency }) => urgency >= 0);
+    const byText = new Map(found.map((it) => [String(it.what), it]));
+    return [...byText].map(([text, it]) => {
+      const isShared = found.some(({ what, member }) => String(what) === text && member !== it.member);
+      return isShared ? { ...it, member: null } : it;
+    });
+  });
+}
+
+function settingRisks(ensemble: Ensemble): readonly Risk[] {
   return (Object.keys(checks) as (keyof typeof checks)[]).flatMap((risk) => {
     const affected = ensemble.servers.flatMap((server) => {
-      const evidence = (server.settings.size > 0 ? checks : logChecks)[risk]?.(server, ensemble) ?? null;
+      const hasConfiguration = server.settings.size > 0;
+      const check = hasConfiguration ? checks[risk] : logChecks[risk];
+      const evidence = check?.(server, ensemble) ?? null;
       return evidence === null ? [] : [{ member: server.id, evidence: [...evidence] }];
     });
     const [first] = affected;
+    if (first === undefined) return [];
     const what: DisplayText = texts[risk];
-    return first === undefined
-      ? []
-      : [{ risk, member: affected.length === 1 ? first.member : null, what, evidence: first.evidence }];
+    return [{ risk, member: affected.length === 1 ? first.member : null, what, evidence: first.evidence }];
   });
 }

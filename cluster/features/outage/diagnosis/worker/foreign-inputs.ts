@@ -1,5 +1,5 @@
 /** Finds the servers and the earlier copies that do not belong to the ensemble, by membership and by shared history. */
-import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
+
 import { escapeControls } from '../../../../base/command-text.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
@@ -7,8 +7,10 @@ import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
 import { readBackupHeader } from '../../../tree-files/backup-format.ts';
 import type { Comparison } from '../../copies/compare-copies.ts';
+import { applyRules, type Facts, type Rule } from '../../copies/history-rules.ts';
 import { serverLinesOf } from '../../copies/relate-histories.ts';
 import { loadSnapshot, type Scan } from '../../copies/scan-copies.ts';
+import { SharedHistory } from '../../copies/shared-history.ts';
 import type { Situation } from '../../repair-plan/situation.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { localDataFolderOf } from '../servers/local-data-folder.ts';
@@ -18,56 +20,8 @@ import type { FoundCopy } from './data-folders.ts';
 
 export type Provenance = Pick<Situation, 'foreign' | 'unproven'>;
 
-/** A zxid together with its time identifies a transaction, even among several ensembles. */
-class SharedHistory {
-  readonly #stamps = new Map<Copy, Map<string, number>>();
-  readonly #written = new Set<Copy>();
-  /** The copies whose logs begin with the first transaction of their history. */
-  readonly #whole = new Set<Copy>();
-
-  constructor({ copies, runs, snapshots }: Scan) {
-    for (const copy of copies) {
-      this.#stamps.set(copy, new Map());
-      const first = runs.find((run) => run.copies.includes(copy))?.first ?? 0;
-      const base = snapshots.findLast((it) => it.copy === copy && it.last < first);
-      if (first % epochZxids === 1 && (base === undefined ? epochOf(first) <= 1 : base.last === 0))
-        this.#whole.add(copy);
-    }
-    const add = (copy: Copy, zxid: number, timeMs: number, isWrite: boolean) => {
-      this.#stamps.get(copy)?.set(`${zxid} ${timeMs}`, timeMs);
-      if (isWrite) this.#written.add(copy);
-    };
-    for (const run of runs)
-      for (const copy of run.copies) {
-        add(copy, run.first, run.firstTimeMs, false);
-        add(copy, run.last, run.lastTimeMs, run.writes > 0);
-      }
-    for (const { copy, stamps } of snapshots)
-      for (const { zxid, timeMs } of stamps) if (timeMs !== null) add(copy, zxid, timeMs, true);
-  }
-
-  isWhole = (copy: Copy): boolean => this.#whole.has(copy);
-  hasWrites = (copy: Copy): boolean => this.#written.has(copy);
-
-  /** The given copies, and those that share a transaction with them directly or through others. */
-  relatedTo(copies: readonly Copy[]): ReadonlySet<Copy> {
-    const related = new Set(copies);
-    for (const copy of related)
-      for (const [other, stamps] of this.#stamps)
-        if ([...stamps.keys()].some((key) => this.#stamps.get(copy)?.has(key))) related.add(other);
-    return related;
-  }
-
-  /** An ensemble that has lost its data begins a new history only after the old one has ended. */
-  overlap(a: Copy, b: Copy): boolean {
-    const [first = [], second = []] = [a, b].map((copy) =>
-      [...(this.#stamps.get(copy)?.values() ?? [])].sort((x, y) => x - y),
-    );
-    const beginsWithin = ([start]: number[], other: number[]) =>
-      start !== undefined && start < (other.at(-1) ?? 0);
-    return beginsWithin(first, second) && beginsWithin(second, first);
-  }
-}
+/** Whether `copy` lacks transactions that `other` has. */
+type Lacks = (copy: Copy, other: Copy) => boolean;
 
 const linesOf = ({ settings }: Participant) => [...settings.values()].flatMap(({ server }) => server ?? []);
 
@@ -94,40 +48,70 @@ function arePeers(a: ServerCopy, b: ServerCopy): boolean {
   return ensemble !== undefined && ensemble === localDataFolderOf(b.copy);
 }
 
-function foreignServers(
-  servers: readonly ServerCopy[],
-  history: SharedHistory,
-  isDiverged: (a: Copy, b: Copy) => boolean,
-): readonly (readonly [ServerCopy, DisplayText])[] {
-  const support = (found: ServerCopy) =>
-    servers.filter((it) => arePeers(it, found)).length * 100 +
-    history.relatedTo([found.copy]).size +
-    Number(statusOf(found.server)?.mode === 'leader') / 2;
-  const [reference] = servers.toSorted((a, b) => support(b) - support(a));
-  if (reference === undefined) return [];
-  const list = linesOf(reference.server);
-  const members = servers.filter((it) => it === reference || arePeers(it, reference));
-  const [related, direct] = [members, [reference]].map((some) =>
-    history.relatedTo(some.map(({ copy }) => copy)),
+/** What is known about all inputs. */
+interface Inputs {
+  /** Those whose data is known. */
+  readonly servers: readonly ServerCopy[];
+  readonly history: SharedHistory;
+  readonly lacks: Lacks;
+}
+
+/**
+ * The server with which the others are compared: one of the largest group that lists the same addresses. Three members
+ * thus outweigh an unrelated standalone server with more data. Among equals, shared history and then the role decide.
+ */
+function chooseReference({ servers, history }: Inputs): ServerCopy | undefined {
+  const peers = (found: ServerCopy) => servers.filter((it) => arePeers(it, found)).length;
+  const relatives = ({ copy }: ServerCopy) => history.relatedTo([copy]).size;
+  const leads = ({ server }: ServerCopy) => Number(statusOf(server)?.mode === 'leader');
+  return servers.toSorted(
+    (a, b) => peers(b) - peers(a) || relatives(b) - relatives(a) || leads(b) - leads(a),
+  )[0];
+}
+
+const areDiverged = (a: Copy, b: Copy, { lacks }: Inputs) => lacks(a, b) && lacks(b, a);
+
+/** For a server with the right configuration. For example, the volume of another ensemble was attached to its host. */
+function hasForeignData(copy: Copy, reference: Copy, inputs: Inputs): boolean {
+  const { history } = inputs;
+  if (history.relatedTo([reference]).has(copy)) return false;
+  // A follower that was down for long also shares nothing, once the others have purged their logs.
+  const showsOtherHistory = areDiverged(copy, reference, inputs) || [copy, reference].every(history.isWhole);
+  return showsOtherHistory && history.overlap(copy, reference);
+}
+
+/** For a server whose list has no address in common with that of the reference. */
+function belongsWithoutList(
+  { server, copy }: ServerCopy,
+  reference: ServerCopy,
+  members: readonly ServerCopy[],
+  inputs: Inputs,
+): boolean {
+  const { history } = inputs;
+  if (history.relatedTo(members.map((it) => it.copy)).has(copy)) {
+    // Server 3 was restored from a backup of this cluster. It shares the history, but has gone on with its own list.
+    const isClone = linesOf(server).length > 1 && areDiverged(copy, reference.copy, inputs);
+    return !isClone;
+  }
+  // A replaced host has neither data nor the right list yet, but the ensemble lists its name and id.
+  const isNamed = linesOf(reference.server).some(
+    ({ id, hosts }) => id === server.id && hosts.some((host) => normalName(host) === normalName(server.name)),
   );
-  return servers.flatMap((found) => {
+  return isNamed && !history.hasWrites(copy);
+}
+
+function foreignServers(inputs: Inputs): readonly DisplayText[] {
+  const reference = chooseReference(inputs);
+  if (reference === undefined) return [];
+  const members = inputs.servers.filter((it) => it === reference || arePeers(it, reference));
+  return inputs.servers.flatMap((found) => {
     const { server, copy } = found;
     const names = { server: escapeControls(server.name), other: escapeControls(reference.server.name) };
     // An image generates its configuration only while it runs.
-    if (members.includes(found) || server.listed === null || reference.server.listed === null)
-      return !direct?.has(copy) &&
-        (isDiverged(copy, reference.copy) || [copy, reference.copy].every(history.isWhole)) &&
-        history.overlap(copy, reference.copy)
-        ? [[found, messages.foreignData(names)] as const]
-        : [];
-    const isNamed = list.some(
-      ({ id, hosts }) =>
-        id === server.id && hosts.some((host) => normalName(host) === normalName(server.name)),
-    );
-    // A cluster that was restored from a backup of this one shares its history, and has its own server list.
-    const isClone = linesOf(server).length > 1 && isDiverged(copy, reference.copy);
-    const belongs = related?.has(copy) ? !isClone : isNamed && !history.hasWrites(copy);
-    return belongs ? [] : [[found, messages.foreignServer(names)] as const];
+    const hasUnknownList = server.listed === null || reference.server.listed === null;
+    if (members.includes(found) || hasUnknownList)
+      return hasForeignData(copy, reference.copy, inputs) ? messages.foreignData(names) : [];
+    return belongsWithoutList(found, reference, members, inputs) ? [] : messages.foreignServer(names);
   });
 }
 
@@ -154,47 +138,93 @@ async function originOf(copy: Copy, lines: readonly ServerSetting[]): Promise<Di
     : messages.origin({ file: pathOf(copy), source: escapeControls(source) });
 }
 
+type EarlierFact =
+  /** It is a backup or a single snapshot, and not the data directory of a server. */
+  | 'isBackup'
+  /** It shares a transaction with the servers. */
+  | 'isRelated'
+  /** Its stored server list has no address in common with theirs. Before release 3.5, it has no such list. */
+  | 'listsOthers'
+  | 'listsServers'
+  | 'serversHaveList'
+  | 'serversHaveWrites'
+  /** The servers have purged the start of their history, and one of them includes the copy as far as zxids show. */
+  | 'mayPrecede'
+  /** The data of a server is unknown, or another earlier directory is related to the servers. */
+  | 'mayBeOfSameIncident'
+  /** It was written at the same time as the data of a server. */
+  | 'overlaps';
+
+/** Whether an earlier copy belongs to the ensemble. A person must confirm one that is `unproven`. */
+const earlierRules: readonly Rule<EarlierFact, 'own' | 'unproven' | 'foreign'>[] = [
+  {
+    when: { isRelated: true, listsOthers: true, serversHaveList: true },
+    verdict: 'unproven',
+    reason: 'It may be from a restored copy of this cluster, or the servers may have new addresses.',
+  },
+  { when: { isRelated: true }, verdict: 'own', reason: 'It shares a transaction with the servers.' },
+  {
+    when: { mayPrecede: true, listsOthers: false },
+    verdict: 'own',
+    reason: 'Purges and deletions can remove every trace of an earlier state.',
+  },
+  {
+    when: { serversHaveWrites: false },
+    verdict: 'unproven',
+    reason: 'Empty servers have nothing to compare.',
+  },
+  {
+    when: { isBackup: false, listsOthers: false, mayBeOfSameIncident: true },
+    verdict: 'own',
+    reason:
+      'Servers that were started empty have a history of their own, which the same incident has collected.',
+  },
+  {
+    when: { isBackup: true, listsServers: true, overlaps: false },
+    verdict: 'unproven',
+    reason: 'The same servers may have lost their data after the backup, and begun another history.',
+  },
+  { when: {}, verdict: 'foreign', reason: 'Nothing connects it with the servers.' },
+];
+
 /** Throws `Refusal`, `UnusableFile` and system errors. */
 export async function findProvenance(
   current: readonly FoundCopy[],
   earlier: readonly Copy[],
   { scan }: Comparison,
-  lacks: (copy: Copy, other: Copy) => boolean,
+  lacks: Lacks,
 ): Promise<Provenance> {
   const history = new SharedHistory(scan);
   const servers = current.filter(
     (it): it is ServerCopy => it.server !== undefined && it.copy.data.kind !== 'unknown',
   );
-  const strangers = foreignServers(servers, history, (a, b) => lacks(a, b) && lacks(b, a));
-  if (strangers.length > 0) return { foreign: strangers.map(([, text]) => text), unproven: [] };
+  const foreign = [...foreignServers({ servers, history, lacks })];
+  const unproven: DisplayText[] = [];
+  if (foreign.length > 0) return { foreign, unproven };
   const disks = servers.map(({ copy }) => copy).filter(history.hasWrites);
   const related = history.relatedTo(servers.map(({ copy }) => copy));
-  const [foreign, unproven]: [DisplayText[], DisplayText[]] = [[], []];
-  const addsData = (copy: Copy) => copy.kind !== 'directory' && disks.every((disk) => lacks(disk, copy));
-  for (const copy of earlier.filter((it) => history.hasWrites(it) && (!related.has(it) || addsData(it)))) {
+  for (const copy of earlier.filter(history.hasWrites)) {
+    const isBackup = copy.kind !== 'directory';
+    // A related copy matters only if a recovery would take transactions from it that no server has.
+    const addsData = isBackup && disks.every((disk) => lacks(disk, copy));
+    if (related.has(copy) && !addsData) continue;
     const lines = await storedLines(scan, copy);
-    const isListed = servers.some(({ server }) => shareAddress(lines, linesOf(server)));
-    if (related.has(copy)) {
-      // The backup may be from a restored copy of this cluster, or the servers may have new addresses.
-      if (lines.length > 0 && !isListed && servers.some(({ server }) => linesOf(server).length > 0))
-        unproven.push(await originOf(copy, lines));
-      continue;
-    }
-    // Purges and deletions can remove every trace of an earlier state.
-    const mayPrecede = !disks.some(history.isWhole) && disks.some((disk) => !lacks(disk, copy));
-    if (mayPrecede && (isListed || lines.length === 0)) continue;
-    // Servers that were started empty have a history of their own, which the same incident has collected.
-    const belongs =
-      copy.kind === 'directory'
-        ? (isListed || lines.length === 0) &&
-          (servers.length < current.length ||
-            earlier.some((it) => it.kind === 'directory' && related.has(it)))
-        : isListed && !disks.some((disk) => history.overlap(disk, copy));
-    if (disks.length > 0 && !belongs)
-      foreign.push(
-        (copy.kind === 'directory' ? messages.foreignCopy : messages.foreignBackup)({ file: pathOf(copy) }),
-      );
-    else if (copy.kind !== 'directory' || disks.length === 0) unproven.push(await originOf(copy, lines));
+    const listsServers = servers.some(({ server }) => shareAddress(lines, linesOf(server)));
+    const { verdict } = await applyRules(earlierRules, {
+      isBackup: () => isBackup,
+      isRelated: () => related.has(copy),
+      listsOthers: () => lines.length > 0 && !listsServers,
+      listsServers: () => listsServers,
+      serversHaveList: () => servers.some(({ server }) => linesOf(server).length > 0),
+      serversHaveWrites: () => disks.length > 0,
+      mayPrecede: () => !disks.some(history.isWhole) && disks.some((disk) => !lacks(disk, copy)),
+      mayBeOfSameIncident: () =>
+        servers.length < current.length || earlier.some((it) => it.kind === 'directory' && related.has(it)),
+      overlaps: () => disks.some((disk) => history.overlap(disk, copy)),
+    } satisfies Facts<EarlierFact>);
+    if (verdict === 'unproven') unproven.push(await originOf(copy, lines));
+    if (verdict === 'foreign')
+      foreign.push((isBackup ? messages.foreignBackup : messages.foreignCopy)({ file: pathOf(copy) }));
   }
   return { foreign, unproven };
 }
