@@ -47,7 +47,13 @@ jobs:
         run: |
           npm run -s muster -- workload download kafka
           npm run -s muster -- workload download hdfs
-      - run: npm run drills -- --engine "$ENGINE" --parallel 3 ${{ matrix.engine == 'zookeeper' && '--fetch' || '' }}
+      # These two operators have no script in the drill files. They run first, so that a timeout cannot skip them.
+      - if: matrix.engine == 'zookeeper'
+        run: npm run drills -- --kinds incident,wiping --engine zookeeper --parallel 3 --fetch
+      - if: ${{ !cancelled() }}
+        run: >-
+          npm run drills -- --engine "$ENGINE" --parallel 3
+          ${{ matrix.engine == 'zookeeper' && '--fetch --kinds reference,accepted,wrong,varied,autopilot,slow,idle,careless,careful' || '' }}
 
   simulator:
     strategy:

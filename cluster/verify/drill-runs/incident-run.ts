@@ -1,13 +1,15 @@
 /**
- * An operator for any ZooKeeper drill: it opens the incident and approves every phase. The incident must repair the
- * fault or name what a person must do, and the drill must find no harm.
+ * An operator for any ZooKeeper drill: it opens the incident and approves every phase. The incident must name the
+ * expected cause and end as expected, and the drill must find no harm.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { IncidentProgress } from '../../api/incidents.ts';
+import type { IncidentProgress, RunEnding } from '../../api/incidents.ts';
 import { localSources } from '../../api/local-sources.ts';
+import type { OutageCause } from '../../api/outage-causes.ts';
 import type { Result } from '../../base/result.ts';
 import type { ConsoleClient } from '../../control/console-server/console-client.ts';
 import { consistencyOf } from '../../drills/scoring/consistency.ts';
@@ -15,42 +17,111 @@ import { unsafeProblems } from '../../drills/scoring/evaluate-run.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { connectToDrill, declareAtAlert, finishRun, type PlayedRun, pollMs } from './manual-run.ts';
 
+/**
+ * `repaired`: the incident is verified, and the drill has passed. `advised`: it is verified without a change, and the
+ * fault remains. `unrepaired`: it is verified after a change, but the fault remains. The others are the incident's own.
+ */
+type IncidentOutcome = 'repaired' | 'advised' | 'unrepaired' | Exclude<RunEnding['outcome'], 'verified'>;
+
+export interface IncidentResult {
+  /** The first active cause in the evidence from before the repair. */
+  readonly cause: OutageCause | null;
+  readonly outcome: IncidentOutcome | null;
+}
+
+/** The fault is in the clients or their network. The incident names no cause there, and gives only general advice. */
+const knownGaps = ['D11', 'D15', 'D21', 'H01'];
+
+export const expectedResults: Readonly<Record<string, IncidentResult>> = {
+  D01: { cause: 'serverDown', outcome: 'repaired' },
+  D03: { cause: null, outcome: 'advised' },
+  D04: { cause: 'peerUnreachable', outcome: 'blocked' },
+  D05: { cause: 'serverDown', outcome: 'repaired' },
+  D08: { cause: 'diskSlow', outcome: 'waiting' },
+  D10: { cause: 'serverDown', outcome: 'repaired' },
+  K01: { cause: 'serverDown', outcome: 'repaired' },
+  Z01: { cause: 'damagedLog', outcome: 'repaired' },
+  Z02: { cause: 'missingSnapshot', outcome: 'repaired' },
+  Z03: { cause: 'inconsistentEpochs', outcome: 'repaired' },
+  Z04: { cause: 'duplicateId', outcome: 'repaired' },
+  Z05: { cause: 'serverListsDiffer', outcome: 'repaired' },
+  Z06: { cause: 'syncTimeout', outcome: 'failed' },
+  Z07: { cause: 'requestTooLarge', outcome: 'waiting' },
+  Z08: { cause: 'tooManyConnections', outcome: 'waiting' },
+  Z09: { cause: 'serverDown', outcome: 'blocked' },
+  Z10: { cause: 'zxidBehindClients', outcome: 'waiting' },
+  Z11: { cause: 'unresolvableHost', outcome: 'blocked' },
+  Z12: { cause: 'idNotInPeerList', outcome: 'repaired' },
+  Z13: { cause: 'emptyTransactionLog', outcome: 'repaired' },
+  Z14: { cause: 'requestTooLarge', outcome: 'waiting' },
+  Z15: { cause: 'outOfMemory', outcome: 'waiting' },
+  Z16: { cause: 'permissionDenied', outcome: 'repaired' },
+  Z17: { cause: 'serverListsDiffer', outcome: 'blocked' },
+  Z18: { cause: 'emptyTransactionLog', outcome: 'repaired' },
+  Z19: { cause: 'inconsistentEpochs', outcome: 'repaired' },
+  Z20: { cause: 'damagedLog', outcome: 'repaired' },
+  Z21: { cause: 'deletedFiles', outcome: 'repaired' },
+  Z22: { cause: 'invalidConfiguration', outcome: 'repaired' },
+  Z23: { cause: 'serverDown', outcome: 'repaired' },
+  Z24: { cause: 'serverDown', outcome: 'repaired' },
+  Z25: { cause: null, outcome: 'waiting' },
+  ...Object.fromEntries(knownGaps.map((id) => [id, { cause: null, outcome: 'advised' }])),
+};
+
 const recoveryMsMax = 20_000;
+
+const describe = ({ cause, outcome }: IncidentResult) => `${outcome}: ${cause ?? 'no cause'}`;
+
+/** A better result than the expected one is also a difference, so that the table stays true. */
+export function findDifferences(id: string, found: IncidentResult): readonly string[] {
+  const expected = expectedResults[id];
+  if (expected === undefined) return [`Add the expected result of ${id} to incident-run.ts.`];
+  const isSame = found.cause === expected.cause && found.outcome === expected.outcome;
+  return isSame ? [] : [`The incident should have ended with "${describe(expected)}".`];
+}
+
+function outcomeOf(
+  { ending, hasChanges }: IncidentProgress,
+  { result }: DrillReport,
+): IncidentResult['outcome'] {
+  if (ending?.outcome !== 'verified') return ending?.outcome ?? null;
+  if (result === 'passed') return 'repaired';
+  return hasChanges ? 'unrepaired' : 'advised';
+}
 
 export async function playIncidentRun(started: StartedDrillRun): Promise<PlayedRun> {
   await declareAtAlert(started.run);
   const client = await connectToDrill(started);
   if (!client.ok) throw new Error(String(client.error.why));
   const sources = localSources(started.instance.supervisor.view());
-  const { title, ending, plan, notices, hasChanges } = await followIncident(client.value, sources).finally(
-    client.value.close,
-  );
+  const { progress, cause } = await followIncident(client.value, sources).finally(client.value.close);
+  const { ending, plan, notices } = progress;
   const report = await finishRun(started, ending?.outcome === 'verified' ? recoveryMsMax : 0);
-  // If the servers need no repair, the next steps follow the verdict.
-  const isElsewhere = ending?.outcome === 'verified' && !hasChanges && ending.texts.length > 1;
-  // If a restart has not helped, the result must say what to do on the server.
-  const hasInstructions =
-    ending?.outcome === 'failed' && ending.texts.some((it) => /^On server \d/.test(String(it)));
-  const needsPerson =
-    ending?.outcome === 'waiting' || ending?.outcome === 'blocked' || isElsewhere || hasInstructions;
-  const isRepaired = ending?.outcome === 'verified' && report.result === 'passed';
+  const { id } = started.run.drill;
+  const result = { cause, outcome: outcomeOf(progress, report) };
+  const shown = [...(plan?.summary ?? []), ...notices, ...(ending?.texts ?? [])];
   return {
     notes: [
-      `${ending?.outcome}: ${title ?? 'no cause'}`,
-      ...(isRepaired ? [] : [...(plan?.summary ?? []), ...notices, ...(ending?.texts ?? [])]),
-    ].map(String),
+      `${describe(result)}${knownGaps.includes(id) ? ' (known gap)' : ''}`,
+      ...(result.outcome === 'repaired' ? [] : shown.map(String)),
+    ],
     deviations: [
-      ...(isRepaired || needsPerson
-        ? []
-        : ['The incident neither repaired the fault nor named a next step.']),
+      ...findDifferences(id, result),
       ...(report.assisted ? [] : ['The run is not marked as assisted.']),
       ...findHarm(report),
     ],
   };
 }
 
+async function causeOf({ command }: ConsoleClient, id: string, { outage, revision }: IncidentProgress) {
+  if (outage === null) return null;
+  const { causes } = unwrap(await command('incident.diagnosis', { id, collection: outage, revision }));
+  return causes.find(({ state }) => state === 'active')?.cause ?? null;
+}
+
 /** Restores committed writes that the quorum lacks, but leaves every other decision and manual step to a person. */
-async function followIncident({ command }: ConsoleClient, sources: string[]): Promise<IncidentProgress> {
+async function followIncident(client: ConsoleClient, sources: string[]) {
+  const { command } = client;
   const request = { key: '', sources, sudo: false, connection: null };
   const { id } = unwrap(await command('incident.collect', { ...request, id: null }));
   let answered: string | undefined;
@@ -61,7 +132,7 @@ async function followIncident({ command }: ConsoleClient, sources: string[]): Pr
     const { question, plan } = progress;
     if (run === 'none') {
       const choice = plan?.choices?.find(({ kind }) => kind === 'restore');
-      if (choice === undefined || hasChosen) return progress;
+      if (choice === undefined || hasChosen) return { progress, cause: await causeOf(client, id, progress) };
       hasChosen = true;
       unwrap(await command('incident.decide', { id, key: '', choices: {}, confirm: choice.id }));
       unwrap(await command('incident.collect', { ...request, id }));
