@@ -23,6 +23,7 @@ const consoleTypes = ['cluster/api', 'cluster/base', 'cluster/i18n'];
 
 const algorithms = inGroup('engine', ['consensus', 'raft', 'paxos']);
 const consensusPort = 'engine/ports/consensus.ts';
+const observation = 'engine/observation';
 const durableFile = 'engine/runtime/durable-file.ts';
 const faultInjection = 'engine/fault-injection';
 const memberProtocol = 'engine/member/protocol';
@@ -75,6 +76,7 @@ export const layers = [
   pureLayer('engine/consensus', [consensusPort]),
   pureLayer('engine/raft', [consensusPort, 'engine/consensus']),
   pureLayer('engine/paxos', [consensusPort, 'engine/consensus']),
+  pureLayer(observation, [consensusPort, ...algorithms]),
   pureLayer('engine/store', [], ['@noble/hashes']),
   pureLayer('engine/wal', ['engine/ports']),
   pureLayer('engine/replica', ['api', ...replica]),
@@ -86,8 +88,8 @@ export const layers = [
     ...inGroup('engine/store', ['command-codec.ts', 'requests.ts']),
   ]),
   nodeLayer('engine/runtime', ['engine/ports', faultInjection, 'engine/replica']),
-  nodeLayer(memberProtocol, ['engine/ports', faultInjection], ['zod']),
-  nodeLayer('engine/member', engine),
+  nodeLayer(memberProtocol, ['engine/ports', faultInjection, observation], ['zod']),
+  nodeLayer('engine/member', [...engine, observation]),
 
   nodeLayer('client', ['engine/ports', 'engine/store/wire', ...storeTypes]),
 
@@ -123,7 +125,7 @@ export const layers = [
 
   // The features.
   pureLayer('features/checkers', ['api']),
-  pureLayer('features/lab', algorithms),
+  pureLayer('features/lab', ['api', ...algorithms, observation]),
   pureLayer('features/outage/diagnosis/report', ['api']),
   nodeLayer(
     'features',
@@ -131,6 +133,9 @@ export const layers = [
       ...services,
       'control/drivers',
       ...inGroup('zookeeper-files', ['input', 'log']),
+      // The explanation of a failure narrates the members' recorded steps as the Lab does.
+      'features/lab',
+      observation,
       // A repair logs in with the credentials of a saved connection.
       ...inGroup('features/remote', ['connection-store.ts', 'connection-target.ts']),
     ],
@@ -175,7 +180,13 @@ export const layers = [
     ['zod'],
   ),
 
-  nodeLayer('app', [...control, 'control/drivers', 'features', 'features/remote/tree/session-operations.ts']),
+  nodeLayer('app', [
+    ...control,
+    memberProtocol,
+    'control/drivers',
+    'features',
+    'features/remote/tree/session-operations.ts',
+  ]),
   nodeLayer('app/worker', ['control/jobs', 'features', ...workers]),
 
   // A drill starts a whole instance, so drills are above `app`.

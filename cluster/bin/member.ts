@@ -22,6 +22,7 @@ import {
 import { connectParent, type Parent } from '../engine/member/protocol/parent.ts';
 import { ReconfigRequests } from '../engine/member/reconfig-requests.ts';
 import { type RunningMember, runMember } from '../engine/member/running-member.ts';
+import { batchSteps } from '../engine/member/step-batches.ts';
 import { watchTrace } from '../engine/member/timeline-trace.ts';
 import type { Trace } from '../engine/ports/trace.ts';
 import type { LoadProgress } from '../engine/replica/snapshots/loading.ts';
@@ -153,6 +154,7 @@ class MemberProgram {
       onFatal: (refusal) => void this.exitWithError(refusal),
       onLoading: (progress) => this.#reportLoadProgress(progress),
       onTick: (isIdle) => this.#reportIfDue(isIdle),
+      onStep: batchSteps((steps) => void this.#parent.send({ kind: 'steps', steps })),
       reconfigure: this.#supervisorRequests.send,
     });
     if (!running.ok) return this.exitWithError(running.error);

@@ -9,6 +9,7 @@ import {
   type FatalReason,
   type MemberEvent,
   type MemberMessage,
+  type MemberSteps,
   parseMemberMessage,
   type SupervisorMessage,
 } from '../../engine/member/protocol/member-messages.ts';
@@ -27,6 +28,7 @@ export interface MemberProcessListener {
   ready(child: MemberProcess): void;
   report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
+  steps(steps: MemberSteps): void;
   /** A client sent a `reconfig` request. */
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
   /** Always the last callback. */
@@ -171,6 +173,9 @@ export class MemberProcess {
         break;
       case 'event':
         this.#listener.event(message.event);
+        break;
+      case 'steps':
+        this.#listener.steps(message.steps);
         break;
       case 'logPage':
       case 'queryResult':

@@ -4,7 +4,7 @@ import type { ApiError } from '../../api/errors.ts';
 import type { EnsembleSettings } from '../../api/settings.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type MemberFaults, noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
-import type { MemberConfiguration } from '../../engine/member/protocol/member-messages.ts';
+import type { MemberConfiguration, MemberSteps } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
 import type { ChangeKind } from './change-kind.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
@@ -25,6 +25,8 @@ export interface MemberProcessesOptions {
   readonly created: (id: number, incarnation: number) => void;
   readonly changed: (kind?: ChangeKind) => void;
   readonly event: (event: NewEvent) => void;
+  /** Receives the consensus steps that a member has recorded. */
+  readonly steps: (steps: MemberSteps) => void;
   /** Handles a client's `reconfig` request. */
   readonly reconfigure: (plan: ReconfigPlan) => Promise<ReconfigOutcome>;
   /** In a drill, views hide the injected faults. */
@@ -98,6 +100,7 @@ export class MemberProcesses {
       created: (incarnation) => this.#options.created(id, incarnation),
       changed: this.#options.changed,
       event: this.#options.event,
+      steps: this.#options.steps,
       reconfigure: this.#options.reconfigure,
     });
     this.#members.set(id, member);

@@ -30,6 +30,7 @@ function createMember(processFile: string, launch: (listener: ProcessListener) =
       refusal: () => null,
       created: () => undefined,
       changed: () => undefined,
+      steps: () => undefined,
       reconfigure: async () => ({ kind: 'done' }),
       event: (event) => void events.push(event),
     },

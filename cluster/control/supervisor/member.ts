@@ -16,6 +16,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type {
   FatalReason,
   MemberConfiguration,
+  MemberSteps,
   SupervisorMessage,
 } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
@@ -238,6 +239,7 @@ export class Member {
         });
       },
       event: (event) => this.#emit(event),
+      steps: (steps) => this.#host.steps(steps),
       reconfigure: (plan) => this.#host.reconfigure(plan),
       ended: (child, exit) => this.#handleExit(child, exit),
     };
@@ -301,5 +303,6 @@ interface MemberHost {
   /** Notifies the supervisor of a change. `kind` defaults to `state`. */
   changed(kind?: ChangeKind): void;
   event(event: NewEvent): void;
+  steps(steps: MemberSteps): void;
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
 }

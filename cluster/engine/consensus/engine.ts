@@ -33,6 +33,8 @@ export interface EngineOptions extends CoreConfig {
   readonly restored: Omit<Restored, 'hardState'> & { readonly hardState: Uint8Array | null };
   /** `soon` skips the first election timeout. Use it with pre-vote, which protects an existing leader. */
   readonly firstCampaign?: 'afterTimeout' | 'soon';
+  /** Runs each step in place of `step`, with the same effects, in order to observe it. */
+  readonly runStep?: typeof step;
 }
 
 const noBytes = new Uint8Array(0);
@@ -50,7 +52,7 @@ const noEffects: Effects = {
 /** Starts as a follower with no known leader. Throws `MalformedInput` if the hard state is invalid. */
 export function createEngine<Message extends AnyMessage, Election extends Candidate>(
   { algorithm, codec }: EngineDefinition<Message, Election>,
-  { restored, firstCampaign = 'afterTimeout', ...config }: EngineOptions,
+  { restored, firstCampaign = 'afterTimeout', runStep = step, ...config }: EngineOptions,
 ): Consensus {
   const hardState = restored.hardState === null ? null : restoreHardState(restored.hardState);
   const core = createState(algorithm, config, { ...restored, hardState });
@@ -58,7 +60,7 @@ export function createEngine<Message extends AnyMessage, Election extends Candid
   return {
     step: (input) => {
       const decoded = decodeInput(codec, input);
-      return decoded === null ? noEffects : encodeEffects(codec, step(core, decoded));
+      return decoded === null ? noEffects : encodeEffects(codec, runStep(core, decoded));
     },
     status: () => statusOf(core),
     needsSnapshot: (snapshot) => needsSnapshot(core, snapshot),

@@ -1,5 +1,7 @@
 /** Creates a member's consensus engine from the ensemble's timing and settings. */
 import { type Incarnation, memberId } from '../../base/ids.ts';
+import type { ObservedStep } from '../observation/observed-step.ts';
+import { StepRecorder } from '../observation/step-recorder.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import { createConsensus } from '../replica/algorithms.ts';
 import { createRandom } from '../runtime/random.ts';
@@ -10,10 +12,16 @@ export const tickMs = 10;
 /** The maximum random delay before campaigning at startup or after the leader's process exits. */
 const fastCampaignMaxMs = 30;
 
+interface EngineParts {
+  readonly incarnation: Incarnation;
+  readonly restored: RestoredLog;
+  /** Receives the steps of elections and recoveries. */
+  readonly onStep: (step: ObservedStep) => void;
+}
+
 export function createEngine(
   { engine, member, timing, settings }: MemberConfiguration,
-  incarnation: Incarnation,
-  restored: RestoredLog,
+  { incarnation, restored, onStep }: EngineParts,
 ): Consensus {
   const random = createRandom();
   const { preVote, checkQuorum, elections } = settings;
@@ -33,6 +41,7 @@ export function createEngine(
     // Without pre-vote, an early campaign would disrupt a healthy leader.
     firstCampaign: preVote === 'on' ? 'soon' : 'afterTimeout',
     restored,
+    runStep: new StepRecorder(onStep).step,
   });
 }
 

@@ -8,6 +8,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { Scope } from '../../base/scope.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { errorText } from '../../i18n/error.ts';
+import type { ObservedStep } from '../observation/observed-step.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { MemberAddress } from '../replica/maintenance/config-publisher.ts';
@@ -71,6 +72,8 @@ export interface MemberStartOptions {
   readonly onLoading: (progress: LoadProgress) => void;
   /** Called after each tick, or after each batch of ticks in idle mode. */
   readonly onTick: (isIdle: boolean) => void;
+  /** Receives the steps of elections and recoveries. */
+  readonly onStep: (step: ObservedStep) => void;
   /** Forwards a client's `reconfig` to the supervisor. */
   readonly reconfigure: Reconfigure;
 }
@@ -100,7 +103,7 @@ async function tryStart(
 
 async function start(
   configuration: MemberConfiguration,
-  { incarnation, context, trace, onFatal, onLoading, onTick, reconfigure }: MemberStartOptions,
+  { incarnation, context, trace, onFatal, onLoading, onTick, onStep, reconfigure }: MemberStartOptions,
   scope: Scope,
 ): Promise<Result<RunningMember, MemberFailure>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
@@ -128,7 +131,8 @@ async function start(
       ...scheduledPorts,
       trace,
       machine: createMachine(),
-      createConsensus: (restored) => ports.consensus(createEngine(configuration, incarnation, restored)),
+      createConsensus: (restored) =>
+        ports.consensus(createEngine(configuration, { incarnation, restored, onStep })),
     },
     {
       cluster: clusterId(configuration.clusterId),

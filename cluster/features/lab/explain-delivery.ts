@@ -1,17 +1,11 @@
 /** Explains a delivery from the core's decision, its state before and after, and the messages that it sent. */
 
 import { unreachable } from '../../base/assert.ts';
-import { majorityOf } from '../../base/majority.ts';
-import type { CoreState } from '../../engine/consensus/state.ts';
+import { type ObservedMessage, termOf } from '../../engine/observation/observed-step.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
-import { type Decision, type Delivery, decision, logChange, sentMessage } from './delivery.ts';
-import {
-  explainPromise,
-  explainVoteReply,
-  judgePrepare,
-  judgeVote,
-  supportersOf,
-} from './explain-election.ts';
+import { type Decision, type Delivery, decision, reply } from './delivery.ts';
+import { explainPrepare, explainPromise, explainVoteReply, explainVoteRequest } from './explain-election.ts';
+import { explainPreVote, explainPreVoteReply, startedCampaign } from './explain-pre-vote.ts';
 import {
   explainAccept,
   explainAcknowledgement,
@@ -19,42 +13,25 @@ import {
   explainCommitNotice,
   explainRetry,
 } from './explain-replication.ts';
-import { commonText, textFor } from './messages/explanations.en.ts';
-import { type Envelope, type Explanation, type Setup, type Transition, termOf } from './model.ts';
+import { commonText } from './messages/explanations.en.ts';
+import { recordedText } from './messages/recorded.en.ts';
 import { formatEntries } from './values.ts';
 
-/** Call before the step, because the step mutates `core`. Call the result after it. */
-export function prepareExplanation(
-  setup: Setup,
-  core: CoreState,
-  { from, to: member, message }: Envelope,
-): (transition: Transition) => Explanation {
-  const { role } = core;
-  const earlier = {
-    role,
-    supporters: supportersOf(role),
-    match:
-      role.kind === 'leader' ? ([...role.followers.values()].find(({ id }) => id === from)?.match ?? 0) : 0,
-  };
-  const explainRequest =
-    message.kind === 'prepare'
-      ? judgePrepare(core, from, message)
-      : message.kind === 'requestVote'
-        ? judgeVote(core, from, message)
-        : null;
-  return (transition) => {
-    const majority = majorityOf(setup.size);
-    const delivery = { ...transition, text: textFor(setup), core, earlier, majority, member, from };
-    const { outcome, sentences } = explainRequest?.(delivery) ?? explainMessage(delivery, message);
-    return { outcome, sentences: [...sentences, ...consequences(delivery, message)] };
-  };
+export function explainDelivery(delivery: Delivery, message: ObservedMessage): Decision {
+  const { outcome, sentences } = explainMessage(delivery, message);
+  return { outcome, sentences: [...sentences, ...consequences(delivery, message)] };
 }
 
-function explainMessage(delivery: Delivery, message: Envelope['message']): Decision {
-  const { text, before, member, from } = delivery;
+function explainMessage(delivery: Delivery, message: ObservedMessage): Decision {
+  // These have their own rules for an older term.
+  if (message.kind === 'prepare') return explainPrepare(delivery, message);
+  if (message.kind === 'requestVote') return explainVoteRequest(delivery, message);
+  if (message.kind === 'preVote') return explainPreVote(delivery, message);
+  if (message.kind === 'preVoteReply') return explainPreVoteReply(delivery, message);
+  const { text, before, after, member, from } = delivery;
   const terms = { member, term: termOf(message), current: before.term };
   if (terms.term < terms.current) {
-    return sentMessage(delivery, 'staleTerm') === null
+    return reply(delivery, 'staleTerm') === null
       ? decision('ignored', text.staleReply(terms))
       : decision('rejected', text.staleRequest(terms));
   }
@@ -83,20 +60,23 @@ function explainMessage(delivery: Delivery, message: Envelope['message']): Decis
     case 'appendRejected':
     case 'heartbeatReply':
       return explainRetry(delivery, message.kind);
-    case 'prepare':
-    case 'requestVote':
-      throw new Error('A prepare or vote request is explained by its verdict');
+    case 'timeoutNow':
+      return after.term > terms.term
+        ? decision('processed', recordedText.takesOver({ member, from }), ...startedCampaign(delivery))
+        : decision('rejected', recordedText.cannotTakeOver({ member, from }));
+    case 'snapshotOffer':
+      return decision('processed', recordedText.snapshotOffered({ member, from, index: message.index }));
     default:
       return unreachable(message);
   }
 }
 
 /** The state changes that the decision's own sentence does not mention. */
-function consequences(delivery: Delivery, { kind }: Envelope['message']): readonly LocalizedMessage[] {
-  const { text, before, after } = delivery;
-  const { removed } = logChange(delivery);
+function consequences(delivery: Delivery, { kind }: ObservedMessage): readonly LocalizedMessage[] {
+  const { text, before, after, removed, member } = delivery;
+  const namesTerm = kind === 'prepare' || after.votedFor === member;
   return [
-    after.term > before.term && kind !== 'prepare' && text.termRaised({ term: after.term }),
+    after.term > before.term && !namesTerm && text.termRaised({ term: after.term }),
     before.role === 'leader' && after.role === 'follower' && commonText.steppedDown,
     before.role === 'candidate' && after.role === 'follower' && text.gaveUp,
     removed.length > 0 && text.replaced({ entries: formatEntries(removed) }),

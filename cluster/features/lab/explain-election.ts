@@ -1,111 +1,93 @@
 /** Explains the messages of Paxos phase 1 and of Raft elections. */
 
-import { assert } from '../../base/assert.ts';
-import type { CoreState } from '../../engine/consensus/state.ts';
-import { decidePrepare } from '../../engine/paxos/acceptor.ts';
-import type { Paxos, Preparation } from '../../engine/paxos/state.ts';
-import { voteFactsOf } from '../../engine/raft/election.ts';
-import type { Raft, RaftCandidate } from '../../engine/raft/state.ts';
-import { decideVote } from '../../engine/raft/vote-rules.ts';
-import { type Decision, type Delivery, decision, sentMessage } from './delivery.ts';
-import { identityOf } from './member.ts';
+import type { ObservedMessage } from '../../engine/observation/observed-step.ts';
+import { type Decision, type Delivery, decision, reply } from './delivery.ts';
 import { commonText, paxosText, raftText } from './messages/explanations.en.ts';
-import type { Message } from './model.ts';
+import { recordedText } from './messages/recorded.en.ts';
 import { formatEntries } from './values.ts';
 
-type Explain = (delivery: Delivery) => Decision;
-
-/** The votes or promises that a candidate has, including its own. */
-export function supportersOf(role: CoreState['role']): number {
-  if (role.kind !== 'candidate') return 0;
-  const election = role as Preparation | RaftCandidate;
-  return 'promises' in election ? election.promises.size + 1 : election.grantedBy.size;
-}
-
-/** Takes the acceptor's verdict before the step. */
-export function judgePrepare(core: CoreState, from: number, prepare: Message<'prepare'>): Explain {
-  const verdict = decidePrepare(core as Paxos, identityOf(from), prepare);
-  return (delivery) => {
-    const { member, before } = delivery;
-    const ballots = { member, term: prepare.ballot, current: before.term };
-    if (verdict === 'lowerBallot') return decision('rejected', paxosText.staleRequest(ballots));
-    // The other verdicts need a lease, a damaged log or two proposers with the same digit.
-    const promise = sentMessage(delivery, 'promise');
-    assert(verdict === 'promise' && promise !== null, 'unexpected verdict', { verdict });
-    const accepted = { ...promise.accepted, entries: formatEntries(promise.values) };
-    const report = promise.values.length > 0 ? paxosText.reportsValues : paxosText.reportsNoHigher;
-    return decision(
-      'processed',
-      prepare.ballot > before.term ? paxosText.promised(ballots) : paxosText.promisedAgain(ballots),
-      accepted.slot === 0 ? paxosText.reportsNothing : report(accepted),
-    );
-  };
-}
-
-/** Takes the voter's verdict before the step. */
-export function judgeVote(core: CoreState, from: number, request: Message<'requestVote'>): Explain {
-  const facts = voteFactsOf(core as Raft, identityOf(from), request);
-  const verdict = decideVote(facts);
-  return ({ member, before }) => {
-    const values = {
-      member,
-      from,
-      term: request.term,
-      current: before.term,
-      votedFor: before.votedFor,
-      lastTerm: request.lastTerm,
-      lastIndex: request.lastIndex,
-      ownTerm: before.log.at(-1)?.term ?? 0,
-      ownIndex: before.log.length,
-    };
-    if (verdict === 'grant') return decision('processed', raftText.voteGranted(values));
-    if (facts.term === 'older') return decision('rejected', raftText.staleRequest(values));
-    if (facts.term === 'same' && facts.vote === 'given')
-      return decision(
-        'rejected',
-        (before.votedFor === member ? raftText.votedForSelf : raftText.voted)(values),
-      );
-    assert(facts.log === 'behind', 'unexpected verdict', { ...facts });
-    return decision('rejected', raftText.logBehind(values));
-  };
-}
-
-export function explainPromise(delivery: Delivery): Decision {
-  const { after, earlier } = delivery;
-  const counted = explainSupport(delivery);
-  if (earlier.role.kind !== 'candidate' || after.role !== 'leader') return counted;
-  const { adoption } = earlier.role as Preparation;
-  const entries = formatEntries(after.log.slice(0, -1));
-  const kept = after.log.length === 1 ? paxosText.nothingToAdopt : paxosText.keptOwn({ entries });
+export function explainPrepare(delivery: Delivery, prepare: ObservedMessage<'prepare'>): Decision {
+  const { member, before, evidence } = delivery;
+  const ballots = { member, term: prepare.ballot, current: before.term };
+  if (evidence.prepare === 'lowerBallot') return decision('rejected', paxosText.staleRequest(ballots));
+  if (evidence.prepare === 'hasLeader') return decision('ignored', recordedText.hasLeader({ member }));
+  if (evidence.prepare === 'otherProposer') return decision('ignored', recordedText.promisedOther(ballots));
+  const promise = reply(delivery, 'promise');
+  if (promise === null) return decision('ignored', recordedText.repairing({ member }));
+  const accepted = { ...promise.accepted, entries: formatEntries(promise.values) };
+  const withoutValues = promise.snapshot === null ? paxosText.reportsNoHigher : recordedText.reportsSnapshot;
+  const report = promise.values.length > 0 ? paxosText.reportsValues : withoutValues;
   return decision(
     'processed',
-    ...counted.sentences,
-    adoption === null ? kept : paxosText.adopted({ ballot: adoption.proposal.ballot, entries }),
-    paxosText.noOp({ index: after.log.length, term: after.term }),
+    prepare.ballot > before.term ? paxosText.promised(ballots) : paxosText.promisedAgain(ballots),
+    accepted.slot === 0 ? paxosText.reportsNothing : report(accepted),
   );
 }
 
-export function explainVoteReply(delivery: Delivery, reply: Message<'requestVoteReply'>): Decision {
-  const { member, from, before, after, earlier, majority } = delivery;
-  if (reply.term > before.term)
-    return decision('processed', raftText.preempted({ member, from, term: reply.term }));
-  if (before.role === 'candidate' && reply.verdict === 'refused')
-    return decision('processed', raftText.voteRefused({ member, from, votes: earlier.supporters, majority }));
+export function explainVoteRequest(delivery: Delivery, request: ObservedMessage<'requestVote'>): Decision {
+  const { member, from, evidence } = delivery;
+  if (evidence.vote?.verdict === 'grant')
+    return decision('processed', raftText.voteGranted({ member, from, term: request.term }));
+  return decision(evidence.vote?.verdict === 'ignore' ? 'ignored' : 'rejected', whyNoVote(delivery, request));
+}
+
+/** The first of Raft's vote rules that refuses a vote or a pre-vote. */
+export function whyNoVote(
+  { member, before, evidence: { vote } }: Delivery,
+  { term, lastTerm, lastIndex }: Readonly<Record<'term' | 'lastTerm' | 'lastIndex', number>>,
+) {
+  const { votedFor, last: ownIndex, lastTerm: ownTerm } = before;
+  if (vote?.term === 'older') return raftText.staleRequest({ member, term, current: before.term });
+  if (vote?.lease === 'held') return recordedText.hasLeader({ member });
+  if (vote?.term === 'same' && vote.vote === 'given')
+    return (votedFor === member ? raftText.votedForSelf : raftText.voted)({ member, term, votedFor });
+  const hasNewerLog = ownTerm > lastTerm || (ownTerm === lastTerm && ownIndex > lastIndex);
+  return hasNewerLog
+    ? raftText.logBehind({ member, ownTerm, ownIndex, lastTerm, lastIndex })
+    : recordedText.repairing({ member });
+}
+
+export function explainPromise(delivery: Delivery): Decision {
+  const { member, from, after, added, inherited } = delivery;
+  if (inherited === null)
+    return added.length === 0
+      ? explainSupport(delivery)
+      : decision('processed', recordedText.copiesValues({ member, from, entries: formatEntries(added) }));
+  const entries = formatEntries(inherited.entries);
+  const kept = inherited.noOpIndex === 1 ? paxosText.nothingToAdopt : paxosText.keptOwn({ entries });
+  return decision(
+    'processed',
+    ...explainSupport(delivery).sentences,
+    inherited.ballot === null ? kept : paxosText.adopted({ ballot: inherited.ballot, entries }),
+    paxosText.noOp({ index: inherited.noOpIndex, term: after.term }),
+  );
+}
+
+export function explainVoteReply(delivery: Delivery, vote: ObservedMessage<'requestVoteReply'>): Decision {
+  const { member, from, before, after, majority, inherited } = delivery;
+  if (vote.term > before.term)
+    return decision('processed', raftText.preempted({ member, from, term: vote.term }));
+  if (before.role === 'candidate' && vote.verdict === 'refused')
+    return decision('processed', raftText.voteRefused({ member, from, votes: before.supporters, majority }));
   const counted = explainSupport(delivery);
-  if (before.role !== 'candidate' || after.role !== 'leader') return counted;
+  if (inherited === null) return counted;
   return decision(
     'processed',
     ...counted.sentences,
-    raftText.noOp({ index: after.log.length, term: after.term }),
+    raftText.noOp({ index: inherited.noOpIndex, term: after.term }),
   );
 }
 
 /** A promise, or a reply to a vote request, in the recipient's term. */
-function explainSupport({ text, member, from, before, after, earlier, majority }: Delivery): Decision {
+function explainSupport({ text, member, from, before, after, majority }: Delivery): Decision {
   if (before.role === 'leader') return decision('ignored', commonText.alreadyLeader({ member }));
   if (before.role !== 'candidate') return decision('ignored', text.notCandidate({ member }));
-  const votes = supportersOf(earlier.role);
-  if (votes === earlier.supporters) return decision('ignored', commonText.countedOnce({ member, from }));
-  const values = { member, votes, majority, term: after.term };
-  return decision('processed', after.role === 'leader' ? text.won(values) : text.counted(values));
+  const values = { member, votes: after.supporters, majority, term: after.term };
+  if (after.role === 'leader') return decision('processed', text.won(values));
+  if (after.supporters === before.supporters)
+    return decision('ignored', commonText.countedOnce({ member, from }));
+  return decision(
+    'processed',
+    (after.supporters < majority ? text.counted : recordedText.notEnoughYet)(values),
+  );
 }

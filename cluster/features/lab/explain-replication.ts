@@ -1,18 +1,19 @@
 /** Explains the messages of Paxos phase 2 and of Raft log replication. */
 
-import { logIndex } from '../../base/ids.ts';
-import { durableOnQuorum } from '../../engine/consensus/commit.ts';
-import { type Decision, type Delivery, decision, logChange, sentMessage } from './delivery.ts';
+import type { ObservedMessage } from '../../engine/observation/observed-step.ts';
+import { type Decision, type Delivery, decision, reply } from './delivery.ts';
 import { commonText, paxosText, raftText } from './messages/explanations.en.ts';
-import type { Message } from './model.ts';
+import { recordedText } from './messages/recorded.en.ts';
 import { formatEntries } from './values.ts';
 
-export function explainAccept(delivery: Delivery, { ballot: term, firstSlot }: Message<'accept'>): Decision {
-  const { member, before } = delivery;
-  const gap = sentMessage(delivery, 'outOfOrder');
+export function explainAccept(
+  delivery: Delivery,
+  { ballot: term, firstSlot }: ObservedMessage<'accept'>,
+): Decision {
+  const { member, before, added } = delivery;
+  const gap = reply(delivery, 'outOfOrder');
   if (gap !== null)
     return decision('rejected', paxosText.outOfOrder({ member, firstSlot, index: gap.expectedSlot }));
-  const { added } = logChange(delivery);
   if (added.length === 0) return decision('processed', paxosText.nothingNew({ member }));
   return decision(
     'processed',
@@ -20,17 +21,16 @@ export function explainAccept(delivery: Delivery, { ballot: term, firstSlot }: M
   );
 }
 
-export function explainAppend(delivery: Delivery, append: Message<'appendEntries'>): Decision {
-  const { member, before } = delivery;
+export function explainAppend(delivery: Delivery, append: ObservedMessage<'appendEntries'>): Decision {
+  const { member, added, evidence } = delivery;
   const previous = { member, index: append.previousIndex, term: append.previousTerm };
-  if (sentMessage(delivery, 'appendRejected') !== null) {
-    const own = before.log[append.previousIndex - 1];
+  if (reply(delivery, 'appendRejected') !== null) {
+    const ownTerm = evidence.previousTerm;
     return decision(
       'rejected',
-      own === undefined ? raftText.missing(previous) : raftText.conflict({ ...previous, ownTerm: own.term }),
+      ownTerm === null ? raftText.missing(previous) : raftText.conflict({ ...previous, ownTerm }),
     );
   }
-  const { added } = logChange(delivery);
   if (added.length === 0) return decision('processed', raftText.nothingNew({ member }));
   const stored = append.previousIndex === 0 ? raftText.storedFirst : raftText.stored;
   return decision('processed', stored({ ...previous, entries: formatEntries(added) }));
@@ -38,7 +38,7 @@ export function explainAppend(delivery: Delivery, append: Message<'appendEntries
 
 export function explainCommitNotice(
   delivery: Delivery,
-  { commit: index }: Message<'commitNotice'>,
+  { commit: index }: ObservedMessage<'commitNotice'>,
 ): Decision {
   const { text, member, before, after } = delivery;
   if (before.commit >= index) return decision('processed', text.noticeKnown({ member, index }));
@@ -46,34 +46,33 @@ export function explainCommitNotice(
 }
 
 export function explainAcknowledgement(delivery: Delivery, index: number): Decision {
-  const { text, member, from, before, after, sent, earlier, majority, core } = delivery;
-  const { role } = core;
-  if (role.kind !== 'leader') return decision('ignored', commonText.notLeader({ member }));
-  if (index <= earlier.match)
+  const { text, member, from, before, after, sent, evidence, majority, replication } = delivery;
+  if (before.role !== 'leader' || after.term > before.term)
+    return decision('ignored', commonText.notLeader({ member }));
+  if (index <= evidence.match)
     return decision(sent.length === 0 ? 'ignored' : 'processed', commonText.countedOnce({ member, from }));
   const recorded = text.acknowledged({ member, from, index });
   if (after.commit > before.commit)
     return decision('processed', recorded, text.majorityReached({ index: after.commit, term: after.term }));
-  if (index <= after.commit) return decision('processed', recorded, text.alreadyCommitted);
-  const onMajority = durableOnQuorum(core, role);
-  if (onMajority > after.commit) {
-    const term = core.log.termAt(logIndex(onMajority));
-    return decision(
-      'processed',
-      recorded,
-      text.earlierTerm({ index: onMajority, term, current: after.term }),
-    );
-  }
-  const votes = 1 + [...role.followers.values()].filter(({ match }) => match >= index).length;
-  return decision('processed', recorded, commonText.noMajority({ votes, majority }));
+  if (index <= after.commit || replication === null)
+    return decision('processed', recorded, text.alreadyCommitted);
+  const { onMajority, matches } = replication;
+  if (onMajority.index > after.commit)
+    return decision('processed', recorded, text.earlierTerm({ ...onMajority, current: after.term }));
+  const votes = matches.filter((match) => match >= index).length;
+  return decision(
+    'processed',
+    recorded,
+    votes < majority ? commonText.noMajority({ votes, majority }) : recordedText.needsBothMajorities,
+  );
 }
 
 /** A reply that can make the leader send entries again. */
-export function explainRetry(delivery: Delivery, kind: Message['kind']): Decision {
+export function explainRetry(delivery: Delivery, kind: ObservedMessage['kind']): Decision {
   const { text, member, from, after } = delivery;
   if (after.role !== 'leader') return decision('ignored', commonText.notLeader({ member }));
-  const previous = sentMessage(delivery, 'appendEntries')?.previousIndex;
-  const index = previous === undefined ? sentMessage(delivery, 'accept')?.firstSlot : previous + 1;
+  const previous = reply(delivery, 'appendEntries')?.previousIndex;
+  const index = previous === undefined ? reply(delivery, 'accept')?.firstSlot : previous + 1;
   if (kind === 'heartbeatReply') {
     const sentence =
       index === undefined

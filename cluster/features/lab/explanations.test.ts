@@ -1,9 +1,10 @@
 /** Checks the explanations of random histories against the members' states and replies. */
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../engine/consensus/testing/random.ts';
+import { termOf } from '../../engine/observation/observed-step.ts';
 import { messageFields, messageLabel } from './message-format.ts';
 import { commonText, paxosText, raftText } from './messages/explanations.en.ts';
-import { type Action, type AlgorithmName, type LabEvent, termOf } from './model.ts';
+import type { Action, AlgorithmName, LabEvent } from './model.ts';
 import { World } from './world.ts';
 
 function randomWorld(algorithm: AlgorithmName, seed: number): World {

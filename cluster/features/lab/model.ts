@@ -1,11 +1,12 @@
 /** The Lab's actions, and the state and events that it shows. In Paxos, a term is a ballot and an index is a slot. */
 
 import type { Entry } from '../../base/entry.ts';
-import type { PaxosMessage } from '../../engine/paxos/messages.ts';
-import type { RaftMessage } from '../../engine/raft/messages.ts';
+import type { ObservedMessage } from '../../engine/observation/observed-step.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
 
 export type AlgorithmName = 'paxos' | 'raft';
+
+export const algorithmTitles: Readonly<Record<AlgorithmName, string>> = { paxos: 'Paxos', raft: 'Raft' };
 
 export interface Setup {
   readonly algorithm: AlgorithmName;
@@ -29,23 +30,11 @@ export type MemberAction = {
 
 export type Action = MessageAction | MemberAction;
 
-/** The Lab has no pre-vote, reads, snapshots, leadership transfers or disk damage. */
-export const messageKinds = [
-  ...(['prepare', 'promise', 'accept', 'accepted', 'outOfOrder'] as const),
-  ...(['requestVote', 'requestVoteReply', 'appendEntries', 'appendAccepted', 'appendRejected'] as const),
-  ...(['heartbeat', 'heartbeatReply', 'commitNotice', 'staleTerm'] as const),
-];
-
-export type Message<Kind = (typeof messageKinds)[number]> = Extract<
-  RaftMessage | PaxosMessage,
-  { readonly kind: Kind }
->;
-
 export interface Envelope {
   readonly id: number;
   readonly from: number;
   readonly to: number;
-  readonly message: Message;
+  readonly message: ObservedMessage;
   /** The number of the event that sent it. */
   readonly sentAt: number;
   readonly isDelayed: boolean;
@@ -87,8 +76,4 @@ export interface LabEvent extends Transition, Explanation {
   readonly envelope: Envelope | null;
   /** Every member's role after the event. */
   readonly roles: readonly MemberState['role'][];
-}
-
-export function termOf(message: Message): number {
-  return 'ballot' in message ? message.ballot : message.term;
 }

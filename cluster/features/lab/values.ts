@@ -1,8 +1,8 @@
 /** Proposed values. The Lab names them A, B, C and so on. */
 
-import type { Entry } from '../../base/entry.ts';
 import { appendBytesMax } from '../../base/limits.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
+import type { ObservedEntry } from '../../engine/observation/observed-step.ts';
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
@@ -19,11 +19,21 @@ export function payloadOf(name: string, isLarge: boolean): Uint8Array {
   return payload;
 }
 
-export function nameOf({ kind, payload }: Entry): string {
-  return kind === 'noop' ? 'no-op' : decodeUtf8(payload.subarray(0, payload.indexOf(0)));
+/** A recorded entry has no payload, so it is named by its index. */
+export function nameOf({ kind, index, payload }: ObservedEntry): string {
+  if (kind === 'noop') return 'no-op';
+  return payload === undefined ? `#${index}` : decodeUtf8(payload.subarray(0, payload.indexOf(0)));
+}
+
+/** The text of each entry, with an ellipsis where a recording has omitted entries. */
+export function listEntries(entries: readonly ObservedEntry[], textOf = nameOf): readonly string[] {
+  return entries.flatMap((entry, i) => {
+    const followsGap = entry.index > (entries[i - 1]?.index ?? entry.index) + 1;
+    return followsGap ? ['…', textOf(entry)] : textOf(entry);
+  });
 }
 
 /** For example `[A@11, no-op@23]`: each value with the term or ballot that first proposed it. */
-export function formatEntries(entries: readonly Entry[]): string {
-  return `[${entries.map((entry) => `${nameOf(entry)}@${entry.term}`).join(', ')}]`;
+export function formatEntries(entries: readonly ObservedEntry[]): string {
+  return `[${listEntries(entries, (entry) => `${nameOf(entry)}@${entry.term}`).join(', ')}]`;
 }

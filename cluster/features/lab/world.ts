@@ -2,22 +2,14 @@
 
 import { assert, unreachable } from '../../base/assert.ts';
 import type { AnyMessage, Outgoing } from '../../engine/consensus/messages.ts';
+import { observeStep } from '../../engine/observation/observe.ts';
+import { isObserved } from '../../engine/observation/observed-step.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
 import { explainMemberAction, explainNetworkAction } from './explain-action.ts';
-import { prepareExplanation } from './explain-delivery.ts';
+import { explainDelivery } from './explain-delivery.ts';
 import { identityOf, Member } from './member.ts';
 import { commonText, textFor } from './messages/explanations.en.ts';
-import {
-  type Action,
-  type Envelope,
-  type LabEvent,
-  type MemberAction,
-  type MemberState,
-  type Message,
-  type MessageAction,
-  messageKinds,
-  type Setup,
-} from './model.ts';
+import type { Action, Envelope, LabEvent, MemberAction, MemberState, MessageAction, Setup } from './model.ts';
 import { payloadOf, valueName } from './values.ts';
 
 export const historyActionsMax = 300;
@@ -103,11 +95,13 @@ export class World {
     if (kind !== 'deliver' || before.role === 'crashed')
       return { envelope, before, after: before, sent: [], ...explainNetworkAction(kind, envelope) };
 
-    const explain = prepareExplanation(this.setup, member.core, envelope);
     const { id: from, incarnation } = identityOf(envelope.from);
-    const outgoing = member.step({ kind: 'received', from, incarnation, message: envelope.message });
+    const input = { kind: 'received', from, incarnation, message: envelope.message } as const;
+    const finish = observeStep(member.core, input, 'full');
+    const outgoing = member.step(input);
+    const delivery = { ...finish(outgoing), from, text: textFor(this.setup) };
     const transition = { before, after: member.state, sent: this.#send(before.id, outgoing) };
-    return { envelope, ...transition, ...explain(transition) };
+    return { envelope, ...transition, ...explainDelivery(delivery, envelope.message) };
   }
 
   #applyToMember(action: MemberAction): Result {
@@ -142,7 +136,7 @@ export class World {
 
   #send(from: number, outgoing: readonly Outgoing<AnyMessage>[]): readonly Envelope[] {
     return outgoing.map(({ to, message }) => {
-      assert(isLabMessage(message), 'the Lab cannot show this message', { kind: message.kind });
+      assert(isObserved(message), 'the Lab cannot show this message', { kind: message.kind });
       return this.#enqueue({ from, to, message, sentAt: this.#events.length + 1, isDelayed: false });
     });
   }
@@ -159,8 +153,4 @@ export class World {
     assert(member !== undefined, 'no such member', { id });
     return member;
   }
-}
-
-function isLabMessage(message: AnyMessage): message is Message {
-  return messageKinds.some((kind) => kind === message.kind);
 }

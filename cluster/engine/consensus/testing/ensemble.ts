@@ -9,7 +9,7 @@ import { logIndex, type MemberId, term } from '../../../base/ids.ts';
 import { emptyMembership, type MemberIdentity, type Membership } from '../../../base/membership.ts';
 import { encodeMembershipRecord } from '../../../base/membership-codec.ts';
 import type { Consensus, ConsensusInput, Effects, Envelope } from '../../ports/consensus.ts';
-import { createEngine, type EngineDefinition } from '../engine.ts';
+import { createEngine, type EngineDefinition, type EngineOptions } from '../engine.ts';
 import { encodeInitialHardState } from '../hard-state-codec.ts';
 import type { AnyMessage, CommonMessage } from '../messages.ts';
 import type { CoreConfig, Switch, Timing } from '../state.ts';
@@ -28,6 +28,8 @@ export interface EnsembleOptions<Message extends AnyMessage> {
   readonly checkQuorum: Switch;
   readonly elections?: CoreConfig['elections'];
   readonly timing?: Timing;
+  /** Options for each start of a member. */
+  readonly engineOptions?: () => Pick<EngineOptions, 'runStep'>;
   /** By default, each log starts with the bootstrap membership entry. */
   readonly disks?: ReadonlyMap<MemberId, TestDisk>;
 }
@@ -211,6 +213,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
       preVote,
       checkQuorum,
       elections,
+      ...this.#options.engineOptions?.(),
     });
   }
 

@@ -16,6 +16,7 @@ import { logPage } from '../../../api/log.ts';
 import { member } from '../../../api/member-id.ts';
 import { ensembleSettings } from '../../../api/settings.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import type { RecordedStep } from '../../observation/observed-step.ts';
 import { memberFaults } from './fault-messages.ts';
 import {
   id48,
@@ -131,6 +132,17 @@ const memberEvent = z.object({
 });
 export type MemberEvent = z.infer<typeof memberEvent>;
 
+export const stepsPerMessageMax = 100;
+
+/** The clock of recorded steps. Unlike `performance.now()`, it has the same origin in every process. */
+export function machineMonotonicMs(): number {
+  return Number(process.hrtime.bigint() / 1_000n) / 1_000;
+}
+
+/** Steps are only displayed, so only the fields by which the supervisor files them are checked. */
+const stepHeader = z.object({ member, monotonicMs: z.number() });
+const recordedStep = z.custom<RecordedStep>((value) => stepHeader.safeParse(value).success);
+
 /** Why a member cannot run. The text fields are those of `ApiError`. */
 const fatalReason = z.object({
   code: z.string(),
@@ -149,6 +161,7 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('ready') }),
   z.object({ kind: z.literal('report'), report: memberReport, isIdle: z.boolean().default(false) }),
   z.object({ kind: z.literal('event'), event: memberEvent }),
+  z.object({ kind: z.literal('steps'), steps: z.array(recordedStep).max(stepsPerMessageMax) }),
   z.object({ kind: z.literal('logPage'), request, page: logPage }),
   z.object({ kind: z.literal('queryResult'), request, result: memberQueryResult }),
   z.object({ kind: z.literal('done'), request }),
@@ -170,6 +183,7 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('fatal'), reason: fatalReason }),
 ]);
 export type MemberMessage = z.infer<typeof memberMessage>;
+export type MemberSteps = Extract<MemberMessage, { readonly kind: 'steps' }>['steps'];
 
 export function parseSupervisorMessage(value: unknown): Result<SupervisorMessage, string> {
   const parsed = supervisorMessage.safeParse(value);

@@ -133,6 +133,6 @@ export const raftText = defineMessages('raft', {
     "Member {member} rejects the entries, because its entry at index {index} is from term {ownTerm} and the leader's is from term {term}.",
 });
 
-export function textFor({ algorithm }: Setup): typeof paxosText | typeof raftText {
+export function textFor({ algorithm }: Pick<Setup, 'algorithm'>): typeof paxosText | typeof raftText {
   return algorithm === 'paxos' ? paxosText : raftText;
 }
