@@ -44,6 +44,18 @@ describe('HealthMonitor', () => {
     ]);
   });
 
+  it('does not report a lost quorum for a new leader whose followers have yet to report it', () => {
+    const monitor = new HealthMonitor();
+    monitor.update(members({ leader: null, term: 1, down: 1, atMs: 0 }), 0);
+    const cases = [
+      crashedWith(),
+      { report: { role: 'leader' as const, term: 2, leader: 2 } },
+      { report: { term: 2, leader: null } },
+    ];
+    const { reasons } = monitor.health(sampleObservedState(sampleMembers(cases, 80)), 80);
+    expect(reasons.map(({ kind }) => kind)).not.toContain('noQuorum');
+  });
+
   it('reuses the result of a sample only for the same state and time', () => {
     const monitor = new HealthMonitor();
     const sample = members({ leader: 1, term: 1, atMs: 0 });

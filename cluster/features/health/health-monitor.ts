@@ -77,7 +77,11 @@ export class HealthMonitor {
   #evaluate(context: HealthContext): { readonly health: Health; readonly tracked: TrackedFindings } {
     const { nowMs } = context;
     const reasons = this.#rules.flatMap((rule) => rule.reasons(context));
-    const isConfirmed = this.#leader === null || nowMs - this.#leader.sinceMs >= leaderGraceMs;
+    const known = this.#leader;
+    // `health` can see a new leader before `update` has recorded it.
+    const isKnown =
+      known !== null && known.id === context.leader?.id && known.term === context.leader.report.term;
+    const isConfirmed = isKnown && nowMs - known.sinceMs >= leaderGraceMs;
     const findings = reportedFindings(trackFindings(this.#tracked, reasons, nowMs));
     const { outage, ...verdict } = summarizeHealth(context, { findings, isConfirmed });
     const tracked = trackFindings(this.#tracked, outage === null ? reasons : [outage, ...reasons], nowMs);
