@@ -19,6 +19,7 @@ import { workloadCommands } from './commands/workload-commands.ts';
 import { znodeCommands } from './commands/znode-commands.ts';
 import { znodeDataCommands } from './commands/znode-data-commands.ts';
 import { connectionCommands } from './connections.ts';
+import { explanationCommands } from './explanations.ts';
 import { wordCommands } from './four-letter-words.ts';
 import { incidentCommands } from './incidents.ts';
 import { instanceCommands } from './instances.ts';
@@ -59,6 +60,7 @@ export const commands = {
   ...znodeCommands,
   ...sessionCommands,
   ...recordingCommands,
+  ...explanationCommands,
   ...drillCommands,
   ...instanceCommands,
   ...archiveCommands,

@@ -59,19 +59,19 @@ const noRecording = z.object({
 export type NoRecordingReason = z.infer<typeof noRecording>['why'];
 
 /** The name of a drill run; null selects this ensemble. */
-const run = z.string().max(200).nullable().default(null);
+export const recordedRun = z.string().max(200).nullable().default(null);
 
 export const recordingCommands = {
   'recording.show': {
     description: 'Returns the outline of this ensemble’s recording, or of a drill run’s.',
     access: 'read',
-    input: z.object({ run }),
+    input: z.object({ run: recordedRun }),
     output: z.union([z.object({ kind: z.literal('recorded'), outline: recordingOutline }), noRecording]),
   },
   'recording.read': {
     description: 'Returns one part of a recording.',
     access: 'read',
-    input: z.object({ run, part: z.number().int().nonnegative() }),
+    input: z.object({ run: recordedRun, part: z.number().int().nonnegative() }),
     output: z.union([z.object({ kind: z.literal('recorded'), part: recordingPart }), noRecording]),
   },
 } as const;

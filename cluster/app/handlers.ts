@@ -5,13 +5,13 @@ import { connectionHandlers } from '../control/console-server/connection-handler
 import type { AllHandlers, Handlers } from '../control/console-server/handlers.ts';
 import type { ConsoleSupervisor, MemberOperation } from '../control/console-server/ports.ts';
 import { backupHandlers } from '../features/backups/handlers.ts';
+import { explanationHandlers } from '../features/explanation/handlers.ts';
 import { faultHandlers } from '../features/faults/handlers.ts';
 import { memberWriteHandlers } from '../features/faults/write-on-member.ts';
 import { inspectionHandlers } from '../features/inspect/handlers.ts';
 import { sendWordToMember } from '../features/inspect/member-words.ts';
 import { recentEvents } from '../features/inspect/timeline-feed.ts';
 import { membershipHandlers } from '../features/membership/handlers.ts';
-import { readProcessLogs } from '../features/process-logs/read-logs.ts';
 import { recordingHandlers } from '../features/recording/handlers.ts';
 import { recoveryHandlers } from '../features/recovery/handlers.ts';
 import { rehearsalHandlers } from '../features/recovery/rehearsal.ts';
@@ -54,6 +54,7 @@ export function createHandlers(
     ...treeHandlers(supervisor.tree, inspection, { znodes, session }),
     ...exportHandlers(supervisor, session),
     ...recordingHandlers(recorder, drills),
+    ...explanationHandlers(supervisor, drills),
     ...drillHandlers(drills),
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
@@ -61,8 +62,7 @@ export function createHandlers(
     'tree.applications': ({ path }) => applications.find(path),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
-    'processLog.read': (query) =>
-      readProcessLogs({ dataFolder: supervisor.dataFolder, members: supervisor.view().members }, query),
+    'processLog.read': (query) => supervisor.readProcessLogs(query),
     'work.list': async () => ok(supervisor.jobs.list()),
     'work.end': async ({ id }) => supervisor.jobs.cancel(id),
   };

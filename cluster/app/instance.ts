@@ -112,7 +112,10 @@ export async function startInstance(
       services.metrics.start();
       for (const recorder of new Set([services.recorder, fullRecorder])) recorder.restart();
     },
-    finishRecording: () => console.value.fullRecorder.finish(),
+    finishRecording: async () => ({
+      ...(await console.value.fullRecorder.finish()),
+      failures: await supervisor.value.explanations.record(),
+    }),
     close: () => scope.close(),
     kill() {
       console.value.withdraw();

@@ -6,7 +6,9 @@
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
+import type { FaultRecord } from '../api/faults.ts';
 import type { LogPage } from '../api/log.ts';
+import type { ProcessLogPage, ProcessLogQuery } from '../api/process-logs.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
 import type { PermittedRollback } from '../api/workload.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -23,10 +25,13 @@ import type { FolderLock } from '../control/supervisor/folder-lock.ts';
 import { connectString } from '../control/supervisor/member-configuration.ts';
 import type { MemberDriver } from '../control/supervisor/member-driver.ts';
 import { MemberProcesses } from '../control/supervisor/member-processes.ts';
+import { isStoppedBySignal } from '../control/supervisor/process-identity.ts';
 import type { DrillOptions, SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../control/supervisor/timeline.ts';
+import { machineMonotonicMs } from '../engine/member/protocol/member-messages.ts';
 import { Autopilot } from '../features/autopilot/autopilot.ts';
 import { BackupService } from '../features/backups/backup-service.ts';
+import { ExplanationService } from '../features/explanation/explanation-service.ts';
 import { FaultService } from '../features/faults/fault-service.ts';
 import { CheckScheduler } from '../features/health/check-scheduler.ts';
 import { StateCollector } from '../features/health/state-collector.ts';
@@ -35,6 +40,7 @@ import { planAction, runMemberAction } from '../features/membership/actions.ts';
 import { MembershipService } from '../features/membership/membership-service.ts';
 import { reconfigure } from '../features/membership/reconfigure.ts';
 import { logProcessExit } from '../features/process-logs/exit-log.ts';
+import { readProcessLogs } from '../features/process-logs/read-logs.ts';
 import { RecoveryService } from '../features/recovery/recovery-service.ts';
 import { OutageRehearsal, type RehearsalSource } from '../features/recovery/rehearsal.ts';
 import { ServerFileService } from '../features/server-files/server-file-service.ts';
@@ -95,6 +101,14 @@ export class Supervisor {
   readonly tree: TreeService;
   readonly inspection: InspectionService;
   readonly serverFiles: ServerFileService;
+  readonly explanations = new ExplanationService({
+    nowMs: Date.now,
+    monotonicMs: machineMonotonicMs,
+    view: () => this.view(),
+    workload: () => this.workload.view(),
+    isSuspended: (pid) => isStoppedBySignal(pid) === true,
+    readLogs: (query) => this.readProcessLogs(query),
+  });
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
@@ -134,6 +148,7 @@ export class Supervisor {
       ensembleStore,
       created: (id) => this.#bootstrap.created(id),
       reconfigure: (plan) => reconfigure(this.changes, plan),
+      steps: (steps) => this.explanations.addSteps(steps),
       ...notifications,
     });
     this.#bootstrap = new Bootstrap(this.#memberProcesses, ensembleStore);
@@ -161,7 +176,16 @@ export class Supervisor {
       : null;
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
-    this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
+    const faultChanged = (record: FaultRecord) => this.explanations.faultChanged(record);
+    this.faults = new FaultService({
+      ...context,
+      spawn,
+      memberModule,
+      drill,
+      changes,
+      offline,
+      faultChanged,
+    });
     const { settings, backups, workload } = this;
     this.autopilot = new Autopilot({ ...context, changes, settings, backups });
     this.#monitor = new EnsembleMonitor({
@@ -180,6 +204,8 @@ export class Supervisor {
   /** Starts every member; `createSupervisor` calls it, once. */
   async start(): Promise<Result<null, StartError>> {
     const { record } = this.#ensembleStore;
+    this.onEvent((event) => this.explanations.addEvent(event));
+    this.onChange(() => this.explanations.update());
     this.#timeline.add({
       kind: 'ensembleStarted',
       level: this.#lock.takenOverFrom === null ? 'info' : 'warn',
@@ -214,6 +240,7 @@ export class Supervisor {
   /** Drills only: marks the end of the preparation in the timeline, and drops its outages from the statistics. */
   endPreparation(): void {
     this.workload.discardOutages();
+    this.explanations.clear();
     this.#timeline.add({ kind: 'drillStarted', level: 'info', member: null, facts: {} });
   }
 
@@ -262,6 +289,10 @@ export class Supervisor {
   }): Promise<Result<LogPage, ApiError>> {
     if (this.#memberProcesses.get(input.member) === null) return fail(this.#missingMemberError(input.member));
     return this.inspection.storage.readLog(input);
+  }
+
+  readProcessLogs(query: ProcessLogQuery): Promise<Result<ProcessLogPage, ApiError>> {
+    return readProcessLogs({ dataFolder: this.dataFolder, members: this.view().members }, query);
   }
 
   /** Stops all processes and unlocks the data folder. */

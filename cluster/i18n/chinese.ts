@@ -24,6 +24,7 @@ import { diagnosis, diagnosisRisk, diagnosisStep, diagnosisTitle } from './messa
 import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
+import { explanation } from './messages/explanation.zh.ts';
 import { faults } from './messages/faults.zh.ts';
 import { fix } from './messages/fix.zh.ts';
 import { gameDay } from './messages/game-day.zh.ts';
@@ -97,6 +98,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   diagnosisReport,
   drill,
   drills,
+  explanation,
   faults,
   fix,
   gameDay,

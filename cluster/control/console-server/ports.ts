@@ -8,6 +8,7 @@ import type { DrillRunView } from '../../api/drills.ts';
 import type { EngineName } from '../../api/engines.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
+import type { RecordedFailure } from '../../api/explanations.ts';
 import type { LogPage } from '../../api/log.ts';
 import type { OutageDiagnosis } from '../../api/outage-diagnosis.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
@@ -150,6 +151,7 @@ export type OperatorHandlers = {
 interface DrillRecordings {
   show(run: string): CommandResult<'recording.show'>;
   read(input: { readonly run: string; readonly part: number }): CommandResult<'recording.read'>;
+  failures(run: string): Promise<readonly RecordedFailure[]>;
 }
 
 interface DrillFiles {

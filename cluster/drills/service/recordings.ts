@@ -2,9 +2,10 @@
 import type { CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { Outcome } from '../../api/errors.ts';
+import type { RecordedFailure } from '../../api/explanations.ts';
 import type { DrillMark } from '../../api/recording.ts';
 import { fail, ok } from '../../base/result.ts';
-import { readOutline, readPart } from '../../features/recording/recording-file.ts';
+import { readFailures, readOutline, readPart } from '../../features/recording/recording-file.ts';
 import { composeBilingual } from '../localize.ts';
 import { reportEvents } from '../report/events.ts';
 import { toWallTime } from '../sleep.ts';
@@ -24,6 +25,13 @@ export class DrillRecordings {
     const report = this.#history.report(run);
     const story = report === null ? [] : markersOf(report);
     return ok({ kind: 'recorded', outline: { ...outline.value, story } });
+  }
+
+  /** Empty without a readable recording. `show` gives the reason. */
+  async failures(run: string): Promise<readonly RecordedFailure[]> {
+    const file = this.#history.recordingOf(run);
+    const failures = file === null ? null : await readFailures(file);
+    return failures?.ok ? failures.value : [];
   }
 
   async read(request: {

@@ -45,6 +45,8 @@ export interface FaultServiceOptions
   extends Omit<FaultContext, 'engine' | 'removedMembers' | 'loads'>,
     RemovedMemberOptions {
   readonly event: (event: NewEvent) => void;
+  /** Called when a fault has taken effect and when it is healed, also in a drill. */
+  readonly faultChanged: (record: FaultRecord) => void;
 }
 
 export class FaultService {
@@ -69,7 +71,11 @@ export class FaultService {
     this.#lifecycle = new FaultLifecycle(this.#context, {
       journal: this.#journal,
       backgroundTasks: this.#backgroundTasks,
-      emit: (event) => this.#emitUnlessDrill(event),
+      emit: (event) => {
+        const record = this.#journal.get(String(event.facts['id']))?.record;
+        if (record !== undefined && event.kind !== 'faultStuck') options.faultChanged(record);
+        this.#emitUnlessDrill(event);
+      },
     });
     this.schedule = new ScheduledFaults(this, this.#backgroundTasks);
     options.onChange(() => this.#lifecycle.reconcile());

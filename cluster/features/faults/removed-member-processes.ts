@@ -78,6 +78,7 @@ export class RemovedMemberProcesses {
       created: () => undefined,
       changed: () => undefined,
       event: () => undefined,
+      steps: () => undefined,
       reconfigure: async () => ({
         kind: 'refused',
         error: 'reconfigInProgress',

@@ -1,5 +1,6 @@
 /** Records the ensemble's state changes for replay in the console. */
 import type { EnsembleView } from '../../api/ensemble.ts';
+import type { RecordedFailure } from '../../api/explanations.ts';
 import { type RecordingOutline, type RecordingPart, recordingRetentionMs } from '../../api/recording.ts';
 import { Scope } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../control/console-server/ports.ts';
@@ -25,6 +26,7 @@ type RecordingSource = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' |
 export interface FinishedRecording {
   readonly outline: RecordingOutline;
   readonly parts: Awaited<ReturnType<Tape['finish']>>;
+  readonly failures?: readonly RecordedFailure[];
 }
 
 export class EnsembleRecorder {

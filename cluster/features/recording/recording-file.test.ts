@@ -6,7 +6,7 @@ import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { ok } from '../../base/result.ts';
 import { workloadMessages } from '../../i18n/messages/workload.en.ts';
 import { drillRecordingLimits, EnsembleRecorder } from './recorder.ts';
-import { encodeRecording, readOutline, readPart } from './recording-file.ts';
+import { encodeRecording, readFailures, readOutline, readPart } from './recording-file.ts';
 import { parsePart, Tape } from './tape.ts';
 
 let folder: string;
@@ -29,6 +29,15 @@ it('reads each part independently', async () => {
   expect(outline).toMatchObject({ ok: true, value: { begins: 'start', parts: [{}, {}, { toMs: 70_000 }] } });
   expect(await readPart(file, 3)).toMatchObject({ ok: true, value: { part: 3, fromMs: 60_000 } });
   expect(await readPart(file, 4)).toEqual({ ok: false, error: 'missing' });
+});
+
+it("keeps a drill's failures, and reads a recording from before they were kept", async () => {
+  expect(await readFailures(file)).toEqual(ok([]));
+  const diagram = { members: [1], rows: [], omitted: 0 };
+  const failures = [{ id: 1, atMs: 5, isOver: true, sentences: [workloadMessages.noQuorum], diagram }];
+  const recorder = new EnsembleRecorder(new FakeSupervisor(), drillRecordingLimits);
+  writeFileSync(file, encodeRecording({ ...(await recorder.finish()), failures }));
+  expect(await readFailures(file)).toEqual(ok(failures));
 });
 
 it('distinguishes missing, corrupt and incompatible files', async () => {

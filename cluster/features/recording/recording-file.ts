@@ -4,6 +4,7 @@
  */
 import { open, stat } from 'node:fs/promises';
 import { z } from 'zod';
+import { type RecordedFailure, recordedFailure } from '../../api/explanations.ts';
 import {
   type NoRecordingReason,
   type RecordingOutline,
@@ -22,14 +23,18 @@ const headerSchema = z.object({
   format: z.literal(1),
   outline: recordingOutline,
   parts: z.array(z.object({ part: z.number(), bytes: z.number().int().nonnegative() })),
+  /** Absent in recordings of release 0.4.0 and earlier. */
+  failures: z.array(recordedFailure).default([]),
 });
 
 const lengthBytes = 4;
 const headerBytesMax = 4 * 1024 * 1024;
 
-export function encodeRecording({ outline, parts }: FinishedRecording): Uint8Array {
+export function encodeRecording({ outline, parts, failures }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
-  const json = Buffer.from(JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed })));
+  const json = Buffer.from(
+    JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed, failures })),
+  );
   const length = Buffer.alloc(lengthBytes);
   length.writeUInt32BE(json.length);
   return Buffer.concat([length, json, ...parts.map(({ content }) => content)]);
@@ -38,6 +43,13 @@ export function encodeRecording({ outline, parts }: FinishedRecording): Uint8Arr
 export async function readOutline(file: string): Promise<Result<RecordingOutline, NoRecordingReason>> {
   const header = await readHeader(file);
   return header.ok ? ok(header.value.outline) : header;
+}
+
+export async function readFailures(
+  file: string,
+): Promise<Result<readonly RecordedFailure[], NoRecordingReason>> {
+  const header = await readHeader(file);
+  return header.ok ? ok(header.value.failures) : header;
 }
 
 export async function readPart(

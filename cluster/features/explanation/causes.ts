@@ -1,0 +1,78 @@
+/** The causes of a failure, and the sentence that says what happened. */
+
+import type { EngineName } from '../../api/engines.ts';
+import type { FaultRecord } from '../../api/faults.ts';
+import { findingText, membersOf } from '../../api/findings/findings.ts';
+import type { HealthReason } from '../../api/health.ts';
+import type { TimelineEvent } from '../../api/timeline.ts';
+import { durationText } from '../../base/duration-text.ts';
+import { asTitle, type DisplayText, isDisplayText, joinText, termText } from '../../i18n/message.ts';
+import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
+
+/**
+ * How well each kind explains a failure. Muster has observed an exit, a pause or a fault itself. A symptom, such as
+ * a health finding, is named only without one of those.
+ */
+const strengths = { exit: 2, pause: 2, fault: 2, symptom: 1, unknown: 0 } as const;
+
+export interface Cause {
+  readonly kind: keyof typeof strengths;
+  readonly atMs: number;
+  readonly members: readonly number[];
+  /** Lower case and without a period. `who` names the members. */
+  readonly text: (who: { readonly who: DisplayText }) => DisplayText;
+}
+
+export const isObservedCause = ({ kind }: Cause): boolean => strengths[kind] === strengths.exit;
+
+/** Null unless the event reports that a process has exited or was paused. */
+export function processCause({ kind, member, atMs, facts }: TimelineEvent): Cause | null {
+  const subject = { atMs, members: member === null ? [] : [member] };
+  if (kind === 'memberPaused') return { ...subject, kind: 'pause', text: messages.paused };
+  if (kind === 'memberKilled') return { ...subject, kind: 'exit', text: messages.killed };
+  if (kind === 'memberStopped') return { ...subject, kind: 'exit', text: messages.stopped };
+  return kind === 'memberCrashed' ? { ...subject, kind: 'exit', text: (who) => crashText(who, facts) } : null;
+}
+
+function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCode }: TimelineEvent['facts']) {
+  if (isDisplayText(reason)) return messages.failed({ ...who, reason });
+  if (typeof signal === 'string') return messages.signalled({ ...who, signal });
+  return typeof exitCode === 'number' ? messages.exited({ ...who, code: exitCode }) : messages.ended(who);
+}
+
+/** Null for a kill or a stop, because the exit of the process is the cause. */
+export function faultCause({ request: { fault }, members, injectedAtMs: atMs }: FaultRecord): Cause | null {
+  if (fault.kind === 'kill' || fault.kind === 'stop' || members.length === 0) return null;
+  if (fault.kind === 'pause') return { kind: 'pause', atMs, members, text: messages.paused };
+  const text: Cause['text'] = (who) => {
+    if (fault.kind === 'partition') return messages.isolated(who);
+    if (fault.kind === 'slowDisk') return messages.slowDisk({ ...who, delay: durationText(fault.delayMs) });
+    if (fault.kind === 'delayLinks')
+      return messages.slowLinks({ ...who, delay: durationText(fault.delayMs) });
+    return messages.injected({ ...who, fault: termText(fault.kind) });
+  };
+  return { kind: 'fault', atMs, members, text };
+}
+
+export function findingCause(finding: HealthReason, atMs: number, engine: EngineName): Cause {
+  return { kind: 'symptom', atMs, members: membersOf(finding), text: () => findingText(finding, engine) };
+}
+
+/** `leader` is the member that led before the failure. Names two causes at most, the earliest first. */
+export function describeCauses(causes: readonly Cause[], leader: number | null): DisplayText {
+  const strongest = Math.max(...causes.map(({ kind }) => strengths[kind]));
+  const [first = '', second, ...others] = causes
+    .filter(({ kind }) => strengths[kind] === strongest)
+    .slice(0, strongest === strengths.exit ? undefined : 1)
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map(({ members, text }) => text({ who: nameMembers(members, leader) }));
+  const named = second === undefined ? first : messages.twoCauses({ first, second });
+  const cause = others.length === 0 ? named : messages.moreCauses({ causes: named, count: others.length });
+  return asTitle(messages.cause({ cause }));
+}
+
+function nameMembers(members: readonly number[], leader: number | null): DisplayText {
+  const [member] = members;
+  if (members.length !== 1) return messages.members({ members: joinText(members, ', ') });
+  return member === leader ? messages.leader({ member }) : messages.member({ member });
+}

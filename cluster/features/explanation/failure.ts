@@ -1,0 +1,129 @@
+/** One failure, from its first cause until the ensemble is healthy again or another failure follows. */
+
+import type { EnsembleView } from '../../api/ensemble.ts';
+import type { FailureExplanation } from '../../api/explanations.ts';
+import type { WorkloadView } from '../../api/workload.ts';
+import type { RecordedStep } from '../../engine/observation/observed-step.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
+import { type Cause, describeCauses, isObservedCause } from './causes.ts';
+import { ClientImpact } from './client-impact.ts';
+import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
+import { ServiceOutcome } from './service-outcome.ts';
+
+/** Causes this close together are one failure, such as two members that are killed by one command. */
+const simultaneousMs = 1_500;
+/** The effects are measured for this long after the service and the clients last had trouble. */
+const settleMs = 3_000;
+/** The messages of a recovery arrive for this long after the health has returned. */
+const lastStepsMs = 1_000;
+const causesMax = 50;
+
+export interface Observation {
+  readonly nowMs: number;
+  readonly view: EnsembleView;
+  readonly workload: WorkloadView;
+  /** A fault is in effect that can change what the clients see at any time, such as a slow link. */
+  readonly hasLastingFault: boolean;
+}
+
+export class Failure {
+  readonly id: number;
+  readonly leaderBefore: number | null;
+  readonly members = new Set<number>();
+  readonly outcome = new ServiceOutcome();
+  readonly steps = new BoundedEvents<RecordedStep>();
+  readonly marks = new BoundedEvents<Mark>();
+  /** The members that were down before it began. */
+  readonly downBefore: readonly number[];
+  /** The wall clock minus the clock of the steps. */
+  readonly clockOffsetMs: number;
+  endedAtMs: number | null = null;
+  readonly #causes: Cause[] = [];
+  readonly #clients: ClientImpact | null;
+  #activeUntilMs: number;
+  #unhealthyAtMs: number;
+  #sentences: readonly DisplayText[] = [];
+
+  constructor(
+    start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & { readonly cause: Cause },
+    { nowMs, view, workload }: Observation,
+  ) {
+    this.id = start.id;
+    this.leaderBefore = start.leaderBefore;
+    this.clockOffsetMs = start.clockOffsetMs;
+    this.downBefore = view.members.flatMap(({ id, process }) =>
+      process.kind === 'up' || start.cause.members.includes(id) ? [] : id,
+    );
+    this.#clients = workload.state === 'running' ? new ClientImpact() : null;
+    this.#activeUntilMs = nowMs + settleMs;
+    this.#unhealthyAtMs = nowMs;
+  }
+
+  /** The time of the first cause. */
+  get atMs(): number {
+    return Math.min(...this.#causes.map(({ atMs }) => atMs));
+  }
+
+  get explanation(): FailureExplanation {
+    return { id: this.id, atMs: this.atMs, sentences: this.#sentences, isOver: this.endedAtMs !== null };
+  }
+
+  /** It is over, and was only a finding that neither the service nor a client noticed, such as a late report. */
+  get wasHarmless(): boolean {
+    const hadEffect = this.outcome.wasAffected || this.#clients?.hadFailures === true;
+    return this.endedAtMs !== null && !hadEffect && !this.#causes.some(isObservedCause);
+  }
+
+  /** Whether its effects are still being measured. A member can stay down for long after that. */
+  isActive(nowMs: number): boolean {
+    return this.endedAtMs === null && nowMs <= this.#activeUntilMs;
+  }
+
+  /** A symptom belongs to an active failure. An observed cause starts a new one, unless the outage continues. */
+  includes(cause: Cause, nowMs: number): boolean {
+    if (!this.isActive(nowMs)) return false;
+    const isSimultaneous = this.#causes.some(({ atMs }) => cause.atMs <= atMs + simultaneousMs);
+    return !isObservedCause(cause) || isSimultaneous || this.outcome.isUnavailable;
+  }
+
+  addCause(cause: Cause, nowMs: number): void {
+    this.#activeUntilMs = nowMs + settleMs;
+    if (this.#causes.length >= causesMax) return;
+    this.#causes.push(cause);
+    if (isObservedCause(cause))
+      this.marks.add(markOfCause(cause, describeCauses([cause], this.leaderBefore)));
+  }
+
+  update(observation: Observation): void {
+    const { nowMs, view, workload, hasLastingFault } = observation;
+    for (const { id } of view.members) this.members.add(id);
+    this.#clients?.add(workload.seconds, { fromMs: this.atMs, toMs: this.#activeUntilMs });
+    const isMeasuring = workload.state === 'running';
+    if (this.isActive(nowMs)) {
+      this.outcome.observe(view, nowMs);
+      const areClientsAffected = isMeasuring && this.#clients?.isAffected === true;
+      if (this.outcome.isUnavailable || hasLastingFault || areClientsAffected)
+        this.#activeUntilMs = nowMs + settleMs;
+      this.#sentences = [
+        describeCauses(this.#causes, this.leaderBefore),
+        this.#describeService(view, isMeasuring),
+      ];
+    }
+    const isMeasured = this.#clients !== null && (isMeasuring || this.#clients.measuredUntilMs !== null);
+    this.#sentences = [
+      ...this.#sentences.slice(0, 2),
+      (isMeasured && this.#clients?.describe()) || messages.noClients,
+    ];
+    if (view.health.level !== 'healthy') this.#unhealthyAtMs = nowMs;
+    if (nowMs > Math.max(this.#activeUntilMs, this.#unhealthyAtMs) + lastStepsMs) this.endedAtMs = nowMs;
+  }
+
+  #describeService(view: EnsembleView, isMeasuring: boolean): DisplayText {
+    return this.outcome.describe(view, {
+      atMs: this.atMs,
+      removesMembers: this.#causes.some(({ kind }) => kind === 'exit' || kind === 'pause'),
+      areClientsWaiting: isMeasuring && this.#clients?.isWaiting === true,
+    });
+  }
+}
