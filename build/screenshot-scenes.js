@@ -24,7 +24,7 @@ async function playLessonSteps(page, count) {
 
 /** Enters the local ensemble as a remote one and tests the connection. @param {import('playwright-core').Page} page */
 async function fillConnectionForm(page) {
-  const servers = await page.locator('main pre').first().innerText();
+  const servers = await page.locator('[role=tabpanel] pre').first().innerText();
   await page.locator('header h1 button').click();
   await page.getByRole('menuitem').filter({ hasText: /…$/ }).first().click();
   await page.getByRole('textbox').nth(0).fill('orders');
@@ -52,7 +52,7 @@ export const scenes = {
   'member-menu': {
     hash: '#/overview',
     prepare: async (page) => {
-      await page.getByRole('row').nth(2).getByRole('button').last().click();
+      await page.locator('main [role=group] button[aria-haspopup]').first().click();
       await page.getByRole('menu').waitFor();
     },
   },
@@ -173,6 +173,22 @@ export const scenes = {
   words: { hash: '#/connect/words' },
   settings: { hash: '#/settings' },
   // Scenes that inject faults come last, so that they do not affect the others.
+  experiment: {
+    hash: '#/overview',
+    prepare: async (page) => {
+      await page.locator('main button:has(.lucide-skull)').click();
+      await page.locator('main button:has(.lucide-list-ordered)').waitFor();
+      await page.waitForTimeout(3_000);
+    },
+  },
+  steps: {
+    hash: '#/overview',
+    prepare: async (page, muster) => {
+      await muster('heal');
+      await page.locator('main button:has(.lucide-list-ordered)').click();
+      await page.getByRole('listbox').getByRole('option').nth(6).click();
+    },
+  },
   links: {
     hash: '#/faults/links',
     prepare: async (page) => {
@@ -184,6 +200,7 @@ export const scenes = {
   past: {
     hash: '#/overview',
     prepare: async (page) => {
+      await page.locator('main [role=switch]').check();
       for (let step = 0; step < 2; step += 1) {
         await page.keyboard.press(',');
         await page.waitForTimeout(700);

@@ -66,8 +66,9 @@ async function captureScenes(browser, { address, muster, theme, language }) {
       await page.goto(address);
       await page.locator('main').waitFor();
     }
-    // Close any dialog or menu left open by the previous scene.
+    // Close any dialog, menu or terminal left open by the previous scene.
     await page.keyboard.press('Escape');
+    await page.evaluate(`document.querySelector('nav [aria-pressed=true]')?.click()`);
     await page.evaluate(`location.hash = ${JSON.stringify(scene.hash)}`);
     await page.waitForTimeout(800);
     await page.locator('main .lucide-loader-circle').first().waitFor({ state: 'detached' });

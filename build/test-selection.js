@@ -41,6 +41,7 @@ const slowFiles = [
   'renderer/views/drills.test.tsx',
   'renderer/views/drills/catalogue.test.tsx',
   'renderer/views/ensembles.test.tsx',
+  'renderer/views/experiments/experiments.test.tsx',
   'renderer/views/faults.test.tsx',
   'renderer/views/frame/desktop-integration.test.tsx',
   'renderer/views/frame/frame.test.tsx',

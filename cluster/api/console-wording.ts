@@ -1,6 +1,6 @@
 /** Replaces the sentences that name options of the CLI with those that name the console's controls. */
 
-import type { DisplayText } from '../i18n/message.ts';
+import type { DisplayText, Parameter } from '../i18n/message.ts';
 import { dataRepairMessages } from '../i18n/messages/data-repair.en.ts';
 import { incidentConsoleMessages as messages } from '../i18n/messages/incident.en.ts';
 import { membershipPlanMessages } from '../i18n/messages/membership-plan.en.ts';
@@ -8,7 +8,10 @@ import { restartMessages } from '../i18n/messages/restart.en.ts';
 import { verdictMessages } from '../i18n/messages/verdict.en.ts';
 import { rewriteText } from '../i18n/rewrite.ts';
 
-export const consoleWording = new Map<string, DisplayText | typeof messages.unnamedServers>([
+export const consoleWording = new Map<
+  string,
+  DisplayText | ((values: Readonly<Record<'servers' | 'days', Parameter>>) => DisplayText)
+>([
   ['plan.giveUp', messages.giveUp],
   ['plan.needsState', messages.needsState],
   ['plan.notInList', messages.notInList],
@@ -33,6 +36,8 @@ export const consoleWording = new Map<string, DisplayText | typeof messages.unna
   ['verdict.repeated', verdictMessages.repeatedInConsole],
   ['restart.offerWithout', restartMessages.offerWithoutInConsole],
   ['restart.finishing', restartMessages.finishingInConsole],
+  ['restart.noBackup', restartMessages.noBackupInConsole],
+  ['restart.oldBackup', restartMessages.oldBackupInConsole],
   ['hosts.needsSudoAdvice', messages.useSudo],
   ['hosts.helperDeclinedAdvice', messages.allowHelper],
 ]);
@@ -41,6 +46,7 @@ export function forConsole(text: DisplayText): DisplayText {
   return rewriteText(text, (part) => {
     if (typeof part === 'string') return undefined;
     const replacement = consoleWording.get(part.key);
-    return typeof replacement === 'function' ? replacement({ servers: part.params['servers'] }) : replacement;
+    const { servers, days } = part.params;
+    return typeof replacement === 'function' ? replacement({ servers, days }) : replacement;
   });
 }

@@ -27,3 +27,5 @@ export function notifyOfDrillEnd(run: string, content: Parameters<DesktopBridge[
   sessionStorage.setItem(notifiedRunKey, run);
   void desktopBridge()?.notify(content);
 }
+
+export type { MenuCommand, PageState } from '../../electron/preload/contract.ts';

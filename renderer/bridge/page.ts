@@ -1,7 +1,7 @@
 /** Synchronizes the store with the URL, the document and the system's display preferences. */
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import { languageTags } from '../i18n/language.ts';
-import { parseRoute, type Route, routeHash } from '../store/route.ts';
+import { type ConnectPart, parseRoute, type Route, routeHash } from '../store/route.ts';
 import { sidePanePaths, withSidePane } from '../store/selection.ts';
 import { selectContrast, selectName, selectTheme } from '../store/selectors.ts';
 import type { Store } from '../store/store.ts';
@@ -85,6 +85,7 @@ const fullRouteMarker = 'whole';
 /** A link to a znode keeps the current side panes. A history entry restores its own. */
 function applyUrl(store: Store): void {
   const route = parseRoute(location.hash);
+  if (route.screen === 'connect') return openInTerminal(store, route.part);
   if (route.screen !== 'znodes') return store.dispatch({ kind: 'route.changed', route });
   const isFullRoute = history.state === fullRouteMarker;
   store.dispatch({ kind: 'route.changed', route: isFullRoute ? { beside: [], ...route } : route });
@@ -95,6 +96,14 @@ function applyUrl(store: Store): void {
     '',
     routeHash({ screen, path, ...(beside.length === 0 ? {} : { beside }) }),
   );
+}
+
+const terminalTabs = { shell: 'client', words: 'words', clients: 'examples' } as const;
+
+/** The current screen stays, so the address returns to its route. */
+function openInTerminal(store: Store, part: ConnectPart): void {
+  store.dispatch({ kind: 'frame.changed', change: { terminal: terminalTabs[part] } });
+  history.replaceState(null, '', routeHash(store.getState().route));
 }
 
 /** Ctrl-, ⌘- or middle-clicking a znode link opens it in a side pane instead of a new tab. */

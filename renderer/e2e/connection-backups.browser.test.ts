@@ -25,7 +25,7 @@ it.skipIf(!hasChromium || isZooKeeperMissing)(
     const live = await LiveConsole.open(['--members', '1', '--terminal']);
     onTestFinished(() => live.close());
     const page = await live.page('#/backups');
-    await page.getByRole('tab', { name: 'Backups', selected: true }).waitFor();
+    await page.locator('nav [aria-current=page]', { hasText: 'Backups' }).waitFor();
     await connectToProduction(page, apache.connect);
     await page.getByText('No complete backup is known').waitFor(slowStep);
     await buttonOf(page, 'Take a backup').click();

@@ -33,11 +33,11 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
   });
 
   it('stays on the same screen when switching ensembles', async () => {
-    const page = await live.page('#/connect');
+    const page = await live.page('#/metrics');
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /payments/ }).click();
     await page.getByRole('button', { name: /^payments/ }).waitFor();
-    expect(new URL(page.url()).hash).toBe('#/connect');
+    expect(new URL(page.url()).hash).toBe('#/metrics');
     expect(await page.title()).toBe('payments · Muster');
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /orders/ }).click();

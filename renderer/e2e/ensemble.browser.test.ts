@@ -34,6 +34,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('treeitem', { name: 'example' }).waitFor();
     await page.getByText('hello world').waitFor();
     await page.keyboard.press('Escape');
+    await page.getByRole('link', { name: 'Logs', exact: true }).click();
     await page.getByRole('link', { name: 'Raft log' }).click();
     await page.getByRole('row', { name: /Create \/example/ }).waitFor();
   });

@@ -1,4 +1,4 @@
-// Uses the console at random in four situations. WALK_MINUTES sets the total time instead of a number of steps.
+// Uses the console at random in five situations. WALK_MINUTES sets the total time instead of a number of steps.
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createSeededRandom } from '../../cluster/base/seeded-random.ts';
@@ -18,6 +18,12 @@ const situations: Readonly<Record<string, (live: LiveConsole, servers: string) =
     await live.muster('workload', 'start', '--clients', '2', '--rate', '5');
     await live.muster('kill', '3');
     return live.page();
+  },
+  async 'an experiment'(live) {
+    const page = await live.page('#/overview', { showsDetails: false });
+    await page.getByRole('button', { name: /Kill the leader/ }).click();
+    await page.getByRole('button', { name: 'Step through it' }).waitFor();
+    return page;
   },
   async 'a connection'(live, servers) {
     await live.muster('connect', servers, '--name', 'remote', '--environment', 'staging', '--save-only');
@@ -60,7 +66,8 @@ describe.skipIf(!hasChromium)(`a random walk with TEST_SEED=${seed}`, () => {
       const page = await open(live, servers);
       const incident = /#\/diagnose\/[^/]+/.exec(page.url())?.[0];
       const tabs = ['cause', 'rehearsal', 'plan', 'report', 'data'].map((tab) => `${incident}/${tab}`);
-      const walk = await RandomWalk.start(page, { random, hashes: incident ? tabs : hashes, servers });
+      const routes = incident ? tabs : name === 'an experiment' ? ['#/overview'] : hashes;
+      const walk = await RandomWalk.start(page, { random, hashes: routes, servers });
       const endMs = performance.now() + durationMs;
       while (walk.steps.length < stepsMin || performance.now() < endMs) await walk.step();
       console.log(`${walk.steps.length} steps used ${walk.uses.size} controls and routes`);

@@ -53,7 +53,7 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
   });
 
   it('restores an earlier version through the review step', async () => {
-    await tab('History').click();
+    await tab('Changes').click();
     await page.getByRole('row', { name: /Created/ }).click();
     await button('Restore this version…').click();
     await button('Write if still version 2').click();
@@ -80,8 +80,8 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
   it('has no accessibility violations in any view', async () => {
     await live.muster('create', '/open', '{"a":1}');
     await goTo(page, '#/znodes/open');
-    for (const name of ['Data', 'ACL', 'History', 'Changes']) {
-      await tab(name).click();
+    for (const name of ['Data', 'ACL', 'Changes', 'Live']) {
+      await tab(name).or(page.getByRole('radio', { name })).click();
       await untilLoaded(page);
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme });

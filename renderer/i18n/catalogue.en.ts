@@ -8,6 +8,7 @@ import { en as diagnose } from './messages/diagnose.en.ts';
 import { en as drillPanel } from './messages/drill-panel.en.ts';
 import { en as drills } from './messages/drills.en.ts';
 import { en as ensembles } from './messages/ensembles.en.ts';
+import { en as experiments } from './messages/experiments.en.ts';
 import { en as faults } from './messages/faults.en.ts';
 import { en as frame } from './messages/frame.en.ts';
 import { en as health } from './messages/health.en.ts';
@@ -45,6 +46,7 @@ export const en = {
   ...diagnose,
   ...drills,
   ...ensembles,
+  ...experiments,
   ...faults,
   ...frame,
   ...health,

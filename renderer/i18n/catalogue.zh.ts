@@ -8,6 +8,7 @@ import { zh as diagnose } from './messages/diagnose.zh.ts';
 import { zh as drillPanel } from './messages/drill-panel.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
 import { zh as ensembles } from './messages/ensembles.zh.ts';
+import { zh as experiments } from './messages/experiments.zh.ts';
 import { zh as faults } from './messages/faults.zh.ts';
 import { zh as frame } from './messages/frame.zh.ts';
 import { zh as health } from './messages/health.zh.ts';
@@ -45,6 +46,7 @@ export const zh = {
   ...diagnose,
   ...drills,
   ...ensembles,
+  ...experiments,
   ...faults,
   ...frame,
   ...health,

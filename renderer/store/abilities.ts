@@ -4,8 +4,9 @@
  */
 
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
-import { entryRoutes, type Screen, type SettingsSection, settingsSectionNames } from './route.ts';
-import { selectIsUnassisted } from './selectors.ts';
+import { type Screen, type SettingsSection, settingsSectionNames } from './route.ts';
+import { screenNames } from './screens.ts';
+import { selectIsUnassisted, selectReplayTime } from './selectors.ts';
 import type { AppState } from './state.ts';
 
 /**
@@ -26,7 +27,7 @@ interface Abilities {
 }
 
 const managed: Abilities = {
-  screens: Object.keys(entryRoutes) as Screen[],
+  screens: screenNames,
   settings: settingsSectionNames,
   can: new Set<Ability>(['members', 'log', 'sessions', 'past', 'copies', 'client', 'owner']),
 };
@@ -91,3 +92,9 @@ const unlisted: Readonly<Record<ConsolePurpose, readonly Screen[]>> = {
 
 export const selectUnlistedScreens = (state: AppState): readonly Screen[] =>
   unlisted[state.run.facts?.purpose ?? 'ensemble'];
+
+/** Whether the console shows the experiments in place of the details. A drill, a rehearsal and a replay never do. */
+export const selectHidesDetails = (state: AppState): boolean =>
+  (state.run.facts?.purpose ?? 'ensemble') === 'ensemble' &&
+  !state.preferences.chosen.showsDetails &&
+  selectReplayTime(state) === null;

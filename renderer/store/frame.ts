@@ -1,5 +1,6 @@
 /** Which global overlays are open: the palette, dialogs, the runbook, the timeline and the tour. */
 import type { PageName } from '../../cluster/api/runbook.ts';
+import type { Failure } from './failure.ts';
 import type { MemberOperation } from './operation.ts';
 import type { Screen } from './route.ts';
 
@@ -7,8 +8,20 @@ export type ConnectionsDialog =
   /** A null `id` creates a new connection. */
   { readonly kind: 'edit'; readonly id: string | null } | { readonly kind: 'open'; readonly id: string };
 
-/** The shell of a member, or the ZooKeeper client. */
-export type TerminalTab = number | 'client';
+/** The ZooKeeper client, the four-letter words, and examples of client code. */
+export const toolTabs = ['client', 'words', 'examples'] as const;
+/** A number is the shell of that member. */
+export type TerminalTab = number | (typeof toolTabs)[number];
+
+export type ExperimentName = 'killLeader' | 'isolateLeader' | 'loseQuorum' | 'slowDisk' | 'slowLink';
+
+export interface ExperimentRun {
+  readonly name: ExperimentName;
+  readonly startedAtMs: number;
+  readonly stage:
+    | { readonly kind: 'starting' | 'injected' | 'cancelled' }
+    | { readonly kind: 'failed'; readonly failure: Failure };
+}
 
 export type RunbookLocation = PageName | 'index';
 
@@ -22,6 +35,10 @@ export interface FrameState {
   readonly drillOpen: boolean;
   /** Null if the terminal is hidden. */
   readonly terminal: TerminalTab | null;
+  /** The tab that was shown when the terminal was last hidden. */
+  readonly lastTerminal: TerminalTab | null;
+  /** The experiment that was last started in this page. */
+  readonly experiment: ExperimentRun | null;
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -38,6 +55,8 @@ export const initialFrame: FrameState = {
   health: false,
   drillOpen: true,
   terminal: null,
+  lastTerminal: null,
+  experiment: null,
   runbook: null,
   pendingOperation: null,
   connections: null,

@@ -32,6 +32,8 @@ export interface Preferences {
   readonly contrast: ContrastChoice;
   readonly textSize: TextSize;
   readonly language: Language;
+  /** The Overview shows the members' table, the workload, the replay and the timeline. */
+  readonly showsDetails: boolean;
   readonly timelineOpen: boolean;
   /** Height of the open timeline in CSS pixels. */
   readonly timelineHeight: number;

@@ -34,6 +34,7 @@ export function initialPreferences(
       contrast: 'system',
       textSize: 'normal',
       language,
+      showsDetails: false,
       timelineOpen: true,
       timelineHeight: 132,
       surprise: parseSurprise({}),
@@ -75,6 +76,7 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
     ...(textSize === undefined ? {} : { textSize }),
     shortcuts: parseKeys(stored['shortcuts']),
     tourSeen: stored['tourSeen'] === true,
+    showsDetails: stored['showsDetails'] === true,
     readOnly: stored['readOnly'] === true,
     metrics: parseMetricsPreferences(stored['metrics']),
     recent: Array.isArray(stored['recent'])

@@ -65,6 +65,7 @@ export type Route =
       readonly backup: string | null;
       readonly restoring: RestoreRouteTarget | null;
     }
+  /** Opens a tab of the terminal below the current screen. */
   | { readonly screen: 'connect'; readonly part: ConnectPart }
   /** `find` is the setting to highlight. */
   | { readonly screen: 'settings'; readonly section: SettingsSection | null; readonly find: string | null };
@@ -72,7 +73,7 @@ export type Route =
 export const settingsSectionNames = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
 export type SettingsSection = (typeof settingsSectionNames)[number];
 
-export const connectParts = ['clients', 'shell', 'words'] as const;
+const connectParts = ['clients', 'shell', 'words'] as const;
 export type ConnectPart = (typeof connectParts)[number];
 
 const incidentTabs = ['cause', 'rehearsal', 'plan', 'report', 'data'] as const;
@@ -83,7 +84,7 @@ export type Screen = Route['screen'];
 const faultsParts = ['inject', 'links', 'schedule', 'history'] as const;
 export type FaultsPart = (typeof faultsParts)[number];
 
-/** The default route of each screen, in navigation order. */
+/** The default route of each screen. */
 export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly screen: Name }> } = {
   clusters: { screen: 'clusters' },
   overview: { screen: 'overview', member: null },
@@ -102,10 +103,10 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   settings: { screen: 'settings', section: null, find: null },
 };
 
-/** Keeps the znode path or the tab, but drops member ids and log indexes, which are specific to one ensemble. */
+/** Keeps the znode path, but drops member ids and log indexes, which are specific to one ensemble. */
 export function routeForOtherEnsemble(route: Route, screens: readonly Screen[]): Route {
   if (route.screen === 'clusters' || !screens.includes(route.screen)) return entryRoutes.overview;
-  return route.screen === 'znodes' || route.screen === 'connect' ? route : entryRoutes[route.screen];
+  return route.screen === 'znodes' ? route : entryRoutes[route.screen];
 }
 
 /** Parses a fragment such as `#/znodes/a/b`. Unknown routes resolve to the Overview. */

@@ -4,6 +4,7 @@
  */
 import type { LabelKey } from '../i18n/translate.ts';
 import type { Screen } from './route.ts';
+import { screenNames, screens } from './screens.ts';
 
 /** The scope of a shortcut. Different screens may use the same keys. */
 export type ShortcutGroup = 'everywhere' | 'go' | Screen;
@@ -14,6 +15,10 @@ interface ShortcutRow {
   readonly keys: string;
 }
 
+const screenShortcuts = Object.fromEntries(
+  screenNames.map((name): [string, ShortcutRow] => [`go.${name}`, screens[name]]),
+) as Readonly<Record<`go.${Screen}`, ShortcutRow>>;
+
 export const shortcuts = {
   'everywhere.palette': { label: 'shortcuts.palette', keys: 'Mod+k' },
   'everywhere.shortcuts': { label: 'shortcuts.sheet', keys: '?' },
@@ -22,21 +27,7 @@ export const shortcuts = {
   'everywhere.drill': { label: 'shortcuts.drill', keys: 'd' },
   'everywhere.readOnly': { label: 'shortcuts.readOnly', keys: '' },
 
-  'go.clusters': { label: 'nav.clusters', keys: 'g u' },
-  'go.overview': { label: 'nav.overview', keys: 'g o' },
-  'go.znodes': { label: 'nav.znodes', keys: 'g z' },
-  'go.log': { label: 'nav.log', keys: 'g l' },
-  'go.logs': { label: 'nav.logs', keys: 'g p' },
-  'go.sessions': { label: 'nav.sessions', keys: 'g e' },
-  'go.metrics': { label: 'nav.metrics', keys: 'g m' },
-  'go.faults': { label: 'nav.faults', keys: 'g f' },
-  'go.drills': { label: 'nav.drills', keys: 'g d' },
-  'go.lab': { label: 'nav.lab', keys: 'g a' },
-  'go.diagnose': { label: 'nav.diagnose', keys: 'g i' },
-  'go.recovery': { label: 'nav.recovery', keys: 'g r' },
-  'go.backups': { label: 'nav.backups', keys: 'g b' },
-  'go.connect': { label: 'nav.connect', keys: 'g c' },
-  'go.settings': { label: 'nav.settings', keys: 'g s' },
+  ...screenShortcuts,
 
   'overview.present': { label: 'replay.goLive', keys: 'l' },
   'overview.play': { label: 'replay.playPause', keys: 'p' },

@@ -184,6 +184,7 @@ describe('preferences', () => {
       timelineOpen: false,
       shortcuts: {},
       tourSeen: false,
+      showsDetails: false,
       readOnly: false,
       recent: [],
       metrics: defaultMetricsPreferences,

@@ -140,6 +140,7 @@ function isNewInstance(state: AppState, action: Action): boolean {
 function clearInstanceState(state: AppState): AppState {
   return {
     ...state,
+    frame: { ...state.frame, experiment: null },
     ensemble: initialEnsemble,
     remote: null,
     copies: null,

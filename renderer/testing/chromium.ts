@@ -42,7 +42,8 @@ export function skipTour(context: BrowserContext): Promise<unknown> {
     // A new page is blank and has no storage.
     if (location.protocol === 'about:') return;
     const key = 'muster.preferences';
-    if (localStorage.getItem(key) === null) localStorage.setItem(key, '{"tourSeen":true}');
+    if (localStorage.getItem(key) === null)
+      localStorage.setItem(key, '{"tourSeen":true,"showsDetails":true}');
   });
 }
 

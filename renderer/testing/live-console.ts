@@ -16,6 +16,13 @@ const run = promisify(execFile);
 const actionTimeoutMs = 60_000;
 const desktopViewport = { width: 1440, height: 900 } as const;
 
+interface PageOptions extends BrowserContextOptions {
+  /** Shows the offer of the first start. */
+  readonly firstTime?: boolean;
+  /** Most tests use the details of the Overview, so only the first start hides them. */
+  readonly showsDetails?: boolean;
+}
+
 export class LiveConsole {
   readonly #folder: string;
   readonly #instance: ChildProcess;
@@ -59,20 +66,17 @@ export class LiveConsole {
     return this.#browser;
   }
 
-  /**
-   * Opens a page with a new browser profile and default preferences. A null `hash` stays on the first screen, and
-   * `firstTime` shows the offer of the first start.
-   */
+  /** Opens a page with a new browser profile and new preferences. A null `hash` stays on the first screen. */
   async page(
     hash: string | null = '#/overview',
-    { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
+    { firstTime = false, showsDetails = !firstTime, ...options }: PageOptions = {},
   ): Promise<Page> {
     const context = await (await this.launchBrowser()).newContext({
       viewport: desktopViewport,
       locale: 'en-US',
       ...options,
     });
-    this.setPreferences({ tourSeen: !firstTime });
+    this.setPreferences({ tourSeen: !firstTime, showsDetails });
     const page = await context.newPage();
     page.setDefaultTimeout(actionTimeoutMs);
     trackRequests(page);

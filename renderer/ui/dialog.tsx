@@ -6,6 +6,12 @@ import { useTranslate } from '../i18n/language-context.tsx';
 import { classNames } from './class-names.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 
+const sizes = {
+  normal: 'top-[12vh] max-h-[76vh] w-[min(30rem,94vw)]',
+  wide: 'top-[12vh] max-h-[76vh] w-[min(52rem,94vw)]',
+  full: 'top-[4vh] max-h-[92vh] w-[min(76rem,94vw)]',
+} as const;
+
 export function Dialog(props: {
   readonly title: ReactNode;
   readonly closeLabel: string;
@@ -13,7 +19,7 @@ export function Dialog(props: {
   readonly onClose: () => void;
   /** Focus target on close, for openers that no longer exist, such as a menu item. */
   readonly returnTo?: RefObject<HTMLElement | null>;
-  readonly size?: 'normal' | 'wide';
+  readonly size?: keyof typeof sizes;
   readonly children: ReactNode;
 }) {
   return (
@@ -28,8 +34,8 @@ export function Dialog(props: {
             props.returnTo.current.focus();
           }}
           className={classNames(
-            'fixed top-[12vh] left-1/2 z-50 flex max-h-[76vh] -translate-x-1/2 animate-[appear_120ms_ease-out] flex-col rounded-xl bg-surface shadow-overlay',
-            props.size === 'wide' ? 'w-[min(52rem,94vw)]' : 'w-[min(30rem,94vw)]',
+            'fixed left-1/2 z-50 flex -translate-x-1/2 animate-[appear_120ms_ease-out] flex-col rounded-xl bg-surface shadow-overlay',
+            sizes[props.size ?? 'normal'],
           )}
         >
           <header className="flex items-start justify-between gap-4 px-5 pt-4 pb-2">

@@ -79,6 +79,8 @@ export function MenuItem(props: {
   readonly changes?: boolean;
   /** Disables the item and shows this reason below the label. */
   readonly unavailable?: string | null;
+  /** Selecting the item leaves the menu open. */
+  readonly keepsOpen?: boolean;
   readonly onSelect?: () => void;
 }) {
   const blockedReason = useBlocked(props.changes === true);
@@ -87,7 +89,10 @@ export function MenuItem(props: {
   return (
     <Radix.Item
       disabled={props.disabled === true || (unavailable ?? blockedReason) !== null}
-      onSelect={() => props.onSelect?.()}
+      onSelect={(event) => {
+        if (props.keepsOpen) event.preventDefault();
+        props.onSelect?.();
+      }}
       className={classNames(
         row,
         props.tone === 'danger' && 'text-bad',

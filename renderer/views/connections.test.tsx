@@ -37,10 +37,8 @@ describe('remote ensemble', () => {
       'Incidents',
       'Overview',
       'Znodes',
-      'Process logs',
-      'Sessions',
+      'Logs',
       'Metrics',
-      'Commands',
       'Settings',
     ]);
     expect(screen.getByText('Transaction log is not available for this ensemble')).toBeDefined();

@@ -6,10 +6,10 @@ import { unreachable } from '../../cluster/base/assert.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';
 import { entryRoutes, type RecoveryMethodName, type Route, routeHash } from '../store/route.ts';
+import { screens } from '../store/screens.ts';
 import { Button } from '../ui/button.tsx';
 import { CommandButton } from './command-button.tsx';
 import { memberOperationKeys } from './frame/operation-titles.ts';
-import { screenLabels } from './frame/screen-labels.ts';
 import { useOperate } from './use-operate.ts';
 
 export const repairLabels = {
@@ -81,7 +81,7 @@ export function FindingActionButton(props: {
         </CommandButton>
       );
     default: {
-      const { route, label = screenLabels[route.screen] } = destinationOf(action);
+      const { route, label = screens[route.screen].label } = destinationOf(action);
       return (
         <a
           href={routeHash(route)}

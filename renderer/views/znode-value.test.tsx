@@ -135,7 +135,7 @@ it('restores an earlier version through the review step', async () => {
   };
   scripted.server.responses.set('znode.history', history);
   await open('#/znodes/app/config');
-  await click('History', 'tab');
+  await click('Changes', 'tab');
   await screen.findByRole('button', { name: 'Restore this version…' });
   await click('Restore this version…');
   await click('Write if still version 0');
@@ -146,6 +146,7 @@ it('reports watched changes on other screens', async () => {
   scripted.server.znodes.write('/app/config', 'one');
   await open('#/znodes/app/config');
   await click('Changes', 'tab');
+  await click('Live', 'radio');
   await click('Watch this znode');
   await scripted.updateServer(({ znodes }) => znodes.write('/app/config', 'two'));
   screen.getByRole('row', { name: /Data written/ });

@@ -93,6 +93,8 @@ export const restartMessages = defineMessages('restart', {
   done: 'Restarted {servers}. Every server is serving, and the ensemble commits.',
   doneWithout: 'Restarted {servers}. The ensemble commits. Left out and not serving: {absent}.',
   offerWithout: 'The others keep a quorum. To restart only them, repeat the command with `--without {ids}`.',
+  noBackupInConsole: 'Muster has no backup of these servers. Choose "Take a backup".',
+  oldBackupInConsole: 'The last backup is {days} days old. Choose "Take a backup".',
   offerWithoutInConsole: 'The others keep a quorum, so you can restart only them.',
   unknownServers: 'No server has the name or id {names}. Choose from {servers}.',
   noneSelected: 'Every chosen server is also left out. Choose another one.',

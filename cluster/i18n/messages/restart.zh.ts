@@ -76,6 +76,8 @@ export const restart: Translation<typeof restartMessages> = {
   done: '已重启 {servers}。所有服务器都在提供服务，集群可以提交。',
   doneWithout: '已重启 {servers}。集群可以提交。已跳过且未提供服务：{absent}。',
   offerWithout: '其余服务器仍能保持多数派。如只重启它们，请加上 `--without {ids}` 重新运行该命令。',
+  noBackupInConsole: 'Muster 没有这些服务器的备份。请选择“立即备份”。',
+  oldBackupInConsole: '最近一次备份是 {days} 天前的。请选择“立即备份”。',
   offerWithoutInConsole: '其余服务器仍能保持多数派，因此可以只重启它们。',
   unknownServers: '没有名称或 ID 为 {names} 的服务器。请从 {servers} 中选择。',
   noneSelected: '所选的服务器都已被跳过。请另选一台。',

@@ -4,7 +4,11 @@ import { fail, ok } from '../../../cluster/base/result.ts';
 import type { PreferenceClient } from '../preference-client.ts';
 
 export class MemoryPreferences implements PreferenceClient {
-  readonly stored: StoredPreferences = { settings: { tourSeen: true }, favourites: {}, recent: {} };
+  readonly stored: StoredPreferences = {
+    settings: { tourSeen: true, showsDetails: true },
+    favourites: {},
+    recent: {},
+  };
   /** Makes writes fail. */
   problem: string | null = null;
 

@@ -74,6 +74,7 @@ export class ScriptedServer {
   /** Canned responses for commands that this class does not implement. */
   readonly responses = new Map<CommandName, unknown>([
     ['fault.list', []],
+    ['explanation.list', []],
     ['instance.list', []],
     ['connection.list', []],
     ['connection.health', []],

@@ -78,6 +78,7 @@ export const labText = defineMessages('lab', {
   sends: 'Sends',
   rewind: 'Step back to here',
   isLatest: 'This is the latest event',
+  received: 'Received',
   processed: 'Processed',
   rejected: 'Rejected',
   ignored: 'Ignored',

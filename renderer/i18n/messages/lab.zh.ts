@@ -77,6 +77,7 @@ export const lab: Translation<typeof labText> = {
   sends: '发出',
   rewind: '后退到此处',
   isLatest: '这是最新的事件',
+  received: '已收到',
   processed: '已处理',
   rejected: '已拒绝',
   ignored: '已忽略',

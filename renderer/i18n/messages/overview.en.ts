@@ -21,7 +21,7 @@ export const en = {
   'process.exit': 'exit {code}',
 
   'overview.diagram': 'Ensemble',
-  'overview.diagramDescription': 'Ring of {count} members. {leader} Details are in the table below.',
+  'overview.diagramDescription': 'Ring of {count} members. {leader}',
   'overview.term': 'Term',
   'overview.termOf': 'term {term}',
   'overview.commitOf': 'commit {index}',

@@ -24,7 +24,7 @@ export const zh = {
   'process.exit': '退出码 {code}',
 
   'overview.diagram': '集群',
-  'overview.diagramDescription': '{count} 个成员组成的环。{leader}详情见下表。',
+  'overview.diagramDescription': '{count} 个成员组成的环。{leader}',
   'overview.leaderIs': '领导者：成员 {member}。',
   'overview.leaderNone': '没有领导者。',
   'overview.electing': '选举中：{votes}/{needed} 票',

@@ -47,7 +47,7 @@ export const en = {
     'Shows the current status and how many more member failures the ensemble can tolerate. Click for findings, recommended actions and the runbook.',
   'tour.rail.title': 'Navigation',
   'tour.rail.text':
-    'Inject failures under Faults, observe them under Overview and Process logs, and practise recovery under Drills. Faults affect only this local ensemble.',
+    'Cause failures under Overview, read about them under Logs, and practise recovery under Drills. Faults affect only this local ensemble.',
   'tour.palette.title': 'Command palette',
   'tour.palette.text':
     'Press {keys} to find any screen, command, member or znode. Next, try a drill: Muster injects a fault and you diagnose it.',

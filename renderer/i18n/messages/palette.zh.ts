@@ -48,8 +48,7 @@ export const zh = {
   'tour.health.title': '集群健康状况',
   'tour.health.text': '显示集群当前状态，以及还能容忍几个成员故障。点击可查看问题、建议操作和运维手册。',
   'tour.rail.title': '导航',
-  'tour.rail.text':
-    '在“故障”中注入故障，在“概览”和“进程日志”中观察，在“演练”中练习恢复。故障只影响这个本地集群。',
+  'tour.rail.text': '在“概览”中制造故障，在“日志”中查看记录，在“演练”中练习恢复。故障只影响这个本地集群。',
   'tour.palette.title': '命令面板',
   'tour.palette.text':
     '按 {keys} 可打开任意界面、命令、成员或 Znode。接下来不妨做一次演练：系统会出现故障，由您找出原因。',

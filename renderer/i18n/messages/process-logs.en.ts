@@ -17,6 +17,11 @@ export const en = {
   'processLogs.empty': 'No log entries match',
   'processLogs.retry': 'Retry',
   'processLogs.shown': 'Entries shown: {entries}',
+  'processLogs.probes': 'Probes',
+  'processLogs.hiddenProbes': {
+    one: '1 entry of monitoring probes hidden',
+    other: '{count} entries of monitoring probes hidden',
+  },
   'processLogs.fold': 'Fold',
   'processLogs.stackTrace': 'Stack trace',
   'processLogs.repeats': '{count} times since {time}',

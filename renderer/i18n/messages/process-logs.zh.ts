@@ -20,6 +20,8 @@ export const zh = {
   'processLogs.empty': '没有符合条件的日志',
   'processLogs.retry': '重试',
   'processLogs.shown': '已显示 {entries} 条',
+  'processLogs.probes': '探测',
+  'processLogs.hiddenProbes': '已隐藏 {count} 条监控探测记录',
   'processLogs.fold': '折叠',
   'processLogs.stackTrace': '堆栈',
   'processLogs.repeats': '自 {time} 起 {count} 次',

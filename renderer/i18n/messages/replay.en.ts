@@ -14,6 +14,7 @@ export const en = {
   'replay.drillTitle': 'Drill recording',
   'replay.beforeFault': 'before the fault',
   'replay.sinceFault': '{span} after the fault',
+  'replay.awaitsFollowers': 'Member {member} is elected and waits for its followers',
   'replay.goLive': 'Back to live',
   'replay.copyLink': 'Copy link to this time',
   'replay.copied': 'Copied',

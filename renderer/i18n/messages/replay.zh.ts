@@ -17,6 +17,7 @@ export const zh = {
   'replay.drillTitle': '演练录像',
   'replay.beforeFault': '故障注入之前',
   'replay.sinceFault': '故障后 {span}',
+  'replay.awaitsFollowers': '成员 {member} 已当选，正在等待跟随者',
   'replay.goLive': '返回实时',
   'replay.copyLink': '复制此时刻的链接',
   'replay.copied': '已复制',

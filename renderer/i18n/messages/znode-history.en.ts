@@ -35,6 +35,7 @@ export const en = {
   'history.valueReading': 'Loading this version…',
   'history.valueFailed': 'Could not load this version',
 
+  'watch.live': 'Live',
   'watch.title': 'Changes',
   'watch.znode': 'Watch this znode',
   'watch.subtree': 'Watch subtree',

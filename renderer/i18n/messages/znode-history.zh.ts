@@ -38,6 +38,7 @@ export const zh = {
   'history.valueReading': '正在读取当时的内容…',
   'history.valueFailed': '无法读取当时的内容',
 
+  'watch.live': '实时',
   'watch.title': '变化',
   'watch.znode': '监听该 Znode',
   'watch.subtree': '监听子树',

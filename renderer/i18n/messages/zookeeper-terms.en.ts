@@ -55,5 +55,5 @@ export const en = {
   'instance.peerPort@zookeeper': 'Quorum port',
   'instance.adminPort@zookeeper': 'AdminServer port',
   'tour.rail.text@zookeeper':
-    'Inject failures under Faults, observe them under Overview and Process logs, edit zoo.cfg under Recovery, and practise under Drills. Faults affect only these local ZooKeeper servers.',
+    'Cause failures under Overview, read about them under Logs, edit zoo.cfg under Recovery, and practise under Drills. Faults affect only these local ZooKeeper servers.',
 } as const;

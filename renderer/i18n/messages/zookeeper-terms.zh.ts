@@ -54,5 +54,5 @@ export const zh = {
   'instance.peerPort@zookeeper': '仲裁端口',
   'instance.adminPort@zookeeper': 'AdminServer 端口',
   'tour.rail.text@zookeeper':
-    '在“故障”中注入故障，在“概览”和“进程日志”中观察，在“恢复”中编辑 zoo.cfg，在“演练”中练习。故障只影响这些本地 ZooKeeper 服务器。',
+    '在“概览”中制造故障，在“日志”中查看记录，在“恢复”中编辑 zoo.cfg，在“演练”中练习。故障只影响这些本地 ZooKeeper 服务器。',
 } as const satisfies Translation<typeof en>;

@@ -1,6 +1,7 @@
 /** The check before a restart and the rolling restart, on the Overview of a connection with hosts. */
 import { useState } from 'react';
 import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
+import { forConsole } from '../../../cluster/api/console-wording.ts';
 import type { IncidentQuestion, RestartSelection } from '../../../cluster/api/incidents.ts';
 import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
@@ -184,7 +185,7 @@ function Risks({ risks }: Pick<RestartCheck, 'risks'>) {
         {risks.map(({ member, what }) => (
           <li key={`${member} ${what}`}>
             {member !== null && <Tag tone="idle">{t('restart.server', { id: member })}</Tag>}{' '}
-            <ServerText text={what} />
+            <ServerText text={forConsole(what)} />
           </li>
         ))}
       </ul>

@@ -1,10 +1,10 @@
 /** Placeholder for screens that are unavailable on a remote ensemble. */
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
+import { screens } from '../../store/screens.ts';
 import { selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
-import { screenLabels } from '../frame/screen-labels.ts';
 
 export function UnavailableScreen({ screen }: { readonly screen: Screen }) {
   const t = useIncidentTranslate();
@@ -13,7 +13,7 @@ export function UnavailableScreen({ screen }: { readonly screen: Screen }) {
     <Message
       kind="empty"
       title={
-        showsFiles ? t(screenLabels[screen]) : t('remote.unavailable', { screen: t(screenLabels[screen]) })
+        showsFiles ? t(screens[screen].label) : t('remote.unavailable', { screen: t(screens[screen].label) })
       }
       detail={t(showsFiles ? 'copies.readOnly' : 'remote.unsupported')}
     >

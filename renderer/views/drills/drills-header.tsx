@@ -1,8 +1,8 @@
 /** Navigation tabs of the Drills screen. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { entryRoutes, type Route, routeHash } from '../../store/route.ts';
-import { classNames } from '../../ui/class-names.ts';
+import { entryRoutes, type Route } from '../../store/route.ts';
+import { SectionLinks } from '../frame/section-links.tsx';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
 
 export type DrillsTab = 'catalogue' | 'history' | 'files' | 'lab';
@@ -19,24 +19,10 @@ export function DrillsHeader({ current }: { readonly current: DrillsTab }) {
   const t = useTranslate();
   return (
     <>
-      <nav
-        aria-label={t('drills.sections')}
-        className="flex h-10 shrink-0 gap-5 border-b border-line bg-surface px-5"
-      >
-        {tabs.map(({ part, label, route }) => (
-          <a
-            key={part}
-            href={routeHash(route)}
-            aria-current={part === current ? 'page' : undefined}
-            className={classNames(
-              '-mb-px flex items-center border-b-2 font-medium whitespace-nowrap',
-              part === current ? 'border-accent text-ink' : 'border-transparent text-ink-2 hover:text-ink',
-            )}
-          >
-            {t(label)}
-          </a>
-        ))}
-      </nav>
+      <SectionLinks
+        label={t('drills.sections')}
+        links={tabs.map((tab) => ({ ...tab, isCurrent: tab.part === current }))}
+      />
       <ActiveDrillBanner />
     </>
   );

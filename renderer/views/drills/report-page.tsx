@@ -15,6 +15,7 @@ import { Select } from '../../ui/field.tsx';
 import { Menu, MenuItem } from '../../ui/menu.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { StepThroughButton } from '../experiments/step-through-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
@@ -41,6 +42,7 @@ export function ReportPage({
   const { language } = useSelect(selectPreferences);
   const [comparedRun, setComparedRun] = useState<string | null>(null);
   const { query } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
+  const failures = useQuery('explanation.list', { run }).query.last?.value ?? [];
   const document = query.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
@@ -67,6 +69,7 @@ export function ReportPage({
           {t('drillReport.back')}
         </a>
         <ReportOrReplay run={run} isReplay={replayAtMs !== null} />
+        <StepThroughButton run={run} failures={failures} />
         {document?.order != null && replayAtMs === null && (
           <>
             <CompareSelect

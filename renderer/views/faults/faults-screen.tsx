@@ -1,14 +1,15 @@
-/** The Faults screen: the Inject, Links, Schedule and History tabs beside the active faults. */
+/** The Faults tab of the Overview: Inject, Links, Schedule and History, beside the ring and the active faults. */
 import { useState } from 'react';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, type FaultsPart, routeHash } from '../../store/route.ts';
-import { selectRoute } from '../../store/selectors.ts';
+import { selectEnsemble, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { useOperations } from '../operations-context.tsx';
+import { EnsembleDiagram } from '../overview/ensemble-diagram.tsx';
 import { useQuery } from '../use-query.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
@@ -40,6 +41,7 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
   const t = useTranslate();
   const { navigate } = useOperations();
   const route = useSelect(selectRoute);
+  const ensemble = useSelect(selectEnsemble);
   const { faults } = useActiveFaults();
   const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));
   const [schedule, setSchedule] = useState<ScheduleDraft>(emptySchedule);
@@ -96,7 +98,12 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
           ]}
         />
       </section>
-      <ActiveFaults faults={faults} />
+      <div className="grid min-h-0 grid-rows-[14rem_minmax(0,1fr)] gap-2.5">
+        <div className="rounded-lg border border-line bg-surface p-2">
+          {ensemble !== null && <EnsembleDiagram ensemble={ensemble} />}
+        </div>
+        <ActiveFaults faults={faults} />
+      </div>
     </div>
   );
 }

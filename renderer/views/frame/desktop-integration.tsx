@@ -1,10 +1,9 @@
 /** Connects the console to the desktop app: menu commands, the quit warning and system notifications. */
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { headlineOf } from '../../../cluster/api/drill-report.ts';
-import { desktopBridge, notifyOfDrillEnd } from '../../bridge/desktop.ts';
+import { desktopBridge, type MenuCommand, notifyOfDrillEnd, type PageState } from '../../bridge/desktop.ts';
 import { hasUnsavedEdits } from '../../bridge/draft-storage.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { parseRoute } from '../../store/route.ts';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -12,34 +11,51 @@ import { resultLabels } from '../drills/run-labels.ts';
 import { selectOwnRun } from '../drills/run-selectors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { formatRemoteHealth, formatShortHealth } from './health-headline.ts';
+import { useSidebarEntries } from './use-navigation.ts';
 
 /** A health level must last this long, so that an election or a restart causes no notification. */
 const healthStableMs = 1_500;
 
 export function DesktopIntegration() {
-  const { navigate, dispatch, runShortcut } = useOperations();
+  const t = useTranslate();
+  const { dispatch, runShortcut } = useOperations();
   const { language, theme } = useSelect(selectPreferences);
   const hasEdits = useSelect(hasUnsavedEdits);
+  const entries = useSidebarEntries();
+  const screens = entries.map(({ parent, label, open }) => ({
+    id: parent,
+    label: t(label),
+    isEnabled: open !== null,
+  }));
+  const pageState = JSON.stringify({
+    language,
+    theme,
+    hasUnsavedEdits: hasEdits,
+    screens,
+  } satisfies PageState);
   useEffect(() => {
-    void desktopBridge()?.setPageState({ language, theme, hasUnsavedEdits: hasEdits });
-  }, [language, theme, hasEdits]);
+    void desktopBridge()?.setPageState(JSON.parse(pageState));
+  }, [pageState]);
+  const runCommand = useEffectEvent((command: MenuCommand) => {
+    if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
+    else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
+    else entries.find(({ parent }) => command === `screen:${parent}`)?.open?.();
+  });
   useEffect(() => {
-    const stop = desktopBridge()?.onMenuCommand((command) => {
-      if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
-      else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
-      else navigate(parseRoute(command));
-    });
+    const stop = desktopBridge()?.onMenuCommand((command) => runCommand(command));
     return stop;
-  }, [navigate, dispatch, runShortcut]);
+  }, []);
   useHealthNotification();
   useDrillNotification();
   return null;
 }
 
-/** The main process notifies of the outage of a connection, whichever console is shown. */
+/** The main process notifies of a connection that is down or can lose no more servers, whichever console is shown. */
 function selectHealthLevel(state: AppState): string {
   const level = (state.remote ?? selectEnsemble(state))?.health.level ?? 'unknown';
-  return state.remote === null || level === 'healthy' || level === 'degraded' ? level : 'unknown';
+  const isNotifiedHere =
+    level === 'healthy' || (level === 'degraded' && state.remote?.health.tolerance !== 0);
+  return state.remote === null || isNotifiedHere ? level : 'unknown';
 }
 
 function useHealthNotification(): void {

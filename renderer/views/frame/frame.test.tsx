@@ -32,24 +32,11 @@ function timeline(): string {
   return screen.queryByLabelText('Show the timeline') === null ? 'hidden' : 'collapsed';
 }
 
-it('groups the screens by task', async () => {
-  await open('#/settings');
-  const links = (name: string) =>
-    within(screen.getByRole('list', { name }))
-      .getAllByRole('link')
-      .map((link) => link.textContent);
-  expect(['Inspect', 'Practise', 'Recover'].map(links)).toEqual([
-    ['Overview', 'Znodes', 'Raft log', 'Process logs', 'Sessions', 'Metrics', 'Commands'],
-    ['Faults'],
-    ['Recovery'],
-  ]);
-});
-
 it.each(['ensemble', 'drill', 'rehearsal', 'foreign'] as const)(
   'starts the navigation of %s with the same entries',
   async (purpose) => {
     scripted.server.purpose = purpose;
-    await open('#/settings');
+    await open('#/faults');
     const entries = within(screen.getByRole('list', { name: 'Muster' })).getAllByRole('listitem');
     expect(entries.map((entry) => entry.textContent)).toEqual(['Clusters', 'Incidents', 'Drills']);
     expect(screen.queryByRole('link', { name: 'Faults' }) !== null).toBe(purpose === 'ensemble');

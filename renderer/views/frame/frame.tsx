@@ -18,7 +18,8 @@ import { LazyOverlays } from './lazy-overlays.tsx';
 import { Notices } from './notices.tsx';
 import { PendingOperationDialog } from './pending-operation-dialog.tsx';
 import { Rail } from './rail.tsx';
-import { screens } from './screens.ts';
+import { screenViews } from './screen-views.ts';
+import { ScreenTabs } from './section-links.tsx';
 import { TopBar } from './top-bar.tsx';
 
 const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel.tsx')).RunbookPanel }));
@@ -88,6 +89,7 @@ export function Frame() {
               <ReadOnlyServerBanner server={session.server} />
             )}
             {isFirstStart && <Welcome />}
+            <ScreenTabs />
           </ErrorBoundary>
           <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
             <CurrentScreen />
@@ -129,7 +131,7 @@ function CurrentScreen() {
   const { screen } = route;
   const available = useSelect(selectAbilities).screens;
   const isRemote = !useCan('members');
-  const { component: LocalScreen } = screens[screen];
+  const { component: LocalScreen } = screenViews[screen];
   const showsFiles = useSelect(selectShowsFiles);
   const OtherOverview = showsFiles ? CopiesScreen : RemoteOverview;
   const OtherScreen =
@@ -138,7 +140,7 @@ function CurrentScreen() {
   return (
     <ErrorBoundary resetKey={route} loading={<Message kind="waiting" title={t('app.opening')} />}>
       {/* The Diagnose screen explains why it is unavailable in a drill. */}
-      {available.includes(screen) || (screen === 'diagnose' && !showsFiles) ? (
+      {Screen && (available.includes(screen) || (screen === 'diagnose' && !showsFiles)) ? (
         <Screen />
       ) : (
         <AbsentScreen screen={screen} />

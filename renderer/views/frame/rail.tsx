@@ -1,53 +1,39 @@
-/** Navigation rail: the destinations that every console has, then its own screens, grouped by task. */
-import { Keyboard, SquareTerminal } from 'lucide-react';
-import { useId } from 'react';
+/** The sidebar: the destinations that every console has, the screens of its own ensemble, and the terminal. */
+import { type LucideIcon, SquareTerminal } from 'lucide-react';
+import type { ComponentProps } from 'react';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { Screen } from '../../store/route.ts';
+import { routeHash } from '../../store/route.ts';
+import { parentOf, type SidebarGroup } from '../../store/screens.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { useOperations } from '../operations-context.tsx';
+import { Tooltip } from '../../ui/tooltip.tsx';
 import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
 import { useCan } from '../use-can.ts';
-import { MainDestinations } from './main-destinations.tsx';
-import { RailButton, ScreenLink } from './rail-items.tsx';
-import { useListedScreens } from './use-listed-screens.ts';
+import { screenViews } from './screen-views.ts';
+import { type SidebarEntry, useSidebarEntries } from './use-navigation.ts';
 
-const taskLabels = { inspect: 'nav.inspect', practise: 'nav.practise', recover: 'nav.recover' } as const;
-type Task = keyof typeof taskLabels;
-const tasks = Object.keys(taskLabels) as Task[];
-
-/** Screens without a task have a fixed place in the rail, or are a tab of another screen. */
-const screenTasks: Readonly<Record<Screen, Task | null>> = {
-  clusters: null,
-  overview: 'inspect',
-  znodes: 'inspect',
-  log: 'inspect',
-  logs: 'inspect',
-  sessions: 'inspect',
-  metrics: 'inspect',
-  connect: 'inspect',
-  drills: null,
-  faults: 'practise',
-  lab: null,
-  diagnose: null,
-  recovery: 'recover',
-  backups: 'recover',
-  settings: null,
-};
+/** The label is below the icon in a narrow sidebar, and beside it in a wide one. */
+const itemClass = classNames(
+  'flex w-full flex-col items-center rounded-md py-1.5 text-center text-2xs leading-3.5 font-medium',
+  'hover:bg-hover hover:text-ink',
+  '@min-[6rem]:flex-row @min-[6rem]:gap-2 @min-[6rem]:px-2 @min-[6rem]:py-2 @min-[6rem]:text-left @min-[6rem]:text-xs',
+);
 
 export function Rail() {
   const t = useTranslate();
-  const available = useListedScreens();
-  const { dispatch } = useOperations();
+  const entries = useSidebarEntries();
   const purpose = useSelect((state) => state.run.facts?.purpose);
   // The panel needs the width.
   const hasPanel = purpose === 'drill' || purpose === 'rehearsal';
-  // Where there is a Recovery screen, Backups is one of its tabs.
-  const screensOf = (task: Task) =>
-    available.filter(
-      (screen) => screenTasks[screen] === task && !(screen === 'backups' && available.includes('recovery')),
-    );
+  const itemsOf = (wanted: SidebarGroup) =>
+    entries
+      .filter(({ group }) => group === wanted)
+      .map((entry) => (
+        <li key={entry.parent}>
+          <Entry entry={entry} />
+        </li>
+      ));
   return (
     <nav
       aria-label={t('nav.label')}
@@ -57,53 +43,75 @@ export function Rail() {
         !hasPanel && 'min-[80rem]:w-[8.75rem]',
       )}
     >
-      <MainDestinations />
-      {tasks.map((task) => (
-        <TaskGroup key={task} task={task} members={screensOf(task)} />
-      ))}
+      <ul aria-label={t('app.name')} className="border-b border-line pb-1">
+        {itemsOf('shared')}
+      </ul>
+      <ul aria-label={t('overview.diagram')} className="py-1">
+        {itemsOf('ensemble')}
+      </ul>
       <div className="mt-auto border-t border-line pt-1">
         <TerminalButton />
-        <ScreenLink screen="settings" />
-        <RailButton icon={Keyboard} onClick={() => dispatch({ kind: 'shortcuts.toggled', open: true })}>
-          {t('shortcuts.label')}
-        </RailButton>
+        <ul>{itemsOf('bottom')}</ul>
       </div>
     </nav>
+  );
+}
+
+function Entry({ entry: { parent, label, route, isHere, open } }: { readonly entry: SidebarEntry }) {
+  const t = useTranslate();
+  const isCurrent = useSelect((state) => parentOf(state.route.screen) === parent);
+  const { icon: Icon } = screenViews[parent];
+  if (!isHere)
+    return (
+      <Tooltip text={open === null ? t('nav.noLocalEnsemble') : null}>
+        <RailButton icon={Icon} aria-disabled={open === null} onClick={() => open?.()}>
+          {t(label)}
+        </RailButton>
+      </Tooltip>
+    );
+  return (
+    <a
+      href={routeHash(route)}
+      aria-current={isCurrent ? 'page' : undefined}
+      className={classNames(itemClass, isCurrent ? 'bg-accent-soft text-accent' : 'text-ink-2')}
+    >
+      <Icon size="1rem" className="shrink-0" aria-hidden />
+      {t(label)}
+    </a>
   );
 }
 
 function TerminalButton() {
   const t = useTranslate();
   const open = useOpenTerminal();
-  const isOpen = useSelect((state) => state.frame.terminal !== null);
+  const { terminal, lastTerminal } = useSelect((state) => state.frame);
   const first = useCan('members') && readTerminalKey() !== '' ? 1 : 'client';
   if (!useCan('client')) return null;
+  const isOpen = terminal !== null;
   return (
-    <RailButton icon={SquareTerminal} aria-pressed={isOpen} onClick={() => open(isOpen ? null : first)}>
+    <RailButton
+      icon={SquareTerminal}
+      aria-pressed={isOpen}
+      onClick={() => open(isOpen ? null : (lastTerminal ?? first))}
+    >
       {t('terminal.title')}
     </RailButton>
   );
 }
 
-function TaskGroup({ task, members }: { readonly task: Task; readonly members: readonly Screen[] }) {
-  const t = useTranslate();
-  const id = useId();
-  if (members.length === 0) return null;
+function RailButton({
+  icon: Icon,
+  children,
+  ...rest
+}: ComponentProps<'button'> & { readonly icon: LucideIcon }) {
   return (
-    <div className="border-line pb-1 not-first:border-t @min-[6rem]:pb-2 @min-[6rem]:not-first:border-t-0">
-      <p
-        id={id}
-        className="py-0.5 text-center text-2xs font-semibold text-ink-3 uppercase @min-[6rem]:px-2 @min-[6rem]:pt-1.5 @min-[6rem]:text-left @min-[6rem]:tracking-wide"
-      >
-        {t(taskLabels[task])}
-      </p>
-      <ul aria-labelledby={id}>
-        {members.map((screen) => (
-          <li key={screen}>
-            <ScreenLink screen={screen} />
-          </li>
-        ))}
-      </ul>
-    </div>
+    <button
+      type="button"
+      {...rest}
+      className={classNames(itemClass, 'text-ink-2 aria-disabled:opacity-45 aria-pressed:text-accent')}
+    >
+      <Icon size="1rem" className="shrink-0" aria-hidden />
+      {children}
+    </button>
   );
 }

@@ -1,11 +1,11 @@
 /** Groups keyboard shortcuts by scope for display. */
 import type { LabelKey } from '../../i18n/translate.ts';
+import { screens } from '../../store/screens.ts';
 import { groupOf, type ShortcutGroup, type ShortcutName, shortcutNames } from '../../store/shortcuts.ts';
-import { screenLabels } from './screen-labels.ts';
 
 export function groupLabel(group: ShortcutGroup): LabelKey {
   if (group === 'everywhere') return 'shortcuts.everywhere';
-  return group === 'go' ? 'shortcuts.go' : screenLabels[group];
+  return group === 'go' ? 'shortcuts.go' : screens[group].label;
 }
 
 /** Non-empty groups, in declaration order. */

@@ -5,6 +5,7 @@ import { lazy, Suspense } from 'react';
 import { defaultEngine } from '../../../cluster/api/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
+import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { selectEnsemble, selectPreferences, selectShowsFiles } from '../../store/selectors.ts';
 import { shortcutKeys } from '../../store/shortcuts.ts';
@@ -48,6 +49,7 @@ export function TopBar() {
   const ensemble = useSelect(selectEnsemble);
   const showsFiles = useSelect(selectShowsFiles);
   const otherSubject = useSelect(selectOtherSubject);
+  const showsRecoveryMode = useSelect(selectShowsRecoveryMode);
   return (
     <header className="@container shrink-0 border-b border-line bg-surface">
       <div className="flex h-11 items-center gap-2 pr-2 pl-3.5">
@@ -77,7 +79,7 @@ export function TopBar() {
         </Suspense>
         <RunningDrillLink />
         <div className="ml-auto flex shrink-0 items-center gap-1">
-          {isLocal && otherSubject === null && !ensemble?.unassisted && <RecoveryMode />}
+          {isLocal && otherSubject === null && !ensemble?.unassisted && showsRecoveryMode && <RecoveryMode />}
           <PaletteButton />
           {/* Read-only mode also applies to remote connections, so it must be possible to turn it off. */}
           {(isLocal || readOnly) && <AccessSwitch />}
@@ -93,6 +95,12 @@ export function TopBar() {
     </header>
   );
 }
+
+/** Manual recovery is the default, so it is a detail, except on the screen where it matters. */
+const selectShowsRecoveryMode = (state: AppState) =>
+  !selectHidesDetails(state) ||
+  state.route.screen === 'recovery' ||
+  selectEnsemble(state)?.autopilot.policies.some(({ on }) => on) === true;
 
 /**
  * Names the subject of a screen that describes another ensemble. The status of this one is then hidden, because it

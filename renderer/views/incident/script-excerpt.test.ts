@@ -8,3 +8,11 @@ it('keeps the change of a script, and omits its checks, its functions and the ca
     '(\n  step() {\n    move_aside /data\n  }\n  …\n) && echo done',
   );
 });
+
+it('begins a stop with the plain command, as a comment that cannot run without the checks', () => {
+  const stop =
+    "choose_launcher /zk/bin/zkServer.sh '' ''; $launcher /zk/bin/zkServer.sh stop /zk/zoo.cfg; kill 7";
+  expect(scriptExcerpt(shellScript([stop], { checks: ['check_host zk-1'] }))).toBe(
+    '# /zk/bin/zkServer.sh stop /zk/zoo.cfg\n…',
+  );
+});

@@ -1,16 +1,16 @@
 /** The selected event: its explanation, its message's fields and the messages that it sent. */
 import { Undo2 } from 'lucide-react';
-import { messageFields, messageLabel } from '../../../cluster/features/lab/message-format.ts';
-import type { AlgorithmName, LabEvent } from '../../../cluster/features/lab/model.ts';
+import type { DiagramRow } from '../../../cluster/api/explanations.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { eventStatus, eventTitle } from './event-text.ts';
+import { useFormats } from '../use-formats.ts';
 import { MessageFields } from './message-fields.tsx';
 import { useLabText } from './use-lab-text.ts';
 
 const tones = {
+  received: 'idle',
   processed: 'ok',
   rejected: 'bad',
   ignored: 'idle',
@@ -20,51 +20,48 @@ const tones = {
 } as const;
 
 export function EventDetails(props: {
-  readonly algorithm: AlgorithmName;
-  readonly event: LabEvent;
-  /** Null for the latest event. */
-  readonly onRewind: (() => void) | null;
+  readonly row: DiagramRow;
+  readonly number: number;
+  readonly isLatest: boolean;
+  readonly onRewind: (() => void) | undefined;
 }) {
   const text = useLabText();
-  const { algorithm, event, onRewind } = props;
-  const { envelope, sent } = event;
-  const status = eventStatus(event);
-  const recipients = new Map<string, readonly number[]>();
-  for (const { to, message } of sent) {
-    const label = messageLabel(algorithm, message);
-    recipients.set(label, [...(recipients.get(label) ?? []), to]);
-  }
+  const { duration } = useFormats();
+  const { number, isLatest, onRewind } = props;
+  const { title, member, message, sentences, sent, elapsedMs } = props.row;
   return (
     <ScrollRegion
       label={text(labText.details)}
       className="h-32 shrink-0 overflow-y-auto rounded-b-lg border-t border-line px-3 pb-1 -outline-offset-2"
     >
       <div className="flex h-8 items-center gap-2 text-xs whitespace-nowrap">
-        <span className="text-ink-3">{event.number}</span>
-        <span className="font-mono font-semibold">{text(eventTitle(algorithm, event))}</span>
-        {status !== null && <Tag tone={tones[status]}>{text(labText[status])}</Tag>}
-        {envelope !== null && (
+        <span className="text-ink-3">{number}</span>
+        <span className="font-mono font-semibold">{text(title)}</span>
+        {message !== null && <Tag tone={tones[message.status]}>{text(labText[message.status])}</Tag>}
+        {message !== null && (
           <span className="truncate text-ink-3">
-            {envelope.from} → {envelope.to} · {text(labText.sentAt({ number: envelope.sentAt }))}
+            {message.from} → {member}
+            {message.sentAt !== null && ` · ${text(labText.sentAt({ number: message.sentAt }))}`}
           </span>
         )}
-        <IconButton
-          label={text(labText.rewind)}
-          className="ml-auto"
-          unavailable={onRewind === null ? text(labText.isLatest) : null}
-          onClick={() => onRewind?.()}
-        >
-          <Undo2 size="0.875rem" aria-hidden />
-        </IconButton>
+        {elapsedMs !== undefined && <span className="ml-auto text-ink-3">+{duration(elapsedMs)}</span>}
+        {onRewind !== undefined && (
+          <IconButton
+            label={text(labText.rewind)}
+            className="ml-auto"
+            unavailable={isLatest ? text(labText.isLatest) : null}
+            onClick={onRewind}
+          >
+            <Undo2 size="0.875rem" aria-hidden />
+          </IconButton>
+        )}
       </div>
-      {envelope !== null && <MessageFields fields={messageFields(algorithm, envelope.message)} />}
-      <p className="py-0.5">{text(...event.sentences)}</p>
+      {message !== null && <MessageFields fields={message.fields} />}
+      <p className="py-0.5">{text(...sentences)}</p>
       {sent.length > 0 && (
         <div className="flex gap-2 text-2xs text-ink-3">
           <span className="shrink-0">{text(labText.sends)}</span>
-          <MessageFields
-            fields={[...recipients].map(([label, members]) => `${label} → ${members.join(', ')}`)}
-          />
+          <MessageFields fields={sent} />
         </div>
       )}
     </ScrollRegion>

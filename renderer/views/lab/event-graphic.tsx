@@ -1,55 +1,55 @@
 /** One row of the sequence diagram: the lifelines, and an arrow or an action on a member. */
 import { Check, X } from 'lucide-react';
-import type { LabEvent, MemberState, Setup } from '../../../cluster/features/lab/model.ts';
+import type { DiagramRow, Lifeline, MessageStatus } from '../../../cluster/api/explanations.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { eventStatus, eventTitle } from './event-text.ts';
 import { useLabText } from './use-lab-text.ts';
 
-const lifelines: Readonly<Record<MemberState['role'], string>> = {
+const lifelines: Readonly<Record<Lifeline, string>> = {
   follower: 'border-l border-line-strong',
   candidate: 'border-l-4 border-double border-warn',
   leader: 'border-l-[3px] border-accent',
   crashed: 'border-l border-dotted border-bad',
 };
 
-const arrows = {
+const arrows: Readonly<Record<MessageStatus, string>> = {
+  received: 'text-ink',
   processed: 'text-ink',
   rejected: 'text-bad',
   ignored: 'text-ink-3',
   lost: 'text-ink-3 border-dashed',
   delayed: 'text-warn border-dashed',
   duplicated: 'text-warn border-dashed',
-} as const;
+};
 
 export function EventGraphic(props: {
-  readonly setup: Setup;
-  readonly event: LabEvent;
-  /** Its message is marked in the row that sent it. */
-  readonly selected: LabEvent | undefined;
+  readonly members: readonly number[];
+  readonly row: DiagramRow;
+  /** This row sent the message of the selected one. */
+  readonly isOrigin: boolean;
 }) {
   const text = useLabText();
-  const { setup, event } = props;
-  const { envelope, before, after } = event;
-  const percentOf = (member: number) => ((member - 0.5) / setup.size) * 100;
-  const position = { left: `${percentOf(after.id)}%` };
-  const title = text(eventTitle(setup.algorithm, event));
-  const status = eventStatus(event);
-  const isOrigin = props.selected?.envelope?.sentAt === event.number;
+  const { members, row, isOrigin } = props;
+  const { member, message, roles } = row;
+  const percentOf = (id: number) => ((members.indexOf(id) + 0.5) / members.length) * 100;
+  const position = { left: `${percentOf(member)}%` };
+  const title = text(row.title);
   return (
     <div className="relative bg-inherit text-2xs whitespace-nowrap">
-      {event.roles.map((role, i) => (
+      {members.map((id, i) => (
         <span
-          key={percentOf(i + 1)}
-          className={classNames('absolute inset-y-0 -translate-x-1/2', lifelines[role])}
-          style={{ left: `${percentOf(i + 1)}%` }}
+          key={id}
+          className={classNames('absolute inset-y-0 -translate-x-1/2', lifelines[roles[i] ?? 'follower'])}
+          style={{ left: `${percentOf(id)}%` }}
         />
       ))}
-      {envelope === null || status === null ? (
+      {message === null ? (
         <span
           className={classNames(
             'absolute top-2 -translate-x-1/2 rounded-full border px-2 py-px font-medium',
-            after.role === 'crashed' ? 'border-bad bg-bad-soft text-bad' : 'border-line-strong bg-sunken',
+            roles[members.indexOf(member)] === 'crashed'
+              ? 'border-bad bg-bad-soft text-bad'
+              : 'border-line-strong bg-sunken',
             isOrigin && 'ring-2 ring-accent',
           )}
           style={position}
@@ -58,18 +58,23 @@ export function EventGraphic(props: {
         </span>
       ) : (
         <>
-          <Arrow from={percentOf(envelope.from)} to={percentOf(envelope.to)} status={status} title={title} />
+          <Arrow
+            from={percentOf(message.from)}
+            to={percentOf(member)}
+            status={message.status}
+            title={title}
+          />
           {isOrigin && (
             <span
               className="absolute top-[1.1875rem] size-4 -translate-x-1/2 rounded-full border-2 border-accent"
               style={position}
             />
           )}
-          {after.commit > before.commit && (
+          {row.advancesCommit && (
             <span
               className={classNames(
                 'absolute top-[1.1875rem] flex size-4 items-center justify-center rounded-full bg-ok text-surface',
-                envelope.to > envelope.from ? 'ml-2.5' : '-ml-6.5',
+                member > message.from ? 'ml-2.5' : '-ml-6.5',
               )}
               style={position}
             >
@@ -86,13 +91,13 @@ export function EventGraphic(props: {
 function Arrow(props: {
   readonly from: number;
   readonly to: number;
-  readonly status: keyof typeof arrows;
+  readonly status: MessageStatus;
   readonly title: string;
 }) {
   const text = useLabText();
   const { from, to, status } = props;
   const isRightward = to > from;
-  const arrives = status === 'processed' || status === 'rejected' || status === 'ignored';
+  const arrives = status !== 'lost' && status !== 'delayed' && status !== 'duplicated';
   const end = arrives ? to : to + (isRightward ? -4 : 4);
   return (
     <div
@@ -105,7 +110,9 @@ function Arrow(props: {
     >
       <span className="absolute -top-5 left-1/2 -translate-x-1/2 bg-inherit px-1">
         <span className="font-mono">{props.title}</span>
-        {status !== 'processed' && <span className="font-medium"> · {text(labText[status])}</span>}
+        {status !== 'processed' && status !== 'received' && (
+          <span className="font-medium"> · {text(labText[status])}</span>
+        )}
       </span>
       {status === 'lost' ? (
         <X

@@ -17,14 +17,13 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { DrillsHeader } from '../drills/drills-header.tsx';
-import { useListedScreens } from '../frame/use-listed-screens.ts';
+import { useListedScreens } from '../frame/use-navigation.ts';
 import { useOperations } from '../operations-context.tsx';
-import { describeEvent } from './event-text.ts';
 import { InFlightPanel } from './in-flight-panel.tsx';
+import { LabDiagram } from './lab-diagram.tsx';
 import { LabToolbar } from './lab-toolbar.tsx';
 import { FreePlayPanel, LessonPanel } from './lesson-panel.tsx';
 import { MemberTable } from './member-table.tsx';
-import { SequenceDiagram } from './sequence-diagram.tsx';
 import { useLabText } from './use-lab-text.ts';
 
 type Scenario = LessonName | 'free';
@@ -73,7 +72,6 @@ function Lab() {
   const act = (action: Action) => {
     if (world.whyUnavailable(action) === null) update(perform(session, action));
   };
-  const latest = world.events.at(-1);
   return (
     <div className="flex min-h-[36rem] grow basis-0 flex-col gap-2 p-3">
       <LabToolbar scenario={scenario} session={session} onOpen={open} onChange={update} />
@@ -96,7 +94,7 @@ function Lab() {
         </div>
         <div className="@container flex min-h-0 flex-col gap-2">
           <MemberTable world={world} onAct={act} />
-          <SequenceDiagram
+          <LabDiagram
             world={world}
             stepStart={
               progressOf(session) === 'diverged' ? null : (session.steps[session.stepIndex]?.start ?? null)
@@ -105,9 +103,6 @@ function Lab() {
           />
         </div>
       </div>
-      <p role="status" className="sr-only">
-        {latest !== undefined && describeEvent(text, setup.algorithm, latest)}
-      </p>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { commonText, paxosText, raftText } from '../../../cluster/features/lab/messages/explanations.en.ts';
 import { lessonText } from '../../../cluster/features/lab/messages/lessons.en.ts';
+import { recordedText } from '../../../cluster/features/lab/messages/recorded.en.ts';
 import type { LocalizedMessage } from '../../../cluster/i18n/message.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { labTranslations } from './use-lab-text.ts';
@@ -38,7 +39,7 @@ const placeholders = Object.fromEntries(names.map((name) => [name, `{${name}}`])
 const parametersIn = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
 
 it('translates every message into Chinese with the same parameters', () => {
-  const messages = [commonText, paxosText, raftText, lessonText, labText]
+  const messages = [commonText, paxosText, raftText, recordedText, lessonText, labText]
     .flatMap((table) => Object.values<Entry>(table))
     .map((entry) => (typeof entry === 'function' ? entry(placeholders as never) : entry));
   const untranslated = messages.filter((message) => {

@@ -1,10 +1,10 @@
 /** The current lesson step, or the options of free play. */
 import type { Setup } from '../../../cluster/features/lab/model.ts';
+import { algorithmTitles } from '../../../cluster/features/lab/model.ts';
 import { atStep, continueLesson, progressOf, type Session } from '../../../cluster/features/lab/session.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { algorithmTitles } from './event-text.ts';
 import { ShortcutButton } from './shortcut-button.tsx';
 import { useLabText } from './use-lab-text.ts';
 

@@ -1,6 +1,7 @@
 /** Each member's role, durable state and actions. The logs are aligned by index. */
 import { Check, HeartPulse, Play, Plus, Power, Timer } from 'lucide-react';
 import type { Action, AlgorithmName, MemberState } from '../../../cluster/features/lab/model.ts';
+import { algorithmTitles } from '../../../cluster/features/lab/model.ts';
 import { nameOf } from '../../../cluster/features/lab/values.ts';
 import type { World } from '../../../cluster/features/lab/world.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
@@ -9,7 +10,6 @@ import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { algorithmTitles } from './event-text.ts';
 import { useLabText } from './use-lab-text.ts';
 
 const roleTones = { leader: 'accent', candidate: 'warn', follower: 'idle', crashed: 'bad' } as const;

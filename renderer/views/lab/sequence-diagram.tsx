@@ -1,35 +1,55 @@
-/** The history as a sequence diagram. It is a list box, in which each event's name is its text equivalent. */
-import { useState } from 'react';
-import type { World } from '../../../cluster/features/lab/world.ts';
+/**
+ * The sequence diagram of the Lab and of a recorded failure. It is a list box, in which each event's name is its
+ * text equivalent.
+ */
+import type { Diagram, DiagramRow } from '../../../cluster/api/explanations.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { EventDetails } from './event-details.tsx';
 import { EventGraphic } from './event-graphic.tsx';
-import { describeEvent } from './event-text.ts';
-import { useLabText } from './use-lab-text.ts';
+import { type LabText, useLabText } from './use-lab-text.ts';
 import { useListbox } from './use-listbox.ts';
 
 /** The event number, the lifelines and, if there is room, the explanation. */
 const columns = 'grid grid-cols-[2.25rem_minmax(0,1fr)] @4xl:grid-cols-[2.25rem_minmax(0,4fr)_minmax(0,3fr)]';
 
-export function SequenceDiagram(props: {
-  readonly world: World;
-  /** The number of events before the current lesson step, whose events are marked. */
-  readonly stepStart: number | null;
-  readonly onRewind: (count: number) => void;
-}) {
+export function describeRow(
+  text: LabText,
+  { title, message, member, sentences }: DiagramRow,
+  number: number,
+): string {
+  const link = message === null ? '' : ` ${text(labText.link({ from: message.from, to: member }))}`;
+  return `${number}. ${text(title)}${link}. ${text(...sentences)}`;
+}
+
+interface Props extends Omit<Diagram, 'omitted'> {
+  /** The index of a row. */
+  readonly selected: number;
+  readonly onSelect: (index: number) => void;
+  readonly emptyText: string;
+  /** The rows from this index on are marked. */
+  readonly stepStart?: number | null;
+  /** Keeps only this many rows. A recording cannot be rewound. */
+  readonly onRewind?: (count: number) => void;
+}
+
+export function SequenceDiagram({
+  members,
+  rows,
+  selected,
+  onSelect,
+  emptyText,
+  stepStart = null,
+  onRewind,
+}: Props) {
   const text = useLabText();
-  const { world, stepStart, onRewind } = props;
-  const { events, setup } = world;
-  // A new history selects its latest event.
-  const [selection, select] = useState({ world, index: events.length - 1 });
-  const index = selection.world === world ? selection.index : events.length - 1;
-  const selected = events[index];
+  const selectedRow = rows[selected];
+  const rewind = onRewind && (() => onRewind(selected + 1));
   const { listProps, optionProps } = useListbox({
-    count: events.length,
-    selected: index,
-    onSelect: (chosen) => select({ world, index: chosen }),
-    keys: { Enter: () => onRewind(index + 1) },
+    count: rows.length,
+    selected,
+    onSelect,
+    keys: rewind ? { Enter: rewind } : {},
   });
   const title = text(labText.diagram);
   return (
@@ -46,29 +66,28 @@ export function SequenceDiagram(props: {
         )}
       >
         <div className="col-start-2 flex text-center text-xs font-semibold">
-          {world.members.map(({ id }) => (
+          {members.map((id) => (
             <span key={id} className="flex-1">
               {text(labText.member({ member: id }))}
             </span>
           ))}
         </div>
       </div>
-      {events.length === 0 && (
-        <p className="absolute inset-x-0 top-16 text-center text-ink-3">{text(labText.noEvents)}</p>
-      )}
+      {rows.length === 0 && <p className="absolute inset-x-0 top-16 text-center text-ink-3">{emptyText}</p>}
       <div
         role="listbox"
         {...listProps}
         aria-label={title}
         className="relative min-h-0 grow overflow-x-hidden overflow-y-auto -outline-offset-2 [scrollbar-gutter:stable]"
       >
-        {events.map((event, i) => (
+        {rows.map((row, i) => (
           // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active option.
           <div
-            key={event.number}
+            // biome-ignore lint/suspicious/noArrayIndexKey: an event is identified by its position.
+            key={i}
             role="option"
             {...optionProps(i)}
-            aria-label={describeEvent(text, setup.algorithm, event)}
+            aria-label={describeRow(text, row, i + 1)}
             className={classNames(
               columns,
               'h-9 cursor-pointer bg-surface hover:bg-hover aria-selected:bg-accent-soft @4xl:h-10',
@@ -82,20 +101,21 @@ export function SequenceDiagram(props: {
                   : 'border-transparent text-ink-3',
               )}
             >
-              {event.number}
+              {i + 1}
             </span>
-            <EventGraphic setup={setup} event={event} selected={selected} />
+            <EventGraphic members={members} row={row} isOrigin={selectedRow?.message?.sentAt === i + 1} />
             <span className="hidden items-center pr-3 text-xs leading-4 text-ink-2 @4xl:flex">
-              <span className="line-clamp-2">{text(...event.sentences)}</span>
+              <span className="line-clamp-2">{text(...row.sentences)}</span>
             </span>
           </div>
         ))}
       </div>
-      {selected !== undefined && (
+      {selectedRow !== undefined && (
         <EventDetails
-          algorithm={setup.algorithm}
-          event={selected}
-          onRewind={index === events.length - 1 ? null : () => onRewind(index + 1)}
+          row={selectedRow}
+          number={selected + 1}
+          isLatest={selected === rows.length - 1}
+          onRewind={rewind}
         />
       )}
     </section>

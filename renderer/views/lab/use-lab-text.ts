@@ -2,16 +2,17 @@
 
 import { common, paxos, raft } from '../../../cluster/features/lab/messages/explanations.zh.ts';
 import { lessons } from '../../../cluster/features/lab/messages/lessons.zh.ts';
+import { recorded } from '../../../cluster/features/lab/messages/recorded.zh.ts';
 import { type DisplayText, type MessageCatalogue, translateText } from '../../../cluster/i18n/message.ts';
 import type { Language } from '../../i18n/language.ts';
-import { useLanguage } from '../../i18n/language-context.tsx';
+import { useLanguage, useLocalize } from '../../i18n/language-context.tsx';
 import { lab } from '../../i18n/messages/lab.zh.ts';
 
 /** Several texts are joined as consecutive sentences. */
 export type LabText = (...texts: readonly DisplayText[]) => string;
 
 const chinese: MessageCatalogue = new Map(
-  Object.entries({ common, paxos, raft, lessons, lab }).flatMap(([area, templates]) =>
+  Object.entries({ common, paxos, raft, recorded, lessons, lab }).flatMap(([area, templates]) =>
     Object.entries(templates).map(([name, template]) => [`${area}.${name}`, template] as const),
   ),
 );
@@ -21,6 +22,12 @@ export const labTranslations: Readonly<Record<Language, LabText>> = {
   zh: (...texts) => texts.map((text) => translateText(text, chinese)).join(''),
 };
 
+/** A recorded failure also has server messages, which the console's own catalogue translates. */
 export function useLabText(): LabText {
-  return labTranslations[useLanguage()];
+  const language = useLanguage();
+  const localize = useLocalize();
+  return (...texts) =>
+    labTranslations[language](
+      ...texts.map((text) => (typeof text === 'string' || chinese.has(text.key) ? text : localize(text))),
+    );
 }

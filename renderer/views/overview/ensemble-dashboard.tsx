@@ -1,15 +1,18 @@
-/** Layout of the ensemble diagram, workload panel and member table, live or in replay. */
+/** The ring with either the experiments or the details: the workload and the members' table. Live or in replay. */
 import { Copy, Plus, Zap } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectHidesDetails } from '../../store/abilities.ts';
 import { entryRoutes } from '../../store/route.ts';
-import { selectEnsemble, selectIsLive } from '../../store/selectors.ts';
+import { selectEnsemble, selectIsLive, selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
+import { Switch } from '../../ui/switch.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useIsReplay } from '../replay-context.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
@@ -31,6 +34,13 @@ const ApplicationSummary = lazy(async () => ({
   default: (await import('../application-summary.tsx')).ApplicationSummary,
 }));
 
+const ExperimentsPanel = lazy(async () => ({
+  default: (await import('../experiments/experiments-panel.tsx')).ExperimentsPanel,
+}));
+const OutcomePanel = lazy(async () => ({
+  default: (await import('../experiments/outcome-panel.tsx')).OutcomePanel,
+}));
+
 /** `aside` is rendered above the workload panel. */
 export function EnsembleDashboard({ aside }: { readonly aside: ReactNode }) {
   const ensemble = useSelect(selectEnsemble);
@@ -41,11 +51,19 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const isPast = useIsReplay();
-  const toolbar = isPast ? undefined : <DiagramToolbar connect={ensemble.connect} />;
+  const showsDetails = !useSelect(selectHidesDetails) || isPast;
+  // A drill explains its failure only in the debrief.
+  const isPractice = useSelect(({ run }) => run.facts?.purpose === 'ensemble') && !isPast;
+  const toolbar = !isPast && (
+    <div className="flex min-w-0 items-center gap-1.5 text-xs">
+      {showsDetails && <DiagramToolbar connect={ensemble.connect} />}
+      {isPractice && <DetailsSwitch />}
+    </div>
+  );
   // An unassisted drill withholds the link states, so its diagram would only repeat the table.
   const hasDiagram = isPast || !ensemble.unassisted;
   const hasWorkload = useSelect(({ run }) => run.facts?.purpose !== 'rehearsal');
-  const workload = hasWorkload && (
+  const workload = hasWorkload && showsDetails && (
     <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
       <WorkloadPanel />
     </Suspense>
@@ -63,6 +81,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
         isPast && 'bg-warn-soft bg-hatched',
       )}
     >
+      <Suspense>{!showsDetails && <ExperimentsPanel ensemble={ensemble} />}</Suspense>
       {hasDiagram ? (
         <div
           className={classNames(
@@ -70,10 +89,14 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
             'grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5',
             '@[38rem]:grid-rows-[auto]',
             hasSideColumn && '@[38rem]:grid-cols-[minmax(0,1fr)_15rem]',
-            hasSideColumn && '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
+            hasSideColumn &&
+              showsDetails &&
+              '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
+            !showsDetails && '@3xl:grid-cols-[minmax(0,1fr)_clamp(20rem,38%,30rem)]',
           )}
         >
           <Panel title={t('overview.diagram')} aside={toolbar}>
+            {!showsDetails && <RingSummary ensemble={ensemble} />}
             <div className="relative min-h-0 grow">
               <div className="absolute inset-0 px-2">
                 <EnsembleDiagram ensemble={ensemble} />
@@ -84,6 +107,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           <div className="@[38rem]:relative" hidden={!hasSideColumn}>
             <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
               {aside}
+              <Suspense>{isPractice && <OutcomePanel ensemble={ensemble} isBrief={showsDetails} />}</Suspense>
               {workload}
             </div>
           </div>
@@ -96,14 +120,39 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           <ChangeProgress change={ensemble.change} />
         </Suspense>
       )}
-      <MemberTable ensemble={ensemble} />
+      {showsDetails && <MemberTable ensemble={ensemble} />}
       {!hasDiagram && workload}
-      {!isPast && hasApplication && (
+      {!isPast && showsDetails && hasApplication && (
         <Suspense>
           <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
         </Suspense>
       )}
     </div>
+  );
+}
+
+function RingSummary({ ensemble: { leader, health } }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const counts = { majority: majorityOf(health.total), total: health.total };
+  return (
+    <p className="px-3 pb-2 text-ink-2">
+      {leader === null
+        ? t('overview.summaryNoLeader', counts)
+        : t('overview.summary', { ...counts, member: leader })}
+    </p>
+  );
+}
+
+function DetailsSwitch() {
+  const t = useTranslate();
+  const { setPreferences } = useOperations();
+  const { showsDetails } = useSelect(selectPreferences);
+  return (
+    <Switch
+      label={t('overview.details')}
+      on={showsDetails}
+      onChange={(on) => setPreferences({ showsDetails: on })}
+    />
   );
 }
 
@@ -115,7 +164,7 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const [adding, setAdding] = useState(false);
   return (
-    <div className="flex min-w-0 items-center gap-1.5 text-xs">
+    <>
       <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
       <code className="truncate font-mono">{connect}</code>
       <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
@@ -139,6 +188,6 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
       {adding && (
         <LazyChangeDialog change={{ kind: 'add' }} returnTo={addButton} onClose={() => setAdding(false)} />
       )}
-    </div>
+    </>
   );
 }

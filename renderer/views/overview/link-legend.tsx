@@ -27,6 +27,7 @@ const samples: readonly Sample[] = [
   { label: 'overview.legend.cut', stroke: 'var(--bad)', width: 2, stops: true },
   { label: 'overview.legend.silent', stroke: 'var(--warn)', width: 2, stops: true },
   unknown,
+  { label: 'overview.legend.vote', stroke: 'var(--ok)', width: 1.75, dash: '4 4' },
 ];
 
 const withheldSamples: readonly Sample[] = [{ ...unknown, label: 'overview.legend.withheld' }];

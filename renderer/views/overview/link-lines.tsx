@@ -219,20 +219,14 @@ export function VoteArrow(props: { readonly layout: RingLayout; readonly ends: L
   const line = segmentBetween(props.layout, props.ends, -directionOffsetPx - 4);
   return (
     <g>
-      <line {...endsOf(line)} stroke="var(--warn)" strokeWidth="1.75" strokeDasharray="5 4" />
+      <line {...endsOf(line)} stroke="var(--ok)" strokeWidth="1.75" strokeDasharray="5 4" />
       <g transform={`translate(${pointAlong(line, 0.3).x} ${pointAlong(line, 0.3).y})`}>
-        <rect x="-8" y="-8" width="16" height="16" rx="3" fill="var(--warn-soft)" stroke="var(--warn)" />
-        <path
-          d="M-4 0 L-1 3 L4 -3.5"
-          fill="none"
-          stroke="var(--warn)"
-          strokeWidth="2"
-          strokeLinecap="round"
-        />
+        <rect x="-8" y="-8" width="16" height="16" rx="3" fill="var(--ok-soft)" stroke="var(--ok)" />
+        <path d="M-4 0 L-1 3 L4 -3.5" fill="none" stroke="var(--ok)" strokeWidth="2" strokeLinecap="round" />
       </g>
       <path
         d="M1 0 L-9 -4.5 L-9 4.5 Z"
-        fill="var(--warn)"
+        fill="var(--ok)"
         transform={`translate(${line.to.x} ${line.to.y}) rotate(${degreesOf(line)})`}
       />
     </g>

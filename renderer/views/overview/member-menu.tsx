@@ -1,9 +1,10 @@
 /** A member's action menu. Disruptive actions open a confirmation dialog. */
 
-import { Copy, FolderCog, FolderOpen, Rows3, ScrollText } from 'lucide-react';
+import { ChevronDown, ChevronUp, Copy, FolderCog, FolderOpen, Rows3, ScrollText } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -47,9 +48,7 @@ export function MemberMenu(props: { readonly member: MemberView; readonly trigge
     <>
       <Menu trigger={props.trigger} triggerRef={trigger} align="center">
         <MenuHeading>{t('common.member', { id: member.id })}</MenuHeading>
-        <Actions member={member} onChoose={handleAction} />
-        <MenuSeparator />
-        <MemberLinks member={member} />
+        <Items member={member} onChoose={handleAction} />
       </Menu>
       {dialog?.kind === 'operation' && (
         <LazyConfirmOperation
@@ -70,8 +69,36 @@ export function MemberMenu(props: { readonly member: MemberView; readonly trigge
   );
 }
 
-/** Mounted only while the menu is open, so plans are fetched on demand. */
-function Actions(props: { readonly member: MemberView; readonly onChoose: (action: MemberAction) => void }) {
+interface ItemsProps {
+  readonly member: MemberView;
+  readonly onChoose: (action: MemberAction) => void;
+}
+
+/** Mounted only while the menu is open. Without the details, it begins with what the process can do now. */
+function Items(props: ItemsProps) {
+  const t = useTranslate();
+  const [isExpanded, setExpanded] = useState(false);
+  const hasToggle = useSelect(selectHidesDetails);
+  const isShort = hasToggle && !isExpanded;
+  const Chevron = isShort ? ChevronDown : ChevronUp;
+  return (
+    <>
+      <Actions {...props} isShort={isShort} />
+      <MenuSeparator />
+      {!isShort && <MemberLinks member={props.member} />}
+      {hasToggle && (
+        <MenuItem
+          keepsOpen
+          icon={<Chevron size="0.875rem" />}
+          label={t(isShort ? 'member.moreActions' : 'member.fewerActions')}
+          onSelect={() => setExpanded(isShort)}
+        />
+      )}
+    </>
+  );
+}
+
+function Actions(props: ItemsProps & { readonly isShort: boolean }) {
   const t = useTranslate();
   const localize = useLocalize();
   const { member } = props;
@@ -83,7 +110,10 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
     return faults.kind === 'failed' && faults.failure.code === 'refused';
   });
   if (ensemble === null) return null;
-  const groups = memberActions.filter(([first]) => isSupported(ensemble.engine, first?.action));
+  const [processActions = []] = memberActions;
+  const groups = props.isShort
+    ? [processActions.filter(({ when }) => when?.includes(member.process.kind))]
+    : memberActions.filter(([first]) => isSupported(ensemble.engine, first?.action));
   return groups.map((group, index) => (
     <div key={group[0]?.action}>
       {index > 0 && <MenuSeparator />}

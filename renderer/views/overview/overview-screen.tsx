@@ -1,6 +1,7 @@
 /** The Overview screen: the live ensemble, or a replay of the last 30 minutes. */
 import { lazy, Suspense, useEffect } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectHidesDetails } from '../../store/abilities.ts';
 import { lastInstance } from '../../store/connection.ts';
 import { selectEnsemble, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -36,6 +37,7 @@ function ReplayableOverview() {
       (isNew ? navigate : replace)({ screen: 'overview', member, ...(at === null ? {} : { at }) }),
   });
   const hasOutage = useSelect(selectHasOutageToDiagnose);
+  const hidesDetails = useSelect(selectHidesDetails);
   const steps = useFormattedSteps(replay);
   const nowMs = useSelect(selectNow);
   const isFuture = replay.atMs !== null && replay.atMs > nowMs + clockToleranceMs;
@@ -46,7 +48,7 @@ function ReplayableOverview() {
   const { atMs, shownAtMs, seek } = replay;
   return (
     <div className="flex min-h-full flex-col">
-      <EnsemblePlayback replay={replay} />
+      {!hidesDetails && <EnsemblePlayback replay={replay} />}
       {hasOutage && atMs === null && (
         <div className="px-2.5 pt-2.5">
           <IncidentOffer />

@@ -31,7 +31,7 @@ export function WorkloadPanel() {
   return (
     <Panel
       title={t('workload.title')}
-      className="h-full overflow-hidden"
+      className="grow overflow-hidden"
       aside={isRunning && !isStopping && !isPast ? <StopButton /> : undefined}
     >
       <div className="flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3">

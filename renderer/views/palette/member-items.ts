@@ -78,6 +78,8 @@ export function useMemberItems(): readonly PaletteItem[] {
           group: 'palette.group.commands',
           icon: Zap,
           label: t(memberOperationKeys[operation], { member: id }),
+          // The role lets a query such as "kill leader" find the member.
+          hint: t(conditionLabels[conditionOf(member, nowMs)]),
           blocked: operation === 'pause' && !canPause ? t('common.unsupported') : blocked,
           run: () => operate(operation, id),
         }),

@@ -14,13 +14,12 @@ import { textIn } from '../../../cluster/api/drills.ts';
 import { settingName } from '../../../cluster/api/setting-names.ts';
 import { useLanguage, useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
+import { screens } from '../../store/screens.ts';
 import { selectContrast, selectPreferences, selectTheme } from '../../store/selectors.ts';
-import { groupOf, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
+import { groupOf, shortcuts } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useEntryRoute } from '../frame/frame-shortcuts.tsx';
-import { screenLabels } from '../frame/screen-labels.ts';
-import { screens } from '../frame/screens.ts';
-import { useListedScreens } from '../frame/use-listed-screens.ts';
+import { screenViews } from '../frame/screen-views.ts';
+import { useDestinations } from '../frame/use-navigation.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useRunbook } from '../runbook/use-runbook.ts';
 import { settingRows } from '../settings/setting-fields.ts';
@@ -31,17 +30,15 @@ import type { PaletteItem } from './palette-item.ts';
 
 export function useScreenItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { navigate } = useOperations();
-  const entry = useEntryRoute();
-  const available = useListedScreens();
-  const screenItems = available.map(
-    (screen): PaletteItem => ({
+  const screenItems = useDestinations().map(
+    ({ screen, open }): PaletteItem => ({
       id: `go.${screen}`,
       group: 'palette.group.screens',
-      icon: screens[screen].icon,
-      label: t(screenLabels[screen]),
-      shortcut: `go.${screen}` satisfies ShortcutName,
-      run: () => navigate(entry(screen)),
+      icon: screenViews[screen].icon,
+      label: t(screens[screen].label),
+      shortcut: `go.${screen}`,
+      blocked: open === null ? t('nav.noLocalEnsemble') : null,
+      run: () => open?.(),
     }),
   );
   return [...screenItems, ...useShortcutItems(), ...useAppearanceItems()];
@@ -58,9 +55,9 @@ function useShortcutItems(): readonly PaletteItem[] {
       (name): PaletteItem => ({
         id: name,
         group: 'palette.group.commands',
-        icon: groupOf(name) === 'everywhere' ? Zap : screens[screen].icon,
+        icon: groupOf(name) === 'everywhere' ? Zap : screenViews[screen].icon,
         label: t(shortcuts[name].label),
-        ...(groupOf(name) === 'everywhere' ? {} : { hint: t(screenLabels[screen]) }),
+        ...(groupOf(name) === 'everywhere' ? {} : { hint: t(screens[screen].label) }),
         shortcut: name,
         run: () => runShortcut(name),
       }),

@@ -23,6 +23,7 @@ export function LogPane(props: {
   readonly hosts: readonly string[] | undefined;
   readonly following: boolean;
   readonly isFolded: boolean;
+  readonly hidesProbes: boolean;
   /** Receives the members that have logs, including removed ones. */
   readonly onMembers: (members: readonly number[]) => void;
   readonly onFollow: (following: boolean) => void;
@@ -30,9 +31,10 @@ export function LogPane(props: {
   const t = useTranslate();
   const { clock } = useFormats();
   const { hosts, following, isFolded, onFollow, onMembers } = props;
-  const { entries, members, hasOlder, isLoading, failure, retry, loadOlder } = useProcessLog(
+  const { entries, members, hidden, hasOlder, isLoading, failure, retry, loadOlder } = useProcessLog(
     props.filter,
     following,
+    props.hidesProbes,
   );
   const rows = useMemo(() => {
     const folded = isFolded ? foldRepeats(entries) : entries;
@@ -72,6 +74,7 @@ export function LogPane(props: {
       </ScrollRegion>
       <footer className="flex h-8 shrink-0 items-center gap-3 border-t border-line px-3 text-xs text-ink-3">
         {t('processLogs.shown', { entries: entries.length })}
+        {hidden > 0 && <span>{t('processLogs.hiddenProbes', { count: hidden })}</span>}
         {!following && hosts === undefined && (
           <Button tone="quiet" onClick={() => onFollow(true)}>
             {t('log.toNewest')}

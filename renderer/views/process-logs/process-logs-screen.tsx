@@ -21,24 +21,32 @@ export function ProcessLogsScreen({ hosts }: { readonly hosts?: readonly string[
   const { level, search, layout } = view;
   const [following, setFollowing] = useState(hosts === undefined);
   const [isFolded, setFolded] = useState(true);
+  const [showsProbes, setShowsProbes] = useState(false);
+  // The local ensemble's servers do not log probes.
+  const hidesProbes = hosts !== undefined && !showsProbes;
   const selected = useMemo(() => (member === null ? undefined : [member]), [member]);
   const filter = { members: selected, level, search, ...(hosts && { key: readTerminalKey() }) };
   return (
     <div className="flex h-full min-h-0 flex-col bg-surface">
       <div className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1.5 px-3 py-2">
-        <h2 className="text-sm font-semibold">{t('nav.logs')}</h2>
+        <h2 className="sr-only">{t('nav.logs')}</h2>
         <MemberSelect member={member} members={members} hosts={hosts} />
         <LogControls view={view} onChange={setView} />
         <Switch label={t('processLogs.fold')} on={isFolded} onChange={setFolded} />
-        {hosts === undefined && <Switch label={t('log.follow')} on={following} onChange={setFollowing} />}
+        {hosts === undefined ? (
+          <Switch label={t('log.follow')} on={following} onChange={setFollowing} />
+        ) : (
+          <Switch label={t('processLogs.probes')} on={showsProbes} onChange={setShowsProbes} />
+        )}
       </div>
       <LogPane
-        key={JSON.stringify(filter)}
+        key={JSON.stringify([filter, hidesProbes])}
         filter={filter}
         hosts={hosts}
         columns={layout === 'merged' ? null : (selected ?? members)}
         following={following}
         isFolded={isFolded}
+        hidesProbes={hidesProbes}
         onFollow={setFollowing}
         onMembers={(ids) => ids.join() !== members.join() && setMembers(ids)}
       />

@@ -1,6 +1,7 @@
 /** Banner shown during replay: the position, the health at that time and a button back to the live view. */
 import { Check, History, Link, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { lacksLeader } from '../../../cluster/api/findings/findings.ts';
 import type { Health } from '../../../cluster/api/health.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Route } from '../../store/route.ts';
@@ -33,6 +34,7 @@ export function ReplayBanner(props: {
   const { shown, shownAtMs, atMs } = props.replay;
   const displayMs = shownAtMs ?? atMs ?? 0;
   const health = shown?.ensemble.view?.health ?? null;
+  const leader = shown?.ensemble.view?.leader ?? null;
   return (
     <section
       aria-label={props.title}
@@ -45,7 +47,11 @@ export function ReplayBanner(props: {
       <time className="font-mono font-semibold whitespace-nowrap">{clock(displayMs)}</time>
       <span className="whitespace-nowrap">{props.relativeTime}</span>
       {health !== null && shown !== null && (
-        <Tag tone={tones[health.level]}>{formatHealthSummary(t, health, shown.nowMs)}</Tag>
+        <Tag tone={tones[health.level]}>
+          {leader !== null && lacksLeader(health)
+            ? t('replay.awaitsFollowers', { member: leader })
+            : formatHealthSummary(t, health, shown.nowMs)}
+        </Tag>
       )}
       <span className="min-w-0 grow truncate text-xs">{props.children}</span>
       <CopyLink route={props.link(Math.round(displayMs))} />

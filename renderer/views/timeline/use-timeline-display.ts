@@ -1,30 +1,9 @@
 /** Decides whether the current screen shows the timeline, and toggles it. */
-import type { Screen } from '../../store/route.ts';
+import { selectHidesDetails } from '../../store/abilities.ts';
+import { screens, type TimelineDisplay } from '../../store/screens.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-
-/** `collapsed` shows only the latest event. */
-type TimelineDisplay = 'open' | 'collapsed' | 'hidden';
-
-/** Open where the operator watches events, and hidden where the ensemble's events are irrelevant. */
-const defaults: Readonly<Record<Screen, TimelineDisplay>> = {
-  clusters: 'hidden',
-  overview: 'open',
-  znodes: 'hidden',
-  log: 'collapsed',
-  logs: 'collapsed',
-  sessions: 'collapsed',
-  metrics: 'collapsed',
-  faults: 'open',
-  drills: 'hidden',
-  lab: 'hidden',
-  diagnose: 'hidden',
-  recovery: 'collapsed',
-  backups: 'hidden',
-  connect: 'hidden',
-  settings: 'hidden',
-};
 
 export function useTimelineDisplay(): { readonly display: TimelineDisplay; readonly toggle: () => void } {
   const { dispatch, setPreferences } = useOperations();
@@ -32,7 +11,8 @@ export function useTimelineDisplay(): { readonly display: TimelineDisplay; reado
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const { timelineOpen } = useSelect(selectPreferences);
   const opened = useSelect((state) => state.frame.timelineOpenedOn);
-  const initial = defaults[screen];
+  const hidesDetails = useSelect(selectHidesDetails);
+  const initial = screen === 'overview' && hidesDetails ? 'hidden' : screens[screen].timeline;
   if (initial === 'open' && !isDrill)
     return {
       display: timelineOpen ? 'open' : 'collapsed',

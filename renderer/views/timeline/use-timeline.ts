@@ -26,7 +26,7 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
         .toLowerCase();
     const isUnfiltered = text === '' && filter.member === null && filter.level === 'info';
     const shown = isUnfiltered
-      ? events
+      ? withoutRepeatedElections(events)
       : events.filter(
           (event) => matchesTimelineFilter(filter, event) && (text === '' || textOf(event).includes(text)),
         );
@@ -40,6 +40,13 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
     );
     return { rows, shown: shown.length };
   }, [t, localize, formats, events, filter, summaryOf]);
+}
+
+/** A new leader reports its election, and so does the supervisor. Only the second event has the duration. */
+function withoutRepeatedElections(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
+  const keyOf = ({ member, facts }: TimelineEvent) => `${member} ${facts['term']}`;
+  const elections = new Set(events.filter(({ kind }) => kind === 'leaderElected').map(keyOf));
+  return events.filter((event) => event.kind !== 'memberBecameLeader' || !elections.has(keyOf(event)));
 }
 
 /** Cached because every update compares the summaries of thousands of events. */

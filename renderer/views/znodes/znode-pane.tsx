@@ -1,4 +1,4 @@
-/** Pane for one znode, with Data, ACL, History, Changes, Watchers and Stat tabs. */
+/** Pane for one znode, with Data, ACL, Changes, Watchers and Stat tabs. */
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
@@ -11,6 +11,7 @@ import { selectIsServed } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Message } from '../../ui/message.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
 import { type Tab, Tabs } from '../../ui/tabs.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -151,12 +152,11 @@ function ZnodeTabs(props: {
       content: draft === null ? <DataPanel value={value} /> : <DraftPanel draft={draft} current={value} />,
     },
     { value: 'acl', label: t('znode.acl'), content: <AclPanel key={value.path} value={value} /> },
-    hasHistory && {
-      value: 'history',
-      label: t('history.title'),
-      content: <HistoryTab key={value.path} value={value} />,
+    (hasHistory || canWatch) && {
+      value: hasHistory && selectedTab !== 'changes' ? 'history' : 'changes',
+      label: t('watch.title'),
+      content: <ChangesTab key={value.path} value={value} />,
     },
-    canWatch && { value: 'changes', label: t('watch.title'), content: <ChangesPanel path={value.path} /> },
     hasSessions && {
       value: 'watchers',
       label: t('sessions.watcherList'),
@@ -183,6 +183,36 @@ function ZnodeTabs(props: {
       tabs={tabs}
       onChoose={(next) => dispatch({ kind: 'znodeTab.chosen', pane: index, tab: next })}
     />
+  );
+}
+
+/** The past versions of the znode, or its changes as they happen. */
+function ChangesTab({ value }: { readonly value: ZnodeValue }) {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  const { index } = usePane();
+  const isLive = useSelect(
+    ({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab === 'changes',
+  );
+  const hasHistory = useCan('past');
+  const canWatch = useCan('client');
+  return (
+    <>
+      {hasHistory && canWatch && (
+        <div className="px-3 pt-2">
+          <Segmented<ZnodeTab>
+            label={t('watch.title')}
+            value={isLive ? 'changes' : 'history'}
+            choices={[
+              { value: 'history', label: t('history.title') },
+              { value: 'changes', label: t('watch.live') },
+            ]}
+            onChoose={(tab) => dispatch({ kind: 'znodeTab.chosen', pane: index, tab })}
+          />
+        </div>
+      )}
+      {isLive || !hasHistory ? <ChangesPanel path={value.path} /> : <HistoryTab value={value} />}
+    </>
   );
 }
 

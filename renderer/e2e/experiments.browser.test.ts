@@ -1,0 +1,69 @@
+// Runs the Overview's experiments on a real ensemble at 1280×720. TEST_ENGINE selects the engine.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
+import { clippedContent } from '../testing/clipping.ts';
+import { LiveConsole } from '../testing/live-console.ts';
+import { untilLoaded } from '../testing/page-loading.ts';
+import { visibleControls } from '../testing/visible-controls.ts';
+
+describe.skipIf(!hasChromium)('the experiments', () => {
+  let live: LiveConsole;
+  let page: Page;
+  beforeAll(async () => {
+    live = await LiveConsole.open(['--engine', process.env['TEST_ENGINE'] ?? 'raft']);
+    page = await live.page('#/overview', { viewport: { width: 1280, height: 720 }, showsDetails: false });
+  });
+  afterAll(() => live?.close());
+
+  const outcome = () => page.getByRole('region', { name: 'What happened' });
+  const press = (name: string | RegExp) =>
+    page.getByRole('button', { name, disabled: false }).first().press('Enter');
+
+  it('are on a first screen with few controls', async () => {
+    await page.getByRole('button', { name: /Kill the leader/, disabled: false }).waitFor();
+    await untilLoaded(page);
+    expect((await visibleControls(page)).length).toBeLessThanOrEqual(26);
+    expect(await accessibilityViolations(page)).toEqual([]);
+  });
+
+  it('kill the leader, explain the election step by step and end with the repair, by keyboard', async () => {
+    await press(/Kill the leader/);
+    await outcome()
+      .getByText(/^The leader \(member \d\) was killed/)
+      .waitFor();
+    await outcome()
+      .getByText(/elected member \d in/)
+      .waitFor();
+    await outcome()
+      .getByText(/longest gap between acknowledged writes was \d/)
+      .waitFor();
+    expect(await clippedContent(page)).toEqual([]);
+    await press('Step through it');
+    await page.getByRole('option', { name: /^1\. /, selected: true }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('option', { name: /^2\. /, selected: true }).waitFor();
+    await page
+      .getByRole('option', { name: /That is a majority|quorum of supporters/ })
+      .first()
+      .waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await press(/^Start member/);
+    await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
+  });
+
+  it.each([
+    [/Isolate the leader/, /^The network cut the leader/, /^Heal: /],
+    [/Lose the quorum/, /^Only 1 of 3 voters can respond/, /^Start member/],
+    [/Slow a/, /delayed by \d+ ms/, /^Heal: /],
+  ])('run %s and its repair', { tags: ['exhaustive'] }, async (title, explanation, repair) => {
+    await press(title);
+    await outcome().getByText(explanation).waitFor();
+    const repairs = outcome().getByRole('button', { name: repair });
+    await repairs.first().waitFor();
+    for (const name of await repairs.allInnerTexts())
+      await outcome().getByRole('button', { name }).press('Enter');
+    await repairs.first().waitFor({ state: 'detached' });
+  });
+});

@@ -1,0 +1,57 @@
+/**
+ * The table of screens. The sidebar, the tabs of a screen, the desktop menu, the palette and the shortcuts all follow
+ * its rows and their order.
+ */
+import type { LabelKey } from '../i18n/translate.ts';
+import type { Screen } from './route.ts';
+
+/** `collapsed` shows only the latest event. */
+export type TimelineDisplay = 'open' | 'collapsed' | 'hidden';
+
+/** The groups of the sidebar. Every console offers the `shared` screens, if necessary in the local ensemble's. */
+export const sidebarGroups = ['shared', 'ensemble', 'bottom'] as const;
+export type SidebarGroup = (typeof sidebarGroups)[number];
+
+interface ScreenRow {
+  readonly label: LabelKey;
+  /** The name of the sidebar's entry, if it also stands for other tabs. */
+  readonly groupLabel?: LabelKey;
+  /** A group of the sidebar, the screen of which this one is a tab, or the terminal. */
+  readonly place: SidebarGroup | Screen | 'terminal';
+  /** The screen links to its tabs itself, so the frame does not show them. */
+  readonly hasOwnTabs?: true;
+  /** The default shortcut. */
+  readonly keys: string;
+  readonly timeline: TimelineDisplay;
+}
+
+export const screens: Readonly<Record<Screen, ScreenRow>> = {
+  clusters: { label: 'nav.clusters', place: 'shared', keys: 'g u', timeline: 'hidden' },
+  diagnose: { label: 'nav.diagnose', place: 'shared', keys: 'g i', timeline: 'hidden' },
+  drills: { label: 'nav.drills', place: 'shared', hasOwnTabs: true, keys: 'g d', timeline: 'hidden' },
+  lab: { label: 'nav.lab', place: 'drills', hasOwnTabs: true, keys: 'g a', timeline: 'hidden' },
+  overview: { label: 'nav.overview', place: 'ensemble', hasOwnTabs: true, keys: 'g o', timeline: 'open' },
+  faults: { label: 'nav.faults', place: 'overview', keys: 'g f', timeline: 'collapsed' },
+  znodes: { label: 'nav.znodes', place: 'ensemble', keys: 'g z', timeline: 'hidden' },
+  sessions: { label: 'nav.sessions', place: 'znodes', keys: 'g e', timeline: 'collapsed' },
+  logs: {
+    label: 'nav.logs',
+    groupLabel: 'nav.allLogs',
+    place: 'ensemble',
+    keys: 'g p',
+    timeline: 'collapsed',
+  },
+  log: { label: 'nav.log', place: 'logs', keys: 'g l', timeline: 'collapsed' },
+  metrics: { label: 'nav.metrics', place: 'ensemble', keys: 'g m', timeline: 'collapsed' },
+  recovery: { label: 'nav.recovery', place: 'ensemble', keys: 'g r', timeline: 'collapsed' },
+  backups: { label: 'nav.backups', place: 'recovery', keys: 'g b', timeline: 'hidden' },
+  connect: { label: 'nav.connect', place: 'terminal', keys: 'g c', timeline: 'hidden' },
+  settings: { label: 'nav.settings', place: 'bottom', keys: 'g s', timeline: 'hidden' },
+};
+
+export const screenNames = Object.keys(screens) as readonly Screen[];
+
+/** The screen whose entry in the sidebar stands for this one. */
+export function parentOf(screen: Screen): Screen {
+  return screenNames.find((name) => name === screens[screen].place) ?? screen;
+}

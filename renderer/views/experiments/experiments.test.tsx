@@ -1,0 +1,179 @@
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { RecordedFailure } from '../../../cluster/api/explanations.ts';
+import { faultRequest } from '../../../cluster/api/faults.ts';
+import { noon, sampleEvent } from '../../store/testing/samples.ts';
+import { ScriptedConsole } from '../testing/scripted-console.tsx';
+
+let scripted: ScriptedConsole;
+
+beforeEach(() => {
+  scripted = new ScriptedConsole();
+  scripted.preferences.stored.settings['showsDetails'] = false;
+  const { responses, ensemble } = scripted.server;
+  const request = faultRequest.parse({ fault: { kind: 'kill' }, target: '2' });
+  const times = { injectedAtMs: noon, endsAtMs: null, healedAtMs: null };
+  responses.set('workload.start', null).set('ensemble.read', ensemble);
+  responses.set('fault.inject', {
+    id: 'f1',
+    request,
+    members: [2],
+    state: 'active',
+    done: [],
+    undo: [],
+    ...times,
+  });
+});
+
+afterEach(() => {
+  cleanup();
+  scripted.close();
+});
+
+async function open(hash = ''): Promise<void> {
+  render(scripted.open(hash));
+  await scripted.advance(0);
+  await scripted.advance(0);
+}
+
+async function click(name: string | RegExp, role = 'button'): Promise<void> {
+  const control = screen.getByRole(role, { name });
+  if (control.getAttribute('aria-haspopup') === 'menu')
+    fireEvent.pointerDown(control, { button: 0, ctrlKey: false });
+  else fireEvent.click(control);
+  await scripted.advance(0);
+}
+
+const sent = (pattern: RegExp) => scripted.server.commands.filter(({ name }) => pattern.test(name));
+
+describe('the experiments', () => {
+  it('open no session and write nothing until they are asked to', async () => {
+    await open();
+    screen.getByText(/^Member 2 leads: it sends every write to the others/);
+    expect(sent(/^(znode|tree|workload)\.|inject/)).toEqual([]);
+    expect(screen.queryByRole('table')).toBeNull();
+    await click('Details', 'switch');
+    screen.getByRole('table');
+  });
+
+  it.each([
+    ['Kill the leader', 'kill', '2'],
+    ['Isolate the leader', 'partition', '2'],
+    ['Lose the quorum', 'kill', '1,3'],
+    ['Slow a disk', 'slowDisk', '1'],
+  ])('"%s" starts traffic, then injects its fault', async (title, kind, target) => {
+    await open();
+    await click(new RegExp(title));
+    expect(sent(/^workload.start|^fault.inject/)).toMatchObject([
+      { name: 'workload.start' },
+      { name: 'fault.inject', input: { fault: { kind }, target } },
+    ]);
+    screen.getByText(/^Watch the/);
+  });
+
+  it('inject nothing if the traffic does not start, or if a member has failed meanwhile', async () => {
+    await open();
+    const { ensemble, responses, rejections } = scripted.server;
+    responses.set('ensemble.read', { ...ensemble, health: { ...ensemble.health, working: 2 } });
+    await click(/Kill the leader/);
+    screen.getByText(/^No fault was injected/);
+    rejections.set('workload.start', 'The clients could not start.');
+    await click(/Kill the leader/);
+    screen.getByText(/The clients could not start/);
+    expect(sent(/inject/)).toEqual([]);
+  });
+
+  it('slow a link on ZooKeeper, whose disk Muster cannot slow', async () => {
+    scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
+    await open();
+    screen.getByRole('button', { name: /Slow a link/ });
+  });
+
+  it('add and remove sample data under one path', async () => {
+    await open();
+    for (const item of [/^Add it/, 'Remove it']) {
+      await click('Sample data');
+      await click(item, 'menuitem');
+    }
+    screen.getByText('Removed /muster-sample');
+    const paths = (name: RegExp) => sent(name).map(({ input }) => (input as { path: string }).path);
+    expect(paths(/^znode.create/).every((path) => path.startsWith('/muster-sample'))).toBe(true);
+    expect(paths(/^znode.delete/)).toEqual(paths(/^znode.create/).toReversed());
+  });
+});
+
+it('explains a failure from any source, steps through it and offers its repair', async () => {
+  const row = {
+    member: 2,
+    roles: ['follower', 'crashed', 'follower'],
+    message: null,
+    sent: [],
+    advancesCommit: false,
+  } as const;
+  const rows = ['Down', 'Election timeout'].map((title) => ({
+    ...row,
+    title,
+    sentences: [`${title} happened.`],
+  }));
+  const failure: RecordedFailure = {
+    id: 1,
+    atMs: noon,
+    isOver: false,
+    sentences: ['The leader was killed.', 'Member 1 was elected.', 'Clients waited 90 ms.'],
+    diagram: { members: [1, 2, 3], rows, omitted: 0 },
+  };
+  await open();
+  await scripted.updateServer((server) => {
+    server.responses.set('explanation.list', [failure]).set('explanation.show', failure);
+    server.events.push(sampleEvent(3, { kind: 'memberKilled', member: 2 }));
+    server.updateMember(2, { process: { kind: 'stopped' } });
+  });
+  await scripted.advance(0);
+  within(screen.getByRole('region', { name: 'What happened' })).getByText('Clients waited 90 ms.');
+  fireEvent.click(within(screen.getByRole('region', { name: 'Repair it by hand' })).getByText('Start member 2'));
+  await scripted.advance(0);
+  expect(sent(/^member.start/)).toMatchObject([{ input: { member: 2 } }]);
+  await click('Step through it');
+  await scripted.advance(0);
+  await click('Next event');
+  screen.getByRole('option', { name: '2. Election timeout. Election timeout happened.', selected: true });
+});
+
+it("begins a member's menu with what its process can do", async () => {
+  await open();
+  await click('Member 1: Follower');
+  expect(screen.getAllByRole('menuitem')).toHaveLength(6);
+  await click('More actions', 'menuitem');
+  expect(screen.getAllByRole('menuitem').length).toBeGreaterThan(17);
+});
+
+describe('the navigation', () => {
+  const namesIn = (label: string) =>
+    within(screen.getByRole('navigation', { name: label }))
+      .getAllByRole('link')
+      .map(({ textContent }) => textContent);
+
+  it('has nine screens, of which some have tabs', async () => {
+    await open('#/log');
+    expect(namesIn('Screens').join()).toBe(
+      'Clusters,Incidents,Drills,Overview,Znodes,Logs,Metrics,Recovery,Settings',
+    );
+    screen.getByRole('link', { name: 'Logs', current: 'page' });
+    expect(namesIn('Tabs of this screen')).toEqual(['Process logs', 'Raft log']);
+  });
+
+  it('reopens the terminal on its last tab', async () => {
+    await open('#/connect/words');
+    expect(location.hash).toBe('#/overview');
+    await click('Terminal');
+    await click('Terminal');
+    screen.getByRole('tab', { name: 'Four-letter words', selected: true });
+  });
+
+  it('finds the leader by its role in the palette', async () => {
+    await open();
+    await click('Open the command palette');
+    fireEvent.change(await screen.findByRole('combobox'), { target: { value: 'kill leader' } });
+    screen.getByRole('option', { name: /^Kill member 2/, selected: true });
+  });
+});

@@ -1,0 +1,55 @@
+/** The icon and the lazily loaded component of each screen. */
+import {
+  ActivitySquare,
+  Cable,
+  DatabaseBackup,
+  Flag,
+  FlaskConical,
+  FolderTree,
+  LifeBuoy,
+  type LucideIcon,
+  Orbit,
+  Rows3,
+  ScrollText,
+  Server,
+  SlidersHorizontal,
+  Stethoscope,
+  Users,
+  Zap,
+} from 'lucide-react';
+import { type ComponentType, lazy } from 'react';
+import type { Screen } from '../../store/route.ts';
+
+interface ScreenView {
+  readonly icon: LucideIcon;
+  /** Absent for a screen that opens in the terminal. */
+  readonly component?: ComponentType;
+}
+
+function view(icon: LucideIcon, load: () => Promise<ComponentType>): ScreenView {
+  return { icon, component: lazy(async () => ({ default: await load() })) };
+}
+
+export const screenViews: Readonly<Record<Screen, ScreenView>> = {
+  clusters: view(Server, async () => (await import('../cluster-list/clusters-screen.tsx')).ClustersScreen),
+  diagnose: view(Stethoscope, async () => (await import('../incident/incidents-screen.tsx')).IncidentsScreen),
+  drills: view(Flag, async () => (await import('../drills/drills-screen.tsx')).DrillsScreen),
+  lab: view(FlaskConical, async () => (await import('../lab/lab-screen.tsx')).LabScreen),
+  overview: view(Orbit, async () => (await import('../overview/overview-screen.tsx')).OverviewScreen),
+  faults: view(Zap, async () => (await import('../faults/faults-screen.tsx')).FaultsScreen),
+  znodes: view(FolderTree, async () => (await import('../znodes/znodes-screen.tsx')).ZnodesScreen),
+  sessions: view(Users, async () => (await import('../sessions/sessions-screen.tsx')).SessionsScreen),
+  logs: view(
+    ScrollText,
+    async () => (await import('../process-logs/process-logs-screen.tsx')).ProcessLogsScreen,
+  ),
+  log: view(Rows3, async () => (await import('../log/log-screen.tsx')).LogScreen),
+  metrics: view(ActivitySquare, async () => (await import('../metrics/metrics-screen.tsx')).MetricsScreen),
+  recovery: view(LifeBuoy, async () => (await import('../recovery/recovery-screen.tsx')).RecoveryScreen),
+  backups: view(DatabaseBackup, async () => (await import('../backups/backups-screen.tsx')).BackupsScreen),
+  connect: { icon: Cable },
+  settings: view(
+    SlidersHorizontal,
+    async () => (await import('../settings/settings-screen.tsx')).SettingsScreen,
+  ),
+};
