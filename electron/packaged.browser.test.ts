@@ -211,7 +211,7 @@ describe('the running app', () => {
     const before = await backupNames();
     const page = await attach();
     await page.getByRole('link', { name: 'Recovery', exact: true }).click();
-    await page.getByRole('tab', { name: 'Backups', exact: true }).click();
+    await page.getByRole('link', { name: 'Backups', exact: true }).click();
     await page.getByRole('button', { name: 'Take a backup' }).first().click();
     await page.getByRole('heading', { name: 'Selected backup' }).waitFor();
     await expect

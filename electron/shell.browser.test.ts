@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { commands } from '../cluster/api/commands.ts';
 import { descendantsOf } from '../cluster/control/supervisor/testing/process-tree.ts';
 import { readFileOrEmpty, startDrill, stillRunning, waitForDrillPassed } from './testing/desktop.ts';
 import { type LaunchedApp, launchApp } from './testing/launched-app.ts';
@@ -60,9 +61,36 @@ it('opens help, About and a native folder dialog', async () => {
   await muster.clickMenu('shortcuts');
   await muster.page.getByRole('dialog').waitFor();
   await muster.page.keyboard.press('Escape');
-  await muster.clickMenu('backups');
+  await muster.clickMenu('recovery');
+  await muster.page.getByRole('link', { name: 'Backups', exact: true }).click();
   await button('Browse…').first().click();
   await expect.poll(() => muster.page.getByPlaceholder('/var/lib/zookeeper').inputValue()).toBe(home);
+});
+
+it("repeats the sidebar's screens in the View menu", async () => {
+  const sidebar = await muster.page
+    .getByRole('navigation', { name: 'Screens' })
+    .getByRole('link')
+    .allInnerTexts();
+  const menu = await muster.app.evaluate(({ Menu }) =>
+    Menu.getApplicationMenu()
+      ?.getMenuItemById('overview')
+      ?.menu.items.map(({ label }) => label),
+  );
+  expect(menu?.slice(0, sidebar.length)).toEqual(sidebar);
+});
+
+it('runs an experiment by keyboard', async () => {
+  await muster.clickMenu('overview');
+  const press = (name: RegExp) =>
+    muster.page.getByRole('button', { name, disabled: false }).first().press('Enter');
+  await press(/^Kill the leader/);
+  await muster.page.getByText(/elected member \d in term/).waitFor();
+  await press(/^Start member/);
+  await press(/^Stop the traffic/);
+  await expect
+    .poll(async () => (await muster.command('workload.read', {})).state, { timeout: 60_000 })
+    .toBe('off');
 });
 
 it('runs a menu command that was chosen while the page was loading', async () => {
@@ -162,6 +190,25 @@ it('opens a second ensemble for another data folder', async () => {
   const second = await launchApp(home, '--data', join(home, 'second'), '--members', '1');
   onTestFinished(() => second.app.close());
   expect((await second.command('ensemble.read', {})).members).toHaveLength(1);
+});
+
+it('notifies once that a monitored cluster can lose no more servers, and asks before it stops monitoring', async () => {
+  const { connect } = await muster.command('ensemble.read', {});
+  const connection = {
+    name: 'watched',
+    servers: connect,
+    environment: 'staging',
+    protection: 'readOnly',
+    tls: null,
+    login: null,
+  } as const;
+  const { id } = await muster.command('connection.save', { id: null, connection });
+  await muster.command('connection.open', commands['connection.open'].input.parse({ id }));
+  await muster.command('member.kill', { member: 3 });
+  await expectCall('watched: 再有一台服务器故障');
+  await muster.app.evaluate(({ app }) => app.quit());
+  await expectCall('受监控集群的故障通知： watched');
+  expect((await muster.calls()).filter((call) => call.startsWith('watched:'))).toHaveLength(1);
 });
 
 it('leaves no processes after SIGKILL, including paused members', async () => {

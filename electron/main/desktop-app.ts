@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { app, type BrowserWindow, dialog, ipcMain, Menu, nativeTheme, shell } from 'electron';
 import { engineName } from '../../cluster/api/engine-schemas.ts';
 import type { EngineName } from '../../cluster/api/engines.ts';
@@ -43,6 +44,9 @@ export class DesktopApp {
   /** Addresses of consoles with unsaved edits. The edits stay in session storage while another console is shown. */
   readonly #unsaved = new Set<string>();
   #locale = app.getLocale();
+  #screens: PageState['screens'] = [];
+  /** The names of the monitored clusters, as of the last check. */
+  #monitored: readonly string[] = [];
   #isConfirming = false;
   #crashesAtMs: readonly number[] = [];
 
@@ -141,6 +145,7 @@ export class DesktopApp {
       await sleep(outageCheckMs);
       const clusters = await this.#host.monitoredClusters();
       if (this.#window.isDestroyed()) return;
+      this.#monitored = clusters.map(({ name }) => name);
       for (const { id, name, problem } of notices.next(clusters))
         showNotification(this.#window, id, { title: name, body: this.#messages[problem] });
     }
@@ -194,11 +199,12 @@ export class DesktopApp {
     else void this.#show('error', this.#messages.crashLoop, reason);
   }
 
-  #setPageState({ language, theme, hasUnsavedEdits }: PageState, address: string): void {
+  #setPageState({ language, theme, hasUnsavedEdits, screens }: PageState, address: string): void {
     if (hasUnsavedEdits) this.#unsaved.add(address);
     else this.#unsaved.delete(address);
     nativeTheme.themeSource = theme;
-    if (messagesFor(language) === this.#messages) return;
+    if (messagesFor(language) === this.#messages && isDeepStrictEqual(screens, this.#screens)) return;
+    this.#screens = screens;
     this.#locale = language;
     this.#installMenu();
   }
@@ -211,8 +217,11 @@ export class DesktopApp {
 
   async #confirmQuit(): Promise<void> {
     if (this.#isConfirming || this.#window.isDestroyed()) return;
-    const { confirmQuit, cancel, quit } = this.#messages;
-    const warnings = this.#stopWarnings();
+    const { confirmQuit, monitoringEnds, cancel, quit } = this.#messages;
+    // A switch of the engine needs no such warning, because the monitoring resumes.
+    const monitoring =
+      this.#monitored.length === 0 ? [] : [`${monitoringEnds} ${this.#monitored.join(', ')}`];
+    const warnings = [...this.#stopWarnings(), ...monitoring];
     if (warnings.length === 0) return this.quit();
     this.#isConfirming = true;
     focusWindow(this.#window);
@@ -235,6 +244,7 @@ export class DesktopApp {
       isPackaged: app.isPackaged,
       messages: this.#messages,
       engine: this.#host.engine,
+      screens: this.#screens,
       switchEngine: (engine) => this.switchEngine(engine),
       run: (action) => this.#showFailureOf(this.#run(action)),
       sendToPage: (command) => {

@@ -12,6 +12,10 @@ describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform
       isPackaged: true,
       messages: messagesFor(locale),
       engine: 'zookeeper',
+      screens: [
+        { id: 'drills', label: locale === 'zh-CN' ? '演练' : 'Drills', isEnabled: false },
+        { id: 'znodes', label: 'Znode', isEnabled: true },
+      ],
       switchEngine: record,
       run: record,
       sendToPage: record,
@@ -36,19 +40,17 @@ describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform
     expect(labels[0]).toBe(platform === 'darwin' ? 'Muster' : '&File');
   });
 
-  it('checks the current engine and uses its name for the log', () => {
+  it('checks the current engine', () => {
     const { items } = build('en');
     const engines = items.find(({ label }) => label === 'Engine')?.submenu as Item[];
     expect(engines.filter(({ checked }) => checked).map(({ label }) => label)).toEqual(['Apache ZooKeeper']);
-    expect(items.find(({ id }) => id === 'log')?.label).toBe('Transaction log');
   });
 
-  it('opens screens, help and the data folder', () => {
+  it("opens the page's screens, help and the data folder", () => {
     const { items, calls } = build('en');
     for (const item of items) (item.click as (() => void) | undefined)?.();
-    expect(calls).toEqual(
-      expect.arrayContaining(['#/overview', '#/settings', 'tour', 'shortcuts', 'openDataFolder']),
-    );
+    expect(calls).toEqual(expect.arrayContaining(['screen:znodes', 'tour', 'shortcuts', 'openDataFolder']));
     expect(items.find(({ id }) => id === 'znodes')?.accelerator).toBe('CmdOrCtrl+2');
+    expect(items.find(({ id }) => id === 'drills')?.enabled).toBe(false);
   });
 });

@@ -2,7 +2,7 @@
 
 import type { MenuItemConstructorOptions as Item } from 'electron';
 import { type EngineName, engineNames, engineTitles } from '../../cluster/api/engines.ts';
-import type { MenuCommand } from '../preload/contract.ts';
+import type { MenuCommand, PageState } from '../preload/contract.ts';
 import type { Messages } from './locale.ts';
 
 export type MenuAction = 'openDataFolder' | 'chooseJava' | 'installCommand' | 'licences' | 'about';
@@ -12,32 +12,13 @@ export interface MenuOptions {
   readonly isPackaged: boolean;
   readonly messages: Messages;
   readonly engine: EngineName;
+  readonly screens: PageState['screens'];
   readonly switchEngine: (engine: EngineName) => void;
   readonly run: (action: MenuAction) => void;
   readonly sendToPage: (command: MenuCommand) => void;
 }
 
-/** The first nine get the accelerators 1 to 9. */
-const screens = [
-  'overview',
-  'znodes',
-  'log',
-  'sessions',
-  'metrics',
-  'faults',
-  'drills',
-  'recovery',
-  'backups',
-  'logs',
-  'diagnose',
-  'lab',
-  'clusters',
-  'connect',
-  'settings',
-] as const;
 const separator: Item = { type: 'separator' };
-
-const logLabels = { raft: 'log', paxos: 'paxosLog', zookeeper: 'transactionLog' } as const;
 
 function engineMenu({ messages, engine, switchEngine }: MenuOptions): Item {
   const submenu = engineNames.map(
@@ -53,8 +34,7 @@ function engineMenu({ messages, engine, switchEngine }: MenuOptions): Item {
 }
 
 export function menuTemplate(options: MenuOptions): Item[] {
-  const { platform, isPackaged, run, sendToPage } = options;
-  const messages = { ...options.messages, log: options.messages[logLabels[options.engine]] };
+  const { platform, isPackaged, messages, screens, run, sendToPage } = options;
   const isMac = platform === 'darwin';
   const roles = (...names: Extract<Item['role'], keyof Messages>[]): Item[] =>
     names.map((role) => ({ role, label: messages[role] }));
@@ -96,9 +76,12 @@ export function menuTemplate(options: MenuOptions): Item[] {
     {
       label: messages.view,
       submenu: [
-        ...screens.map((screen, index) => ({
-          ...command(screen, screen === 'connect' ? '#/connect/words' : `#/${screen}`),
-          ...(index < 9 ? { accelerator: `CmdOrCtrl+${index + 1}` } : {}),
+        ...screens.map(({ id, label, isEnabled }, index) => ({
+          id,
+          label,
+          enabled: isEnabled,
+          accelerator: `CmdOrCtrl+${index + 1}`,
+          click: () => sendToPage(`screen:${id}`),
         })),
         separator,
         ...roles('reload', 'toggleDevTools'),

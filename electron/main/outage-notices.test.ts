@@ -16,3 +16,20 @@ it('reports each confirmed outage once, however its level changes', () => {
   ]);
   expect([next('degraded'), next('noLeader')].flat()).toEqual(['noLeader']);
 });
+
+it('reports once that a cluster can lose no more servers, until it has a spare again', () => {
+  const notices = new OutageNotices();
+  const next = (level: RemoteHealth['level'], working: number, tolerance: number | null) => {
+    const health = { level, working, total: 3, tolerance, sinceMs: 0 };
+    return notices
+      .next([{ id: 'a', name: 'a', environment: 'production', address: '', health, checkedAtMs: 2_000 }])
+      .map(({ problem }) => problem);
+  };
+  expect([next('degraded', 3, 1), next('degraded', 2, 0), next('degraded', 2, 0)].flat()).toEqual([
+    'noTolerance',
+  ]);
+  expect([next('noQuorum', 1, null), next('unknown', 0, null), next('degraded', 2, 0)].flat()).toEqual([
+    'noQuorum',
+  ]);
+  expect([next('healthy', 3, 1), next('degraded', 2, 0)].flat()).toEqual(['noTolerance']);
+});

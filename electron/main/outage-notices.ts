@@ -1,23 +1,38 @@
-/** Selects the outages of monitored clusters that need a desktop notification. */
+/** Selects the troubles of monitored clusters that need a desktop notification. */
 
 import { isOutage } from '../../cluster/api/connection-rules.ts';
 import type { MonitoredCluster } from '../../cluster/api/connections.ts';
 
-/** A later probe must confirm an outage, so that an election causes no notification. */
+/** A later probe must confirm a trouble, so that an election causes no notification. */
 const confirmationMs = 1_500;
 
 export class OutageNotices {
-  #notified = new Set<string>();
+  #outages = new Set<string>();
+  /** The clusters that have been reported as unable to lose another server. */
+  #atLimit = new Set<string>();
 
-  /** Returns each outage once. An unknown state does not end an outage. */
+  /** Returns each outage once, and each loss of the last spare server. An unknown state ends neither. */
   next(clusters: readonly MonitoredCluster[]) {
-    const ongoing = clusters.filter(({ health: { level } }) => isOutage(level) || level === 'unknown');
-    this.#notified = new Set(ongoing.map(({ id }) => id).filter((id) => this.#notified.has(id)));
-    return ongoing.flatMap(({ id, name, health: { level, sinceMs, unresponsive }, checkedAtMs }) => {
-      if (!isOutage(level) || this.#notified.has(id) || (checkedAtMs ?? 0) - sinceMs < confirmationMs)
+    const keep = (notified: ReadonlySet<string>, lasts: (health: MonitoredCluster['health']) => boolean) =>
+      new Set(clusters.filter(({ id, health }) => notified.has(id) && lasts(health)).map(({ id }) => id));
+    this.#outages = keep(this.#outages, ({ level }) => isOutage(level) || level === 'unknown');
+    this.#atLimit = keep(
+      this.#atLimit,
+      ({ level, tolerance }) => level !== 'healthy' && (tolerance ?? 0) === 0,
+    );
+    return clusters.flatMap(({ id, name, health, checkedAtMs }) => {
+      const problem = problemOf(health);
+      const notified = problem === 'noTolerance' ? this.#atLimit : this.#outages;
+      if (problem === null || notified.has(id) || (checkedAtMs ?? 0) - health.sinceMs < confirmationMs)
         return [];
-      this.#notified.add(id);
-      return { id, name, problem: unresponsive ? ('notResponding' as const) : level };
+      notified.add(id);
+      return { id, name, problem };
     });
   }
+}
+
+/** A single server never has a spare, so it is not reported for that. */
+function problemOf({ level, unresponsive, tolerance, working, total }: MonitoredCluster['health']) {
+  if (isOutage(level)) return unresponsive ? ('notResponding' as const) : level;
+  return level === 'degraded' && tolerance === 0 && working < total ? ('noTolerance' as const) : null;
 }

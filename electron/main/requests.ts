@@ -30,6 +30,16 @@ const inputSchemas: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRe
     language: z.enum(['en', 'zh']),
     theme: z.enum(['system', 'light', 'dark']),
     hasUnsavedEdits: z.boolean(),
+    screens: z
+      .array(
+        z.strictObject({
+          id: z.string().regex(/^[a-z]{1,20}$/),
+          label: z.string().min(1).max(40),
+          isEnabled: z.boolean(),
+        }),
+      )
+      // Each has a digit as its accelerator.
+      .max(9),
   }),
   choosePath: z.strictObject({
     kind: z.enum(['file', 'folder', 'save']),

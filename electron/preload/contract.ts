@@ -34,6 +34,8 @@ export interface PageState {
   readonly language: 'en' | 'zh';
   readonly theme: 'system' | 'light' | 'dark';
   readonly hasUnsavedEdits: boolean;
+  /** The entries of the sidebar, which the View menu repeats. */
+  readonly screens: readonly { readonly id: string; readonly label: string; readonly isEnabled: boolean }[];
 }
 
 export interface PathRequest {
@@ -41,8 +43,8 @@ export interface PathRequest {
   readonly defaultPath: string;
 }
 
-/** Menu items handled by the page: a help overlay, or a route such as `#/znodes`. */
-export type MenuCommand = 'tour' | 'shortcuts' | `#/${string}`;
+/** Menu items handled by the page: a help overlay, or an entry of the sidebar, such as `screen:znodes`. */
+export type MenuCommand = 'tour' | 'shortcuts' | `screen:${string}`;
 
 /** `window.musterDesktop`; undefined in a browser. */
 export type DesktopBridge = {

@@ -63,7 +63,9 @@ export async function launchApp(home: string, ...args: readonly string[]) {
       name: Name,
       input: CommandInput<Name>,
     ): Promise<CommandOutput<Name>> {
-      const instance = readInstances(join(home, 'instances')).findLast((candidate) => candidate.pid === pid);
+      const instance = readInstances(join(home, 'instances')).findLast(
+        (candidate) => candidate.pid === pid && !candidate.connection,
+      );
       if (instance === undefined) throw new Error('the app has no running ensemble');
       const client = await connectConsole({
         ...instance,
