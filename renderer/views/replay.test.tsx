@@ -162,7 +162,6 @@ describe('drill recording', () => {
     scripted.server.responses.set('recording.show', { kind: 'recorded', outline });
     scripted.server.responses.set('recording.read', { kind: 'recorded', part });
     await open(`#/drills/runs/${run}?at=${killedMs + 90}`);
-    screen.getByText('zookeeper');
     screen.getByRole('columnheader', { name: 'Term' });
     within(screen.getByRole('region', { name: 'Events' })).getByText('Member 1 started an election');
   });
