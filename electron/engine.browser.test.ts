@@ -113,7 +113,7 @@ describe.skipIf(isZooKeeperMissing)('the choice of engine', { tags: ['posix'] },
     // A console loads its parts on demand. Chromium logs an error if it does so after its server has stopped.
     await muster.page.evaluate("void setInterval(() => Promise.allSettled([fetch('/')]), 200)");
     await switchToZooKeeper();
-    await muster.page.getByRole('link', { name: 'Recovery', exact: true }).click();
+    await muster.page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
     await muster.page.getByRole('tab', { name: 'Member 2' }).click();
     await muster.page.getByRole('button', { name: 'Open terminal here' }).click();
     await expect.poll(() => readFileOrEmpty(join(home, 'myid')), slow).toBe('2\n');

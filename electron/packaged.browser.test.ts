@@ -171,7 +171,7 @@ describe('the running app', () => {
 
   async function showZnode(name: string, value: string): Promise<Page> {
     const page = await attach();
-    await page.getByRole('link', { name: 'Znodes', exact: true }).click();
+    await page.getByRole('link', { name: 'Znodes', exact: true }).first().click();
     await page.getByRole('treeitem', { name }).click();
     await page.getByText(value, { exact: true }).first().waitFor();
     return page;
@@ -210,7 +210,7 @@ describe('the running app', () => {
   it('takes a backup', async () => {
     const before = await backupNames();
     const page = await attach();
-    await page.getByRole('link', { name: 'Recovery', exact: true }).click();
+    await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
     await page.getByRole('link', { name: 'Backups', exact: true }).click();
     await page.getByRole('button', { name: 'Take a backup' }).first().click();
     await page.getByRole('heading', { name: 'Selected backup' }).waitFor();

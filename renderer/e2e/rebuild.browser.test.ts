@@ -19,7 +19,7 @@ describe.skipIf(!hasChromium)('rebuild from a backup', () => {
     const { ensemble } = JSON.parse(await live.muster('status', '--json'));
     for (const { id } of ensemble.members) await live.muster('kill', String(id));
     for (const { dataFolder } of ensemble.members) rmSync(dataFolder, { recursive: true });
-    await page.getByRole('link', { name: 'Recovery' }).click();
+    await page.getByRole('link', { name: 'Recovery' }).first().click();
 
     const confirmationInput = page.getByRole('textbox', { name: /Type "rebuild"/ });
     const rebuildButton = page.getByRole('button', { name: 'Rebuild from this backup' });
