@@ -23,7 +23,9 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('are on a first screen with few controls', async () => {
     await page.getByRole('button', { name: /Kill the leader/, disabled: false }).waitFor();
     await untilLoaded(page);
-    expect((await visibleControls(page)).length).toBeLessThanOrEqual(26);
+    // An overloaded machine can cause an election, whose explanation adds this button.
+    const controls = (await visibleControls(page)).filter(({ name }) => !name.includes('Step through it'));
+    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(26);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
@@ -49,6 +51,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
       .waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
+    await page.locator('button:focus', { hasText: 'Step through it' }).waitFor();
     await press(/^Start member/);
     await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
   });
