@@ -41,7 +41,9 @@ function inProcessJobs(log: unknown[]): SpawnPort {
     const opened = Incident.lock(folder);
     assert(opened.ok);
     const incident = opened.value;
-    log.push(task.kind);
+    log.push(
+      task.kind === 'hosts' && task.connection !== undefined ? `hosts as ${task.connection}` : task.kind,
+    );
     try {
       if (task.kind === 'files') return await examineFiles(incident, task.collection, task.backups);
       if (task.kind === 'sample') return await fillSample(incident);
@@ -249,6 +251,23 @@ it('keeps the completed phases, the stopped servers and the files to clean up af
     diagnosisMarkdown(latest, { language: 'en', replaceHosts: false, incident: { ...view, latest } }),
   ).toMatch(/Old data on server 1.*server 3.*`\/var\/lib\/zookeeper`/);
 });
+
+it.each([
+  [false, 'hosts'],
+  [true, 'hosts as orders'],
+])(
+  'uses the login of a connection with the same hosts once it has asked for one (%s)',
+  async (wasLoginRequested, job) => {
+    const login = { scheme: 'digest', user: 'kafka' } as const;
+    const { send, settled, log, folder } = openService({
+      connections: [{ ...production, environment: 'staging', protection: 'off', login }],
+    });
+    const { id } = Incident.create(folder, { sources: hosts.sources, wasLoginRequested });
+    await send('incident.collect', { ...hosts, id });
+    await settled(id);
+    expect(log[0]).toBe(job);
+  },
+);
 
 it('lists an unfinished repair of version 0.3 under the connection of its hosts, with unknown states', async () => {
   const { send, folder } = openService();
