@@ -32,7 +32,7 @@ const symptomEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'diverged',
 ]);
 
-export interface ExplanationSource {
+interface ExplanationSource {
   nowMs(): number;
   /** The clock of the recorded steps. */
   monotonicMs(): number;
