@@ -58,7 +58,7 @@ export function formatServer({ host, port }: ServerAddress): string {
 function parseServer(text: string): ServerAddress | null {
   const match = /^(?:\[([0-9a-fA-F:.]+(?:%\w+)?)\]|([\p{L}\p{N}_.-]+))(?::([0-9]{1,5}))?$/u.exec(text);
   const host = match?.[1] ?? match?.[2];
-  if (host === undefined) return null;
+  if (host === undefined || /^\.+$/.test(host)) return null;
   const port = match?.[3] === undefined ? defaultPort : Number(match[3]);
   return port >= 1 && port <= 65_535 ? { host, port } : null;
 }

@@ -71,3 +71,14 @@ export function ancestorsOf(path: string): readonly string[] {
   for (let child = path; child !== rootPath; child = parentPath(child)) ancestors.push(parentPath(child));
   return ancestors.reverse();
 }
+
+/** `path` as seen from `root`, which becomes `/`. */
+export function relativePath(path: string, root: string): string {
+  return root === rootPath ? path : path.slice(root.length) || rootPath;
+}
+
+/** The inverse of `relativePath`. */
+export function absolutePath(path: string, root: string): string {
+  if (path === rootPath) return root;
+  return root === rootPath ? path : root + path;
+}

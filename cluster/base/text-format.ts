@@ -61,8 +61,3 @@ export class TextFileDecoder {
     return new MalformedInput(baseMessages.invalidEncoding({ line: this.#line }));
   }
 }
-
-/** zkui exports a line break as a backslash and an n. */
-export function zkuiValue(text: string): string {
-  return text.replaceAll('\\n', '\n');
-}
