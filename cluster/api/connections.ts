@@ -36,8 +36,19 @@ const tunnelState = z.object({
 });
 export type TunnelState = z.infer<typeof tunnelState>;
 
-/** `digest` adds an ACL identity. `sasl` logs in with DIGEST-MD5, which servers may require. */
-const connectionLogin = z.object({ scheme: z.enum(['digest', 'sasl']), user: z.string().min(1).max(256) });
+/** `digest` adds an ACL identity. `sasl` logs in with DIGEST-MD5 and `kerberos` with GSSAPI, which servers may require. */
+const connectionLogin = z.discriminatedUnion('scheme', [
+  z.object({ scheme: z.enum(['digest', 'sasl']), user: z.string().min(1).max(256) }),
+  z.object({
+    scheme: z.literal('kerberos'),
+    /** The principal. Without a keytab, it may be empty for whoever has the ticket. */
+    user: z.string().max(256),
+    /** Empty or absent to use the ticket cache. */
+    keytab: z.string().max(4_096).optional(),
+    /** The service name or the whole principal of the servers. Empty or absent for `zookeeper`. */
+    service: z.string().max(256).optional(),
+  }),
+]);
 
 export const connectionSettings = z.object({
   name: z.string().trim().min(1).max(40),

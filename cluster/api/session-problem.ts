@@ -5,6 +5,13 @@ export const sessionProblems = [
   /** The server closes sessions that have not logged in (error -124). */
   'authenticationRequired',
   'loginRejected',
+  /** The causes for which a Kerberos login fails. `kerberos` is any other. */
+  'noTicket',
+  'ticketExpired',
+  'clockSkew',
+  'unknownService',
+  'ticketRejected',
+  'kerberos',
   /** The port requires TLS, but the connection does not use it. */
   'tlsRequired',
   /** The connection uses TLS, but the port does not. */

@@ -14,7 +14,7 @@ export interface ZkClientOptions {
   readonly tls?: ClientTls | null;
   readonly tunnel?: Tunnel | null;
   readonly probe?: PortProbe | null;
-  /** Authenticates every connection with SASL DIGEST-MD5. The client stops when the login is rejected. */
+  /** Authenticates every connection with SASL. The client stops when the login is rejected. */
   readonly login?: SaslAccount | null;
   readonly sessionTimeoutMs?: number;
   /** Time limit from call to response, including reconnects. */

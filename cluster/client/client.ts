@@ -260,8 +260,18 @@ export class ZkClient {
    * Sends a write whose data may exceed the default packet limit. A server closes the connection unless its
    * `jute.maxbuffer` allows the request.
    */
-  writeLarge(write: TreeWrite): ClientPromise<null> {
-    return this.#send(write, () => null);
+  writeLarge(write: TreeWrite): ClientPromise<ResponseBody> {
+    return this.#send(write, (response) => response);
+  }
+
+  /**
+   * Whether the server accepts a request of this size. No request reports `jute.maxbuffer`, but a server closes the
+   * connection on a larger packet, even on a read.
+   */
+  async acceptsPacket(bytes: number): Promise<Result<boolean, ZkFailure>> {
+    if ((await this.exists('/'.padEnd(bytes, 'x'))).ok) return ok(true);
+    const reconnected = await this.sync('/');
+    return reconnected.ok ? ok(false) : reconnected;
   }
 
   /** Authenticates now and after every reconnect, for example as `digest` with `user:password`. */
@@ -334,7 +344,7 @@ function dataBytes(request: ClientRequest): number {
  * Narrows a response to the kind that its request produces. A mismatch is a decoder bug, because the request
  * determines the kind.
  */
-function expectKind<Kind extends ResponseBody['kind']>(
+export function expectKind<Kind extends ResponseBody['kind']>(
   response: ResponseBody,
   kind: Kind,
 ): Extract<ResponseBody, { readonly kind: Kind }> {

@@ -5,6 +5,7 @@ import { errorText } from '../i18n/error.ts';
 import { type DisplayText, joinText } from '../i18n/message.ts';
 import { accessMessages } from '../i18n/messages/access.en.ts';
 import { clientMessages } from '../i18n/messages/client.en.ts';
+import { kerberosMessages } from '../i18n/messages/kerberos.en.ts';
 
 export interface ConnectionFailure<Problem = SessionProblem> {
   readonly problem: Problem;
@@ -67,6 +68,12 @@ export function combineFailures(failures: readonly ConnectionFailure[]): Connect
 const advice: Readonly<Record<SessionProblem, DisplayText>> = {
   authenticationRequired: clientMessages.authenticationRequiredAdvice,
   loginRejected: accessMessages.loginRejectedAdvice,
+  noTicket: kerberosMessages.noTicketAdvice,
+  ticketExpired: kerberosMessages.ticketExpiredAdvice,
+  clockSkew: kerberosMessages.clockSkewAdvice,
+  unknownService: kerberosMessages.unknownServiceAdvice,
+  ticketRejected: kerberosMessages.ticketRejectedAdvice,
+  kerberos: kerberosMessages.otherAdvice,
   tlsRequired: clientMessages.tlsRequiredAdvice,
   noTls: clientMessages.noTlsAdvice,
   noCertificate: clientMessages.noCertificateAdvice,

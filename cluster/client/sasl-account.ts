@@ -1,23 +1,42 @@
-/** Stops the clients of a connection when a server rejects their SASL login. */
+/** The SASL login of a connection's clients, which stop when a server rejects their credential. */
 
+import type { ServerAddress } from '../base/connect-string.ts';
 import type { Stop } from '../base/scope.ts';
 import type { DisplayText } from '../i18n/message.ts';
+import type { ConnectionFailure } from './connection-failure.ts';
 import type { ZkFailure } from './failure.ts';
-import type { SaslCredential } from './sasl-login.ts';
+
+export type SaslStep =
+  | { readonly kind: 'send'; readonly packet: Uint8Array }
+  | { readonly kind: 'done' }
+  /** The credential is wrong, and must not be sent again. */
+  | { readonly kind: 'refused'; readonly reason: DisplayText }
+  /** A later attempt can succeed, for example with a new ticket. */
+  | { readonly kind: 'failed'; readonly failure: ConnectionFailure };
+
+/** The login on one TCP connection. Its promises never reject. */
+export interface SaslExchange {
+  /** Runs before the handshake, so that a client without a credential opens no session. */
+  start(): SaslStep | Promise<SaslStep>;
+  /** Throws `MalformedInput`. */
+  receive(frame: Uint8Array): SaslStep | Promise<SaslStep>;
+  /** Before 3.6, a server rejects a login by closing the connection. Null if it cannot have done so yet. */
+  rejectionByClosing(): SaslStep | null;
+}
 
 /**
  * A credential and its outcome, shared by all clients of a connection. A rejected credential is never sent
  * again: each attempt abandons a session on the server and may count towards a lockout.
  */
 export class SaslAccount {
-  readonly credential: SaslCredential;
+  readonly beginExchange: (server: ServerAddress) => SaslExchange;
   /** Whether a server has accepted the credential. */
   isVerified = false;
   #rejection: DisplayText | null = null;
   readonly #listeners = new Set<() => void>();
 
-  constructor(credential: SaslCredential) {
-    this.credential = credential;
+  constructor(beginExchange: SaslAccount['beginExchange']) {
+    this.beginExchange = beginExchange;
   }
 
   get rejection(): DisplayText | null {

@@ -29,15 +29,14 @@ function tokenIn(packet: Uint8Array): Uint8Array {
 function logIn(password: string): string {
   const server = new SaslHandshake({ randomBytes: (count) => randomBytes(count) });
   const client = new SaslLogin({ user: 'ann', password });
-  let sent = client.start();
-  for (;;) {
-    const step = server.evaluate(tokenIn(sent), [ann]);
+  let next = client.start();
+  while (next.kind === 'send') {
+    const step = server.evaluate(tokenIn(next.packet), [ann]);
     const response =
       step.kind === 'refused' ? reply(zkErrorCodes.authFailed, null) : reply(zkErrorCodes.ok, step.token);
-    const next = client.receive(response);
-    if (next.kind !== 'send') return next.kind;
-    sent = next.packet;
+    next = client.receive(response);
   }
+  return next.kind;
 }
 
 it('authenticates with the correct password', () => {

@@ -8,23 +8,18 @@ import { zkErrorCodes } from '../engine/store/errors.ts';
 import { opcodes } from '../engine/store/wire/opcodes.ts';
 import { encodePacket } from '../engine/store/wire/packet.ts';
 import { readReplyHeader } from '../engine/store/wire/reply-client.ts';
-import type { DisplayText } from '../i18n/message.ts';
 import { clientMessages } from '../i18n/messages/client.en.ts';
+import type { SaslExchange, SaslStep } from './sasl-account.ts';
 
-export interface SaslCredential {
+interface SaslCredential {
   readonly user: string;
   readonly password: string;
 }
 
-export type SaslStep =
-  | { readonly kind: 'send'; readonly packet: Uint8Array }
-  | { readonly kind: 'done' }
-  | { readonly kind: 'refused'; readonly reason: DisplayText };
-
 /** ZooKeeper clients use this fixed service and host for every server. */
 const digestUri = 'zookeeper/zk-sasl-md5';
 
-export class SaslLogin {
+export class SaslLogin implements SaslExchange {
   readonly #credential: SaslCredential;
   /** The expected `rspauth` value; null until the challenge arrives. */
   #expected: string | null = null;
@@ -33,28 +28,22 @@ export class SaslLogin {
     this.#credential = credential;
   }
 
-  /** Whether the proof of the password has been sent. */
-  get hasResponded(): boolean {
-    return this.#expected !== null;
+  /** The empty token requests a challenge. */
+  start(): SaslStep {
+    return { kind: 'send', packet: saslPacket(new Uint8Array(0)) };
   }
 
-  /** Returns the empty token that requests a challenge. */
-  start(): Uint8Array {
-    return saslPacket(new Uint8Array(0));
+  rejectionByClosing(): SaslStep | null {
+    const hasSentProof = this.#expected !== null;
+    const { user } = this.#credential;
+    return hasSentProof ? { kind: 'refused', reason: clientMessages.loginRejected({ user }) } : null;
   }
 
-  /** Throws `MalformedInput`. */
   receive(frame: Uint8Array): SaslStep {
-    const reader = new ByteReader(frame);
-    const { errorCode } = readReplyHeader(reader);
-    if (errorCode !== zkErrorCodes.ok) {
-      const { user } = this.#credential;
-      const reason = this.hasResponded
-        ? clientMessages.loginRejected({ user })
-        : clientMessages.mechanismDisabled;
-      return { kind: 'refused', reason };
-    }
-    const directives = parseDirectives(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
+    const token = readSaslToken(frame);
+    if (token === null)
+      return this.rejectionByClosing() ?? { kind: 'refused', reason: clientMessages.mechanismDisabled };
+    const directives = parseDirectives(Buffer.from(token).toString('utf8'));
     if (this.#expected === null) return this.#respond(directives);
     const proof = Buffer.from(directives.get('rspauth') ?? '');
     const expected = Buffer.from(this.#expected);
@@ -94,7 +83,14 @@ export class SaslLogin {
   }
 }
 
-function saslPacket(token: Uint8Array): Uint8Array {
+/** Returns null if the server has rejected the login. Throws `MalformedInput`. */
+export function readSaslToken(frame: Uint8Array): Uint8Array | null {
+  const reader = new ByteReader(frame);
+  const { errorCode } = readReplyHeader(reader);
+  return errorCode === zkErrorCodes.ok ? (reader.readBuffer() ?? new Uint8Array(0)) : null;
+}
+
+export function saslPacket(token: Uint8Array): Uint8Array {
   return encodePacket((writer) => {
     // The xid is arbitrary because no other request is in flight.
     writer.writeInt32(0);

@@ -2,6 +2,7 @@
 
 import type { Socket } from 'node:net';
 import type { SessionProblem } from '../api/session-problem.ts';
+import { assert } from '../base/assert.ts';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';
 import { clientFrameBytesMax, zkClientReplyBytesMax } from '../base/limits.ts';
@@ -19,8 +20,7 @@ import {
   detectOtherProtocol,
   notServing,
 } from './connection-failure.ts';
-import type { SaslAccount } from './sasl-account.ts';
-import { SaslLogin } from './sasl-login.ts';
+import type { SaslAccount, SaslExchange, SaslStep } from './sasl-account.ts';
 import { openSocket, type Transport } from './socket.ts';
 
 /** The xid, the zxid and the error code. */
@@ -78,6 +78,7 @@ class SocketConnection implements ServerConnection {
   receivedAtMs: number | null = null;
   largePacketAtMs: number | null = null;
   #bytesSinceFrame = 0;
+  #awaitsCredential = false;
   readonly #options: ConnectionOptions;
   readonly #name: string;
   readonly #socket: Socket;
@@ -87,27 +88,28 @@ class SocketConnection implements ServerConnection {
   });
   readonly #handshakeTimer: NodeJS.Timeout;
   #phase: 'opening' | 'open' | 'diagnosing' | 'closed' = 'opening';
-  /** The SASL exchange, and the handshake that is held until it completes. */
+  /** The SASL exchange and its first packet. The server's handshake is held until the exchange completes. */
   #login: {
-    readonly exchange: SaslLogin;
-    readonly account: SaslAccount;
-    readonly hello: ServerHello;
+    readonly exchange: SaslExchange;
+    readonly firstPacket: Uint8Array;
+    hello?: ServerHello;
   } | null = null;
 
   constructor(options: ConnectionOptions) {
-    const { server, security, hello, connectTimeoutMs, events } = options;
+    const { server, security, connectTimeoutMs, events } = options;
     this.server = server;
     this.#options = options;
     this.#name = formatServer(server);
     const timeoutMs = Math.round(connectTimeoutMs);
-    this.#handshakeTimer = setTimeout(
-      () => this.#fail('silent', clientMessages.handshakeTimeout({ server: this.#name, timeoutMs })),
-      connectTimeoutMs,
-    );
+    this.#handshakeTimer = setTimeout(() => {
+      // An exchange limits the time that it takes to obtain its credential itself.
+      if (!this.#awaitsCredential)
+        this.#fail('silent', clientMessages.handshakeTimeout({ server: this.#name, timeoutMs }));
+    }, connectTimeoutMs);
     const onClosed = (): void =>
       this.#onSocketEnd({ problem: 'closed', message: clientMessages.closedByServer });
     const hasCertificate = Boolean(security.tls?.own);
-    this.#socket = openSocket(server, { ...security, onOpen: () => this.send(hello) })
+    this.#socket = openSocket(server, { ...security, onOpen: () => void this.#sendHello() })
       .on('drain', () => events.drained())
       .on('error', (error) => this.#onSocketEnd(describeSocketError(error, { hasCertificate })))
       // Also handle `end`, because `close` is delayed while there is unsent data.
@@ -128,6 +130,21 @@ class SocketConnection implements ServerConnection {
     this.#phase = 'closed';
     clearTimeout(this.#handshakeTimer);
     this.#socket.destroy();
+  }
+
+  async #sendHello(): Promise<void> {
+    const { security, hello } = this.#options;
+    if (security.login !== null) {
+      const exchange = security.login.beginExchange(this.server);
+      this.#awaitsCredential = true;
+      const step = await exchange.start();
+      this.#awaitsCredential = false;
+      if (this.#phase === 'closed') return;
+      if (step.kind !== 'send') return this.#onLoginStep(step);
+      this.#login = { exchange, firstPacket: step.packet };
+      this.#handshakeTimer.refresh();
+    }
+    this.send(hello);
   }
 
   #onData(bytes: Uint8Array): void {
@@ -152,27 +169,36 @@ class SocketConnection implements ServerConnection {
   }
 
   #onOpeningFrame(frame: Uint8Array): void {
-    if (this.#login === null) {
+    if (this.#login?.hello === undefined) {
       this.#onHandshake(frame);
       return;
     }
-    const { exchange, account, hello } = this.#login;
+    const { exchange } = this.#login;
     const step = decodeFrame(frame, () => exchange.receive(frame));
     if (!step.ok)
       this.#fail(
         'notZooKeeper',
         clientMessages.invalidSaslResponse({ server: this.#name, error: step.error }),
       );
-    else if (step.value.kind === 'send') this.send(step.value.packet);
-    else if (step.value.kind === 'refused') this.#rejectLogin(account, step.value.reason);
+    else if (step.value instanceof Promise) void step.value.then((later) => this.#onLoginStep(later));
+    else this.#onLoginStep(step.value);
+  }
+
+  #onLoginStep(step: SaslStep): void {
+    const account = this.#options.security.login;
+    const hello = this.#login?.hello;
+    if (this.#phase === 'closed' || account === null) return;
+    if (step.kind === 'send') this.send(step.packet);
+    else if (step.kind === 'failed') this.#failWith(step.failure);
+    else if (step.kind === 'refused') this.#rejectLogin(account, step.reason);
     else {
+      assert(hello !== undefined, 'a login ended before the handshake');
       account.isVerified = true;
       this.#open(hello);
     }
   }
 
   #onHandshake(frame: Uint8Array): void {
-    const account = this.#options.security.login;
     const decoded = decodeConnectResponse(frame);
     this.isGranted = decoded.ok && decoded.value.timeoutMs > 0;
     if (isKeeperRejection(frame)) this.#failWith(notServing);
@@ -181,20 +207,20 @@ class SocketConnection implements ServerConnection {
         'notZooKeeper',
         clientMessages.invalidHandshake({ server: this.#name, error: decoded.error }),
       );
-    else if (account === null || !this.isGranted) this.#open(decoded.value);
+    else if (this.#login === null || !this.isGranted) this.#open(decoded.value);
     else {
-      this.#login = { exchange: new SaslLogin(account.credential), account, hello: decoded.value };
-      this.send(this.#login.exchange.start());
+      this.#login.hello = decoded.value;
+      this.send(this.#login.firstPacket);
     }
   }
 
   #onSocketEnd(failure: ConnectionFailure): void {
     if (this.#phase === 'diagnosing' || this.#phase === 'closed') return;
-    const login = this.#phase === 'opening' ? this.#login : null;
-    // Before 3.6, a server rejects a password by closing the connection. After a successful login with the
-    // same password, a server failure is the more likely cause.
-    if (login?.exchange.hasResponded && !login.account.isVerified)
-      this.#rejectLogin(login.account, clientMessages.loginRejected({ user: login.account.credential.user }));
+    // After a successful login with the same credential, a server failure is a more likely cause than a rejection.
+    const mayBeRejection =
+      this.#phase === 'opening' && this.isGranted && !this.#options.security.login?.isVerified;
+    const rejection = mayBeRejection ? this.#login?.exchange.rejectionByClosing() : null;
+    if (rejection) this.#onLoginStep(rejection);
     else if (this.isGranted) this.#failWith({ ...failure, problem: 'dropped' });
     else {
       this.#phase = 'diagnosing';

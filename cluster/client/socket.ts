@@ -2,10 +2,11 @@
 
 import { randomInt } from 'node:crypto';
 import { createConnection, isIP, Socket } from 'node:net';
-import { checkServerIdentity, connect as connectTls } from 'node:tls';
+import { checkServerIdentity, connect as connectTls, type PeerCertificate } from 'node:tls';
 import type { ServerAddress } from '../base/connect-string.ts';
 import { LocalizedError } from '../i18n/error.ts';
 import { accessMessages } from '../i18n/messages/access.en.ts';
+import { clientMessages } from '../i18n/messages/client.en.ts';
 import type { ConnectionFailure } from './connection-failure.ts';
 import type { Tunnel } from './tunnel.ts';
 
@@ -61,12 +62,20 @@ export function openSocket(
       // The certificate must name the server, not the local end of a tunnel.
       checkServerIdentity: (_, certificate) => {
         const errors = (tls.hostNames ?? [host]).map((name) => checkServerIdentity(name, certificate));
-        return tls.verifiesHost && !errors.includes(undefined) ? errors[0] : undefined;
+        const isRejected = tls.verifiesHost && !errors.includes(undefined);
+        return isRejected ? otherHostError(tls.hostNames?.[0] ?? host, certificate) : undefined;
       },
     },
     onOpen,
   );
   return socket.setNoDelay(true);
+}
+
+/** For an IP address, Node's own error lists only the certificate's IP addresses. */
+function otherHostError(host: string, { subjectaltname, subject }: PeerCertificate): Error {
+  const names = subjectaltname?.replace(/(?<=^|, )(?:DNS|IP Address):/g, '') ?? `CN=${subject?.CN ?? ''}`;
+  const error = new LocalizedError(clientMessages.otherHost({ names, host }));
+  return Object.assign(error, { code: 'ERR_TLS_CERT_ALTNAME_INVALID' });
 }
 
 /** Random order spreads clients across the members. */

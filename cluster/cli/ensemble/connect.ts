@@ -1,5 +1,6 @@
 /** `connect`: serves a local console for a remote ZooKeeper cluster. */
 
+import { existsSync, statSync } from 'node:fs';
 import { resolve as resolvePath } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Command, Option } from 'commander';
@@ -18,8 +19,10 @@ import {
   connectionTarget,
   defaultSettings,
 } from '../../features/remote/connection-target.ts';
+import { pastedPasswordError } from '../../features/remote/pasted-passwords.ts';
 import { readSecrets } from '../shared/connection-secrets.ts';
 import { instanceContext } from '../shared/instance-context.ts';
+import { type OnOff, parseOnOff, withoutUndefined } from '../shared/option-values.ts';
 import {
   type CliFailure,
   type FormatOptions,
@@ -42,6 +45,10 @@ interface ConnectOptions extends FormatOptions, TerminalOption {
   readonly environment?: Environment;
   readonly digest?: string;
   readonly sasl?: string;
+  readonly kerberos?: string | true;
+  readonly keytab?: string;
+  readonly kerberosService?: string;
+  readonly verifyHost?: OnOff;
   readonly tls?: boolean;
   readonly ca?: string;
   readonly certificate?: string;
@@ -52,6 +59,8 @@ interface ConnectOptions extends FormatOptions, TerminalOption {
   readonly saveOnly?: true;
   readonly open: boolean;
 }
+
+type Login = ConnectionSettings['login'];
 
 const defaultProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
 
@@ -67,7 +76,20 @@ export function addConnectCommand(program: Command): void {
     )
     .option('--digest <user>', 'authenticate with the digest scheme')
     .addOption(new Option('--sasl <user>', 'authenticate with SASL DIGEST-MD5').conflicts('digest'))
+    .addOption(
+      new Option(
+        '--kerberos [principal]',
+        'authenticate with Kerberos, by default with your ticket',
+      ).conflicts(['digest', 'sasl']),
+    )
+    .option('--keytab <file>', "with Kerberos: use the principal's key in this file instead of a ticket")
+    .option('--kerberos-service <name>', "the servers' service name or whole principal (default: zookeeper)")
     .option('--tls', 'connect with TLS')
+    .option(
+      '--verify-host <on|off>',
+      "with TLS: require the server's name in its certificate (default: on)",
+      parseOnOff,
+    )
     .option('--ca <file>', 'CA certificates or trust store for verifying the servers (PEM, PKCS12 or JKS)')
     .option('--certificate <file>', 'client certificate or key store (PEM, PKCS12 or JKS)')
     .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
@@ -88,8 +110,9 @@ export function addConnectCommand(program: Command): void {
         'a saved connection. Passwords and passphrases are never saved. They are prompted for, or read from',
         'MUSTER_PASSWORD, MUSTER_KEY_PASSPHRASE and MUSTER_TRUSTSTORE_PASSPHRASE.',
         '',
-        'Example:',
+        'Examples:',
         '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
+        '  $ muster connect zk1.example.com:2181 --name hbase --kerberos',
       ].join('\n'),
     )
     .action(connect);
@@ -127,7 +150,19 @@ async function saveConnection(
 > {
   const findByName = (name: string) => stored.find((connection) => connection.name === name);
   const existing = findByName(target);
-  const parsed = connectionSettings.safeParse(applyOptions(existing ?? defaultSettings(target), options));
+  if (existing === undefined && !target.includes(':') && existsSync(target) && statSync(target).isFile())
+    return fail(
+      usageFailure(
+        `${target} is a file, not a connection string.`,
+        'Name the servers as HOST:PORT,HOST:PORT.',
+      ),
+    );
+  const requested = applyOptions(existing ?? defaultSettings(target), options);
+  const pasted = pastedPasswordError(requested);
+  if (pasted !== null) return fail(toCliFailure(pasted));
+  if ((options.keytab ?? options.kerberosService) !== undefined && requested.login?.scheme !== 'kerberos')
+    return fail(usageFailure('--keytab and --kerberos-service require a Kerberos login.', 'Add --kerberos.'));
+  const parsed = connectionSettings.safeParse(requested);
   if (!parsed.success)
     return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
   const settings = parsed.data;
@@ -141,7 +176,7 @@ async function saveConnection(
   if (previous !== undefined && isDeepStrictEqual(previous, { ...settings, id: previous.id }))
     return ok({ connection: previous, secrets: secrets.value, isChanged: false });
   // Validate the servers and TLS files first, so that a typo cannot overwrite working settings.
-  const validated = connectionTarget({ ...settings, login: null }, null, secrets.value.passphrases);
+  const validated = connectionTarget(settings, '', secrets.value.passphrases);
   const saved = validated.ok ? connectionStore().save(previous?.id ?? null, settings) : validated;
   return saved.ok
     ? ok({ connection: saved.value, secrets: secrets.value, isChanged: true })
@@ -157,8 +192,10 @@ function applyOptions(base: ConnectionSettings, options: ConnectOptions): Connec
   if (options.hosts !== undefined) settings.hosts = options.hosts.filter((source) => source !== '');
   if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };
   if (sasl !== undefined) settings.login = { scheme: 'sasl', user: sasl };
-  if ((options.tls ?? ca ?? certificate ?? key) !== undefined) {
+  settings.login = withKerberosOptions(settings.login, options);
+  if ((options.tls ?? ca ?? certificate ?? key ?? options.verifyHost) !== undefined) {
     settings.tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true, ...base.tls };
+    if (options.verifyHost !== undefined) settings.tls.verifiesHost = options.verifyHost === 'on';
     // Absolute paths keep the saved connection usable from any working directory.
     if (ca !== undefined) settings.tls.caFile = resolvePath(ca);
     if (certificate !== undefined)
@@ -166,6 +203,19 @@ function applyOptions(base: ConnectionSettings, options: ConnectOptions): Connec
     if (key !== undefined) settings.tls.keyFile = resolvePath(key);
   }
   return settings;
+}
+
+/** `--kerberos` starts again with the ticket, and keeps only the service. */
+function withKerberosOptions(login: Login, { kerberos, keytab, kerberosService }: ConnectOptions): Login {
+  const saved = login?.scheme === 'kerberos' ? login : null;
+  if (kerberos === undefined && saved === null) return login;
+  const kept =
+    kerberos === undefined ? saved : { user: kerberos === true ? '' : kerberos, keytab: undefined };
+  const optional = {
+    keytab: keytab ? resolvePath(keytab) : (keytab ?? kept?.keytab),
+    service: kerberosService ?? saved?.service,
+  };
+  return { scheme: 'kerberos', user: kept?.user ?? '', ...withoutUndefined(optional) };
 }
 
 function list(saved: readonly ConnectionView[], options: ConnectOptions): void {

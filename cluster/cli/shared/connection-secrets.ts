@@ -2,7 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import { secretVariables as variables } from '../../api/connection-rules.ts';
+import { needsPassword, secretVariables as variables } from '../../api/connection-rules.ts';
 import type { ConnectionSettings } from '../../api/connections.ts';
 import { escapeControls } from '../../base/command-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -20,7 +20,7 @@ export async function readSecrets(
   prefix = 'MUSTER_',
 ): Promise<Result<ConnectionSecrets, CliFailure>> {
   const kinds: SecretKind[] = tls === null ? [] : requiredPassphrases(tls);
-  if (login !== null) kinds.unshift('password');
+  if (needsPassword(login)) kinds.unshift('password');
   const owners = {
     password: login?.user,
     key: tls?.keyFile ?? tls?.certificateFile,

@@ -5,6 +5,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { connectionsFile, hostContext } from '../../control/console-server/state-folder.ts';
 import { ConnectionStore } from '../../features/remote/connection-store.ts';
 import { defaultSettings } from '../../features/remote/connection-target.ts';
+import { pastedPasswordError } from '../../features/remote/pasted-passwords.ts';
 import { type CliFailure, exitCodes, printError, toCliFailure, usageFailure } from './outcome.ts';
 
 export interface ConnectionOptions {
@@ -19,6 +20,8 @@ export function selectConnection(
 ): Result<ConnectionView, CliFailure> {
   if (name === undefined)
     return fail(usageFailure('--allow-writes requires --connection.', 'Add --connection NAME.'));
+  const pasted = pastedPasswordError({ ...defaultSettings(name), name: allowWrites ?? '' });
+  if (pasted !== null) return fail(toCliFailure(pasted));
   const found = connectionStore().find((connection) => connection.name === name);
   // A mistyped name must not be contacted as a host.
   const isConnectString = name.includes(':');

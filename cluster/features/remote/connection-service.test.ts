@@ -69,3 +69,14 @@ it('needs the key of the terminal only for an SSH destination that is not saved'
     refused,
   );
 });
+
+it('needs the key of the terminal for a Kerberos ticket that is not for the named server', async () => {
+  const { save } = openService();
+  const withService = (service: string) =>
+    ({ ...defaultSettings('127.0.0.1:1'), login: { scheme: 'kerberos', user: '', service } }) as const;
+  expect(await save({ id: 'a', connection: withService('zk') })).toMatchObject({ ok: true });
+  expect(await save({ id: 'a', connection: withService('HTTP/web') })).toMatchObject({ ok: false });
+  expect(await save({ id: 'a', connection: withService('HTTP/web'), key: 'right' })).toMatchObject({
+    ok: true,
+  });
+});

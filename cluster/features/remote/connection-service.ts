@@ -1,7 +1,9 @@
 /** Manages the saved and open remote connections for all consoles of a process. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { isOutage } from '../../api/connection-rules.ts';
+import type { ConnectionSettings } from '../../api/connections.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { fail, ok } from '../../base/result.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
@@ -67,11 +69,11 @@ export class ConnectionService implements ConnectionSource {
         return access.ok ? tryHosts(request, this.#closing.signal) : access;
       },
       save: async ({ id, connection, key }) => {
-        const access = this.#authorizeTunnel(connection.ssh, key);
+        const access = this.#authorize(connection, key);
         if (!access.ok) return access;
         const sources = checkSources(connection.hosts);
         if (!sources.ok) return sources;
-        const target = connectionTarget({ ...connection, tls: null, login: null }, null);
+        const target = connectionTarget({ ...connection, tls: null }, '');
         return target.ok ? store.save(id, connection) : target;
       },
       remove: async ({ id }) => {
@@ -80,7 +82,7 @@ export class ConnectionService implements ConnectionSource {
       },
       passphrases: async ({ tls }) => ok(requiredPassphrases(tls)),
       test: async ({ key, ...input }) => {
-        const access = this.#authorizeTunnel(input.connection.ssh, key);
+        const access = this.#authorize(input.connection, key);
         return access.ok ? testConnection(input) : access;
       },
       open: (input) => this.open(input),
@@ -88,11 +90,28 @@ export class ConnectionService implements ConnectionSource {
     };
   }
 
+  #authorize(connection: ConnectionSettings, key = '') {
+    const tunnel = this.#authorizeTunnel(connection.ssh, key);
+    return tunnel.ok ? this.#authorizeTicket(connection, key) : tunnel;
+  }
+
+  /** With a whole principal, the user's ticket for any service would go to any server, so the token alone cannot name one. */
+  #authorizeTicket({ login, servers }: ConnectionSettings, key: string) {
+    if (login?.scheme !== 'kerberos' || !/[/@]/.test(login.service ?? '')) return ok(null);
+    return this.#requireKeyUnlessSaved(
+      (other) => other.servers === servers && isDeepStrictEqual(other.login, login),
+      key,
+    );
+  }
+
   /** `ssh` logs in with the user's own credentials, so the token alone reaches only the saved destinations. */
-  #authorizeTunnel(destination: string | undefined, key = '') {
+  #authorizeTunnel(destination: string | undefined, key: string) {
+    return destination ? this.#requireKeyUnlessSaved(({ ssh }) => ssh === destination, key) : ok(null);
+  }
+
+  #requireKeyUnlessSaved(matches: (saved: ConnectionSettings) => boolean, key: string) {
     const { store, terminal } = this.#options;
-    if (!destination) return ok(null);
-    const saved = store.find(({ ssh }) => ssh === destination);
+    const saved = store.find(matches);
     return !saved.ok || saved.value !== undefined ? saved : authorizeHosts(terminal, key);
   }
 

@@ -14,6 +14,7 @@ import { readTextFile, regularFile } from '../../engine/runtime/text-file.ts';
 import { errorText } from '../../i18n/error.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';
 import { invalidConnection } from './failures.ts';
+import { pastedPasswordError, withoutSavedPassword } from './pasted-passwords.ts';
 
 const connectionsMax = 200;
 /** Enough for the maximum number of connections with the longest settings. */
@@ -40,6 +41,8 @@ export class ConnectionStore {
 
   /** A null `id` creates a connection. */
   save(id: string | null, settings: ConnectionSettings): Result<ConnectionView, ApiError> {
+    const pasted = pastedPasswordError(settings);
+    if (pasted !== null) return fail(pasted);
     const stored = this.#read();
     if (!stored.ok) return stored;
     const others = stored.value.filter((connection) => connection.id !== id);
@@ -63,7 +66,7 @@ export class ConnectionStore {
 
   #read(): Result<readonly ConnectionView[], ApiError> {
     const read = readJson(this.#file, fileSchema, () => readTextFile(regularFile(this.#file), fileBytesMax));
-    if (read.ok) return ok(read.value?.connections ?? []);
+    if (read.ok) return ok(read.value?.connections.map(withoutSavedPassword) ?? []);
     // Failing prevents the next save from overwriting the file.
     const { kind, what } = read.error;
     const error = kind === 'io' ? apiFailure('operationFailed', what) : invalidConnection(what);

@@ -23,7 +23,7 @@ it.each([
   expect(target.ok && target.value.tunnel).toBeTruthy();
 });
 
-it.each(['-v', 'ann@-v', 'ssh://-v', 'bastion -p 22', 'a;b', '$a@b', 'a\nb'])(
+it.each(['-v', 'ann@-v', 'ssh://-v', 'bastion -p 22', 'a;b', '$a@b', 'a\nb', 'ann@bastion:2222', '[::1]:22'])(
   'rejects the SSH destination %j',
   (ssh) => {
     expect(inEnglish(connectionTarget({ ...direct, ssh }, null))).toMatchObject({

@@ -1,21 +1,24 @@
 /** Converts saved connection settings to client options. */
 
+import { needsPassword } from '../../api/connection-rules.ts';
 import type { ConnectionSettings, Passphrases } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { parseConnectString, type ServerAddress } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createPortProbe } from '../../client/port-probe.ts';
-import { SaslAccount } from '../../client/sasl-account.ts';
 import type { ClientTls, PortProbe } from '../../client/socket.ts';
 import { concatText } from '../../i18n/message.ts';
 import { accessMessages } from '../../i18n/messages/access.en.ts';
+import { kerberosMessages } from '../../i18n/messages/kerberos.en.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';
+import { createSaslAccount, type SaslSettings } from '../sasl/sasl-settings.ts';
 import type { ZnodeClientOptions } from '../znodes/client/znodes.ts';
 import { isSshDestination } from './access/ssh-process.ts';
 import { SshTunnel } from './access/ssh-tunnel.ts';
-import { readTls } from './access/tls-files.ts';
+import { expandHome, readTls } from './access/tls-files.ts';
 import { invalidConnection } from './failures.ts';
 import { parseAdminServers } from './monitoring/admin-ports.ts';
+import { pastedPasswordError } from './pasted-passwords.ts';
 
 export interface ConnectionTarget {
   /** In the order of the connection string. */
@@ -31,6 +34,7 @@ export interface ConnectionTarget {
   readonly clientOptions: ZnodeClientOptions;
   /** `user:password` for `digest` authentication. */
   readonly credential: string | null;
+  readonly sasl: SaslSettings | null;
 }
 
 export interface ConnectionSecrets {
@@ -65,7 +69,24 @@ export async function openTarget(
 ): Promise<Result<ConnectionTarget, ApiError>> {
   const target = connectionTarget(connection, password, passphrases);
   const opened = target.ok ? await target.value.tunnel?.open() : undefined;
-  return opened?.ok === false ? opened : target;
+  if (opened?.ok === false) return opened;
+  if (target.ok) await prepareLogin(target.value);
+  return target;
+}
+
+/** The first Kerberos ticket can take longer than a request may, because Java must start. A session reports any failure. */
+export async function prepareLogin({ clientOptions, servers: [server] }: ConnectionTarget): Promise<void> {
+  if (server !== undefined) await clientOptions.login?.beginExchange(server).start();
+}
+
+function saslSettingsOf(
+  { login, hostNames = [] }: ConnectionSettings & Pick<ClientTls, 'hostNames'>,
+  password: string | null,
+): SaslSettings | null {
+  if (login?.scheme !== 'kerberos')
+    return login?.scheme === 'sasl' && password !== null ? { user: login.user, password } : null;
+  const keytab = expandHome(login.keytab ?? '');
+  return { principal: login.user, keytab, service: login.service || 'zookeeper', hostNames };
 }
 
 /** Validates the settings and reads the TLS files. Contacts no host. */
@@ -74,6 +95,8 @@ export function connectionTarget(
   password: string | null,
   passphrases: Passphrases = {},
 ): Result<ConnectionTarget, ApiError> {
+  const pasted = pastedPasswordError(connection);
+  if (pasted !== null) return fail(pasted);
   const target = parseConnectString(connection.servers);
   if (!target.ok) return fail(invalidConnection(concatText`${target.error}.`));
   const adminServers = parseAdminServers(connection.adminPorts ?? '', target.value.servers);
@@ -87,14 +110,16 @@ export function connectionTarget(
   if (!files.ok) return files;
   const { login, hostNames } = connection;
   const tls = files.value && { ...files.value, ...(hostNames && { hostNames }) };
-  if (login !== null && password === null)
+  if (login?.scheme === 'kerberos' && login.keytab && login.user === '')
+    return fail(invalidConnection(kerberosMessages.principalRequired));
+  if (login !== null && needsPassword(login) && password === null)
     return fail(invalidConnection(remoteMessages.passwordRequired({ user: login.user })));
   const { min, max } = sessionTimeoutSeconds;
   const seconds = Number(process.env['MUSTER_SESSION_TIMEOUT'] || min);
   if (!Number.isInteger(seconds) || seconds < min || seconds > max)
     return fail(invalidConnection(remoteMessages.invalidSessionTimeout({ min, max })));
   const sessionTimeoutMs = seconds * 1_000;
-  const credentials = login === null || password === null ? null : { ...login, password };
+  const sasl = saslSettingsOf(connection, password);
   const probe = createPortProbe({ tls, tunnel });
   return ok({
     ...target.value,
@@ -111,8 +136,9 @@ export function connectionTarget(
       requestTimeoutMs: sessionTimeoutMs / 2,
       // Short enough to reach a third server within one operation after two have timed out.
       connectTimeoutMs: sessionTimeoutMs / 5,
-      login: credentials?.scheme === 'sasl' ? new SaslAccount(credentials) : null,
+      login: sasl && createSaslAccount(sasl),
     },
-    credential: credentials?.scheme === 'digest' ? `${credentials.user}:${credentials.password}` : null,
+    credential: login?.scheme === 'digest' ? `${login.user}:${password}` : null,
+    sasl,
   });
 }

@@ -15,6 +15,7 @@ import {
   workloadView,
 } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { saslSettings } from '../sasl/sasl-settings.ts';
 
 /** `host:port,host:port` */
 const servers = z.string().min(1);
@@ -33,7 +34,7 @@ const remoteAccess = z.object({
     .nullable(),
   /** The local ports of the SSH tunnel, by `host:port`. */
   ports: z.record(z.string(), z.number()).nullable(),
-  sasl: z.object({ user: z.string(), password: z.string() }).nullable(),
+  sasl: saslSettings.nullable(),
   /** `user:password` */
   digest: z.string().nullable(),
 });

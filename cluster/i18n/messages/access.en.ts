@@ -20,6 +20,15 @@ export const accessMessages = defineMessages('access', {
   loginRejectedDetail: 'A rejected login is not retried.',
   loginRejectedAdvice:
     "Check the user, the password and the server's SASL configuration, then connect again.",
+  pastedPassword: '{field} appears to contain a password, which a connection never stores.',
+  pastedPasswordAdvice:
+    'Remove the password, and give the user without a colon. Muster asks for the password, or reads MUSTER_PASSWORD.',
+  fieldServers: 'The connection string',
+  fieldName: 'The name',
+  fieldSsh: 'The SSH destination',
+  fieldAdminPorts: 'The AdminServer port',
+  fieldUser: 'The login',
+  fieldFile: 'The path of a file',
   invalidDestination:
     '"{destination}" is not an SSH destination. Use host, user@host or ssh://user@host:port.',
   tunnelFailed: 'Cannot open the SSH tunnel to {destination}: {problem}',

@@ -21,7 +21,7 @@ export const clientMessages = defineMessages('client', {
   invalidPacket: 'invalid ZooKeeper packet from {server}: {error}',
   loginRejected: 'SASL authentication failed for {user}',
   mechanismDisabled:
-    'the server rejected SASL DIGEST-MD5 before the password was sent; it may require Kerberos, which Muster does not support, and recent ZooKeeper 3.9 releases allow it only with -Dzookeeper.fips-mode=false',
+    'the server rejected SASL DIGEST-MD5 before the password was sent; it may require Kerberos (--kerberos), and recent ZooKeeper 3.9 releases allow it only with -Dzookeeper.fips-mode=false',
   invalidServerProof: 'the server failed SASL mutual authentication',
   unsupportedMechanism: 'the server requires a SASL mechanism other than DIGEST-MD5',
   leavingReadOnly: 'leaving a read-only server for one that has quorum',
@@ -39,6 +39,7 @@ export const clientMessages = defineMessages('client', {
   untrusted: "the server's TLS certificate is not signed by a trusted CA",
   certificateOutOfDate:
     "the server's TLS certificate, or one of its CA certificates, has expired or is not yet valid",
+  otherHost: "the server's TLS certificate is for {names}, not for {host}",
   noCommonTlsVersion: 'the server supports neither TLS 1.2 nor TLS 1.3',
   tlsHandshakeRejected:
     'the server rejected the TLS handshake; it requires a trusted client certificate or another cipher suite',
@@ -52,7 +53,7 @@ export const clientMessages = defineMessages('client', {
   parentDenies: 'The ACL of the parent znode does not permit {request}.',
   childCount: '{path} has {children} children.',
   authenticationRequiredAdvice:
-    'Give the connection a SASL login, for example with `muster connect HOSTS --sasl USER`. Muster supports DIGEST-MD5, but not Kerberos.',
+    'Give the connection a SASL login, for example with `muster connect HOSTS --sasl USER` for DIGEST-MD5, or `--kerberos`.',
   tlsRequiredAdvice:
     "Enable TLS for the connection (`muster connect HOSTS --tls --ca FILE`), or use the server's `clientPort`.",
   noTlsAdvice: "Use the server's `secureClientPort`, or turn off TLS for the connection.",
@@ -60,7 +61,8 @@ export const clientMessages = defineMessages('client', {
     "Give the connection a client certificate that the server's trust store accepts (`--certificate FILE`).",
   untrustedAdvice:
     "Give the connection the trust store that your applications use (`--ca FILE`), and check the certificates' validity dates.",
-  otherHostAdvice: "Connect with a host name that the server's certificate lists.",
+  otherHostAdvice:
+    "Connect with a host name that the server's certificate lists, or turn the check of the name off (`--verify-host off`).",
   notServingAdvice:
     'Run `muster doctor` with this connection to find the missing voters. Retry when a majority is running.',
   notZooKeeperAdvice:

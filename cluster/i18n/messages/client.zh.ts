@@ -18,7 +18,7 @@ export const client: Translation<typeof clientMessages> & ErrorTranslation<typeo
   invalidPacket: '{server} 发送的不是 ZooKeeper 数据包：{error}',
   loginRejected: '{user} 的 SASL 认证失败',
   mechanismDisabled:
-    '服务器在密码发送之前就拒绝了 SASL DIGEST-MD5；它可能要求使用 Muster 不支持的 Kerberos，而且较新的 ZooKeeper 3.9 版本仅在设置 -Dzookeeper.fips-mode=false 时才允许该机制',
+    '服务器在密码发送之前就拒绝了 SASL DIGEST-MD5；它可能要求使用 Kerberos（--kerberos），而且较新的 ZooKeeper 3.9 版本仅在设置 -Dzookeeper.fips-mode=false 时才允许该机制',
   invalidServerProof: '服务器未通过 SASL 双向认证',
   unsupportedMechanism: '服务器要求使用 DIGEST-MD5 以外的登录方式',
   leavingReadOnly: '正在从只读服务器切换到具有法定人数的服务器',
@@ -35,6 +35,7 @@ export const client: Translation<typeof clientMessages> & ErrorTranslation<typeo
   noTls: '该端口未使用 TLS',
   untrusted: '服务器的 TLS 证书不是由受信任的 CA 签发的',
   certificateOutOfDate: '服务器的 TLS 证书或其 CA 证书已过期或尚未生效',
+  otherHost: '服务器的 TLS 证书属于 {names}，而不是 {host}',
   noCommonTlsVersion: '服务器既不支持 TLS 1.2，也不支持 TLS 1.3',
   tlsHandshakeRejected: '服务器拒绝了 TLS 握手；它要求受信任的客户端证书或其他加密套件',
   certificateRequired: '服务器要求提供 TLS 客户端证书',
@@ -46,13 +47,13 @@ export const client: Translation<typeof clientMessages> & ErrorTranslation<typeo
   parentDenies: '父节点的 ACL 不允许 {request}。',
   childCount: '{path} 有 {children} 个子节点。',
   authenticationRequiredAdvice:
-    '请为连接设置 SASL 登录，例如使用 `muster connect HOSTS --sasl USER`。Muster 支持 DIGEST-MD5，但不支持 Kerberos。',
+    '请为连接设置 SASL 登录，例如使用 `muster connect HOSTS --sasl USER`（DIGEST-MD5）或 `--kerberos`。',
   tlsRequiredAdvice:
     '请为连接启用 TLS（`muster connect HOSTS --tls --ca FILE`），或改用服务器的 `clientPort`。',
   noTlsAdvice: '请改用服务器的 `secureClientPort`，或关闭连接的 TLS。',
   noCertificateAdvice: '请为连接指定服务器信任库所接受的客户端证书（`--certificate FILE`）。',
   untrustedAdvice: '请为连接指定应用程序所用的信任库（`--ca FILE`），并检查证书的有效期。',
-  otherHostAdvice: '请使用服务器证书中列出的主机名进行连接。',
+  otherHostAdvice: '请使用服务器证书中列出的主机名进行连接，或关闭主机名检查（`--verify-host off`）。',
   notServingAdvice: '请对此连接运行 `muster doctor`，找出缺失的投票成员。多数成员运行后再重试。',
   notZooKeeperAdvice: '请使用服务器 `zoo.cfg` 中的 `clientPort`，而不是 AdminServer、仲裁或选举端口。',
   droppedAdvice: '请在服务器日志中查看它关闭会话连接的原因，然后重试。',

@@ -15,6 +15,7 @@ import {
   type ConnectionTarget,
   connectionTarget,
   defaultSettings,
+  prepareLogin,
   throughRelay,
 } from '../../remote/connection-target.ts';
 import type { Host } from '../hosts/host.ts';
@@ -78,7 +79,9 @@ export async function withMemberClient<Value>(
   const relay = `${address} ${site.host ?? site.name}`;
   try {
     const target = withSecrets(throughRelay(saved.value, relay), variables);
-    return target.ok ? await use({ ...target.value, address, relay }) : target;
+    if (!target.ok) return target;
+    await prepareLogin(target.value);
+    return await use({ ...target.value, address, relay });
   } finally {
     close();
   }

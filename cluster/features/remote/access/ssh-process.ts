@@ -55,6 +55,8 @@ const fixedOptions = [
 
 /** Excludes options, and characters that a `ProxyCommand` would pass to a shell in `%h` or `%r`. */
 export function isSshDestination(text: string): boolean {
+  // Without the scheme, ssh would take the port for a part of the host name.
+  if (/^[^:]*:[^:/]*$|^[^/]*\]:/.test(text)) return false;
   return /^(ssh:\/\/)?(\w[\w.+@-]*@)?(\w[\w.:-]*|::[\da-f:.]+|\[[\da-f:.]+\](:\d+)?)$/i.test(text);
 }
 

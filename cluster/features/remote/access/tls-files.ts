@@ -135,6 +135,6 @@ function refuse(what: DisplayText, todo: DisplayText = accessMessages.fileAdvice
   return fail({ ...invalidConnection(what), todo });
 }
 
-function expandHome(file: string): string {
+export function expandHome(file: string): string {
   return file.startsWith('~/') ? join(homedir(), file.slice(2)) : file;
 }

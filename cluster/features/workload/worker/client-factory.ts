@@ -1,8 +1,8 @@
 /** Creates the workload's ZooKeeper clients, with the chroot, credentials and tunnel of a remote cluster. */
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { ZkClientOptions } from '../../../client/client-options.ts';
-import { SaslAccount } from '../../../client/sasl-account.ts';
 import { forwardedTunnel } from '../../../client/tunnel.ts';
+import { createSaslAccount } from '../../sasl/sasl-settings.ts';
 import { ConsoleIdentities } from '../../znodes/client/identities.ts';
 import type { RemoteAccess } from '../messages.ts';
 
@@ -12,8 +12,8 @@ export type ClientFactory = (options: ZkClientOptions) => ZkClient;
 const connectTimeoutMs = 2_000;
 
 export function remoteClientFactory({ chroot, tls, ports, sasl, digest }: RemoteAccess): ClientFactory {
-  const login = sasl && new SaslAccount(sasl);
-  // The connection's own session has already logged in with this password.
+  const login = sasl && createSaslAccount(sasl);
+  // The connection's own session has already logged in with this credential.
   if (login !== null) login.isVerified = true;
   const tunnel = ports && forwardedTunnel(ports);
   const identities = new ConsoleIdentities(null, digest);

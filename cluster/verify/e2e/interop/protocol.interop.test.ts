@@ -222,8 +222,8 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
       const client = new SaslLogin({ user, password });
       const exchange = async (packet: Uint8Array) =>
         client.receive((await socket.send(packet).frame()) ?? Buffer.of());
-      const first = await exchange(client.start());
-      const last = first.kind === 'send' ? await exchange(first.packet) : first;
+      let last = client.start();
+      while (last.kind === 'send') last = await exchange(last.packet);
       socket.socket.destroy();
       return last.kind;
     });

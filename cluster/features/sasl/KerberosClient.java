@@ -1,0 +1,143 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.PrivilegedExceptionAction;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import javax.security.auth.Subject;
+import javax.security.auth.kerberos.KerberosPrincipal;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import org.ietf.jgss.GSSContext;
+import org.ietf.jgss.GSSCredential;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.GSSManager;
+import org.ietf.jgss.GSSName;
+import org.ietf.jgss.MessageProp;
+import org.ietf.jgss.Oid;
+
+/**
+ * The client's tokens of the SASL mechanism GSSAPI (RFC 4752), from Java's Kerberos. Each request and each response is
+ * one line: the id of the exchange, a word, and fields in Base64. The program ends with its standard input.
+ *
+ * <pre>
+ * ID start PRINCIPAL KEYTAB CACHE SERVICE HOST  ->  ID token TOKEN SERVICE_PRINCIPAL
+ * ID step TOKEN                                 ->  ID token TOKEN, or at the end ID last TOKEN
+ * Either can fail with: ID error MESSAGE, or ID otherPrincipal NAME
+ * </pre>
+ */
+public class KerberosClient {
+  static final int EXCHANGES_MAX = 1024;
+  /** No security layer, and therefore no buffer size. ZooKeeper supports none. */
+  static final byte[] NO_SECURITY_LAYER = {1, 0, 0, 0};
+
+  /** An exchange that a lost connection ends is never finished, so the oldest are dropped. */
+  static final Map<String, GSSContext> exchanges = Collections.synchronizedMap(new LinkedHashMap<>() {
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<String, GSSContext> eldest) {
+      return size() > EXCHANGES_MAX;
+    }
+  });
+
+  public static void main(String[] arguments) throws Exception {
+    BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
+    System.out.println("0 ready");
+    for (String line; (line = input.readLine()) != null; ) {
+      String[] words = line.split(" ", -1);
+      // A slow KDC must not delay the other exchanges.
+      new Thread(() -> System.out.println(words[0] + " " + respond(words))).start();
+    }
+    System.exit(0);
+  }
+
+  static String respond(String[] words) {
+    try {
+      return words[1].equals("start") ? start(words) : step(words[0], Base64.getDecoder().decode(words[2]));
+    } catch (Exception | LinkageError failure) {
+      Throwable reported = failure.getMessage() == null && failure.getCause() != null ? failure.getCause() : failure;
+      return "error " + encode(reported.getMessage() == null ? reported.toString() : reported.getMessage());
+    }
+  }
+
+  static String start(String[] words) throws Exception {
+    String principal = decode(words[2]), service = decode(words[5]), host = decode(words[6]);
+    Subject subject = logIn(principal, decode(words[3]), decode(words[4]));
+    KerberosPrincipal actual = subject.getPrincipals(KerberosPrincipal.class).iterator().next();
+    if (!principal.isEmpty() && !actual.equals(new KerberosPrincipal(principal)))
+      return "otherPrincipal " + encode(actual.getName());
+    return Subject.doAs(subject, (PrivilegedExceptionAction<String>) () -> {
+      try {
+        return firstToken(words[0], service, host);
+      } catch (GSSException failure) {
+        // Like ZooKeeper's own client, accept an alias or an address of the host that is in the principal.
+        String canonical = String.valueOf(failure.getMessage()).contains("(7)") ? canonicalName(host) : host;
+        if (service.contains("/") || canonical.equalsIgnoreCase(host)) throw failure;
+        return firstToken(words[0], service, canonical);
+      }
+    });
+  }
+
+  static String canonicalName(String host) {
+    try {
+      return InetAddress.getByName(host).getCanonicalHostName();
+    } catch (java.net.UnknownHostException onlyKnownBehindTunnel) {
+      return host;
+    }
+  }
+
+  /** Reads the keytab or the cache anew for each exchange, so that a renewed ticket is used. */
+  static Subject logIn(String principal, String keytab, String cache) throws Exception {
+    Map<String, String> options = new HashMap<>(Map.of("doNotPrompt", "true", "refreshKrb5Config", "true"));
+    if (!keytab.isEmpty()) options.putAll(Map.of("useKeyTab", "true", "keyTab", keytab, "principal", principal));
+    else options.put("useTicketCache", "true");
+    if (keytab.isEmpty() && !cache.isEmpty()) options.put("ticketCache", cache);
+    LoginContext login = new LoginContext("muster", null, null, new Configuration() {
+      @Override
+      public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+        return new AppConfigurationEntry[] {new AppConfigurationEntry(
+            "com.sun.security.auth.module.Krb5LoginModule", AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, options)};
+      }
+    });
+    login.login();
+    return login.getSubject();
+  }
+
+  static String firstToken(String id, String service, String host) throws GSSException {
+    GSSManager manager = GSSManager.getInstance();
+    Oid kerberos = new Oid("1.2.840.113554.1.2.2");
+    GSSName target = service.contains("/")
+        ? manager.createName(service, new Oid("1.2.840.113554.1.2.2.1"))
+        : manager.createName(service + "@" + host, GSSName.NT_HOSTBASED_SERVICE);
+    GSSContext context = manager.createContext(target, kerberos, null, GSSCredential.DEFAULT_LIFETIME);
+    context.requestMutualAuth(true);
+    byte[] token = context.initSecContext(new byte[0], 0, 0);
+    exchanges.put(id, context);
+    return "token " + encode(token) + " " + encode(service.contains("/") ? service : service + "/" + host);
+  }
+
+  static String step(String id, byte[] token) throws GSSException {
+    GSSContext context = exchanges.get(id);
+    if (!context.isEstablished()) return "token " + encode(context.initSecContext(token, 0, token.length));
+    exchanges.remove(id);
+    byte[] layers = context.unwrap(token, 0, token.length, new MessageProp(0, false));
+    if (layers.length != 4 || (layers[0] & 1) == 0) return "error " + encode("the server requires a SASL security layer");
+    return "last " + encode(context.wrap(NO_SECURITY_LAYER, 0, 4, new MessageProp(0, false)));
+  }
+
+  static String decode(String field) {
+    return new String(Base64.getDecoder().decode(field), StandardCharsets.UTF_8);
+  }
+
+  static String encode(String text) {
+    return encode(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static String encode(byte[] bytes) {
+    return bytes == null ? "" : Base64.getEncoder().encodeToString(bytes);
+  }
+}
