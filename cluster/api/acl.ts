@@ -106,6 +106,20 @@ export function grants(
   return acl.some((entry) => (entry.permissions & bit) !== 0 && matchesIdentity(entry, identities));
 }
 
+/** Whether every client has every permission. */
+export const isOpenToAll = (acl: readonly ZnodeAcl[]): boolean =>
+  permissionNames.every((name) => grants(acl, name, []));
+
+/** Without ADMIN permission, `getACL` returns `x` in place of each password hash. */
+export function isMasked(acl: readonly ZnodeAcl[]): boolean {
+  return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+}
+
+/** What a new znode can take over from its parent, whose ACL is null if the server hides it. */
+export function inheritanceOf(acl: readonly ZnodeAcl[] | null) {
+  return { isProtected: acl === null || !isOpenToAll(acl), acl: acl === null || isMasked(acl) ? null : acl };
+}
+
 /** Describes the access that the caller loses with this ACL. Empty if it keeps READ and ADMIN. */
 export function lostAccess(acl: readonly ZnodeAcl[], identities: readonly KnownIdentity[]): DisplayText[] {
   const hasAdmin = acl.some(({ permissions }) => (permissions & permissionBits.admin) !== 0);

@@ -117,6 +117,13 @@ export type ExistingRule = z.infer<typeof existingRule>;
 export const importRule = z.enum([...existingRule.options, 'unchanged']);
 export type ImportRule = z.infer<typeof importRule>;
 
+/**
+ * The ACL of a new znode for which the source has none. Absent: `open`. Below a protected znode, `ask` fails before
+ * the first write.
+ */
+export const newAclRule = z.enum(['open', 'parent', 'ask']);
+export type NewAclRule = z.infer<typeof newAclRule>;
+
 export const compareRequest = z.object({
   from: treeSource,
   to: treeSource,
@@ -178,6 +185,8 @@ export const restorePlan = z.object({
   destroys: z.boolean(),
   /** Why the current tree cannot be read. It is compared as if empty, and no safety backup is taken. */
   unreadable: displayText.optional(),
+  /** For a file whose root was at `root`: its subtree `from` goes to `to`, which is relative to any chroot. */
+  placement: z.object({ root: z.string(), from: z.string(), to: z.string() }).optional(),
 });
 export type RestorePlan = z.infer<typeof restorePlan>;
 
@@ -265,9 +274,12 @@ export const exportOutcome = z.object({
 export type ExportOutcome = z.infer<typeof exportOutcome>;
 
 export const importRequest = z.object({
-  file: absoluteFile,
+  file: backupLocation,
   /** The destination; null uses the original path. */
   path: znodePath.nullable().default(null),
+  /** Instead of `path`: returns only this subtree to its original place. It is relative to any chroot. */
+  subtree: znodePath.optional(),
+  newAcl: newAclRule.optional(),
   existing: importRule.default('overwrite'),
   /** The id of the reviewed plan, as in `restoreRequest`. */
   confirm: z.string().nullable().default(null),

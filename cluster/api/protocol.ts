@@ -6,6 +6,9 @@ export const protocolVersion = 1;
 /** Largest message in either direction: a znode of `jute.maxbuffer` in base64, and its envelope. */
 export const messageBytesMax = 2 * 1024 * 1024;
 
+/** The limit of the console that one CLI command starts for itself. It fits 64 MiB, for a raised `jute.maxbuffer`. */
+export const privateMessageBytesMax = 96 * 1024 * 1024;
+
 /** Path of the WebSocket on the console server. */
 export const socketPath = '/api';
 

@@ -4,7 +4,16 @@
  */
 
 import { z } from 'zod';
-import { backupName, existingRule, exportOutcome, importRule, restorePlan, treeSource } from './backups.ts';
+import { textEncodings } from '../base/text-encodings.ts';
+import {
+  backupName,
+  existingRule,
+  exportOutcome,
+  importRule,
+  newAclRule,
+  restorePlan,
+  treeSource,
+} from './backups.ts';
 import { decimalId } from './bytes.ts';
 import { aclEntriesMax } from './commands/znode-commands.ts';
 import { apiError } from './errors.ts';
@@ -30,6 +39,8 @@ export const searchRequest = z.object({
   /** `pattern` is a JavaScript regular expression. */
   syntax: z.enum(['text', 'pattern']),
   matchCase: z.boolean(),
+  /** Values are searched in this encoding as well as in UTF-8. */
+  encoding: z.enum(textEncodings).optional(),
   /** Empty matches all kinds. */
   kinds: z.array(znodeType).max(4),
   /** Only ephemeral znodes of this session. */
@@ -87,6 +98,7 @@ const copyRequest = z.object({
   from: znodePath,
   to: znodePath,
   existing: existingRule,
+  newAcl: newAclRule.optional(),
 });
 
 /** `move` previews a move. `compare` only lists the differences, even if the copy would be refused. */
@@ -117,6 +129,8 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     kind: z.literal('import'),
     file: z.string(),
     path: znodePath.nullable(),
+    subtree: znodePath.optional(),
+    newAcl: newAclRule.optional(),
     existing: importRule,
     confirm,
   }),

@@ -16,6 +16,16 @@ export const treeWarning = z.object({
     /** A new ACL denies the caller READ or ADMIN. */
     'lostAccess',
     'unmatchableAcls',
+    /** New znodes below a protected one, for which the source has no ACL. */
+    'openedAcls',
+    'inheritedAcls',
+    'openSourceAcls',
+    'temporarilyOpen',
+    /** What a file does not say, and what is not used of it. */
+    'maskedValues',
+    'chrootNotRecorded',
+    'parentNotRecorded',
+    'outsideChroot',
     'largeValues',
     'largeListings',
     /** Values that a search could not decompress. */

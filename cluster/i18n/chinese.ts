@@ -34,6 +34,7 @@ import { incident, incidentAction, incidentConsole } from './messages/incident.z
 import { inspect } from './messages/inspect.zh.ts';
 import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
+import { kerberos } from './messages/kerberos.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
@@ -61,6 +62,7 @@ import { supervisor } from './messages/supervisor.zh.ts';
 import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
 import { timeline } from './messages/timeline.zh.ts';
+import { treeFile } from './messages/tree-file.zh.ts';
 import { verdict } from './messages/verdict.zh.ts';
 import { wal } from './messages/wal.zh.ts';
 import { workload } from './messages/workload.zh.ts';
@@ -136,6 +138,8 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   settings,
   store,
   subtreeWarning,
+  treeFile,
+  kerberos,
   supervisor,
   terms,
   terminal,

@@ -25,6 +25,8 @@ import {
 } from '../backups.ts';
 import { displayText } from '../display-text.ts';
 import { terminalKey } from '../terminal.ts';
+import { znodePath } from '../znode.ts';
+import { znodeCommands } from './znode-commands.ts';
 
 export const backupCommands = {
   'backup.list': {
@@ -137,6 +139,13 @@ export const backupCommands = {
     timeoutMinutes: 20,
     input: importRequest,
     output: restorePlan,
+  },
+  'tree.fileValue': {
+    description: 'Returns the data of a znode in a backup or an export; null if it has no such znode.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: z.object({ file: backupLocation, path: znodePath }),
+    output: znodeCommands['znode.past'].output,
   },
   'tree.import': {
     description: 'Imports a subtree from a file.',

@@ -11,7 +11,7 @@ import {
   apiRevision,
   closeCodes,
   defaultTimeoutMs,
-  messageBytesMax,
+  privateMessageBytesMax,
   protocolVersion,
   socketPath,
 } from '../../api/protocol.ts';
@@ -38,9 +38,6 @@ export interface ConsoleClientOptions {
   readonly revive?: (json: unknown) => unknown;
 }
 
-/** A page of log entries or children with long paths is larger than anything a client sends. */
-const responseBytesMax = 4 * messageBytesMax;
-
 type CommandResult = Result<unknown, ApiError>;
 
 export interface ConnectFailure {
@@ -64,7 +61,7 @@ export async function connectConsole(options: ConsoleClientOptions): Promise<Con
 
 function connectOnce(options: ConsoleClientOptions, timeoutMs: number): Promise<Connection | 'timedOut'> {
   const socket = new WebSocket(new URL(socketPath, options.url), {
-    maxPayload: responseBytesMax,
+    maxPayload: privateMessageBytesMax,
     perMessageDeflate: false,
   });
   const pending = new Map<number, (response: CommandResult) => void>();

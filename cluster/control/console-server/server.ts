@@ -34,6 +34,8 @@ export interface ConsoleServerOptions {
   readonly assetsFolder: string;
   readonly preferencesFile: string;
   readonly dataFolder: string;
+  /** Defaults to `messageBytesMax`. */
+  readonly requestBytesMax?: number | undefined;
   /** Receives unexpected exceptions from commands. */
   readonly onDefect: (defect: unknown) => void;
 }
@@ -118,7 +120,7 @@ function acceptSockets(
   const scope = new Scope();
   const server = new WebSocketServer({
     noServer: true,
-    maxPayload: messageBytesMax,
+    maxPayload: options.requestBytesMax ?? messageBytesMax,
     perMessageDeflate: false,
   });
   const unauthenticated = new Set<WebSocket>();

@@ -1,6 +1,7 @@
 /** Command handlers for backups, restores and imports. */
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import type { BackupService } from './backup-service.ts';
+import { backupJobs } from './jobs.ts';
 
 export function backupHandlers(backups: BackupService) {
   return {
@@ -17,6 +18,8 @@ export function backupHandlers(backups: BackupService) {
     'moment.list': (input) => backups.listChanges(input),
     'moment.get': (input) => backups.compareZnode(input),
     'tree.plan': (input) => backups.restorer.planImport(input),
+    'tree.fileValue': ({ file, path }) =>
+      backups.sources.run(backupJobs.readPast, { source: backups.sources.fileSource(file), path }),
     'tree.import': (input) => backups.restorer.import(input),
     'znode.history': (input) => backups.history(input),
     'znode.past': (input) => backups.readPastValue(input),

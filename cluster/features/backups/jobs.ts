@@ -6,6 +6,7 @@ import {
   backupTitle,
   exportOutcome,
   importRule,
+  newAclRule,
   restorePlan,
   serverFiles,
   serverImport,
@@ -102,7 +103,9 @@ export const backupJobs = defineJobs({
       from: z.string().nullable(),
       live: ensembleSource,
       to: z.string().nullable(),
+      subtree: z.string().optional(),
       existing: importRule,
+      newAcl: newAclRule.optional(),
       move: z.boolean().optional(),
       compare: z.boolean().optional(),
       /** Null for a dry run. Overwriting or deleting requires `confirm` to match the plan ID. */

@@ -54,7 +54,7 @@ export type MergeOutcome = RestoreOutcome & Partial<Pick<WrittenOutcome, 'differ
 
 export type JobControl = Pick<JobOptions, 'progress' | 'signal'>;
 
-interface MergeScope {
+interface MergeScope extends Pick<ImportRequest, 'subtree' | 'newAcl'> {
   readonly from: string | null;
   readonly to: string | null;
   readonly existing: ImportRule;
@@ -80,11 +80,11 @@ export class Restorer {
   }
 
   planImport(request: ImportRequest): Outcome<RestorePlan> {
-    return this.#plan(importSpec(request));
+    return this.#plan(this.#importSpec(request));
   }
 
   import(request: ImportRequest, control: JobControl = {}): Outcome<MergeOutcome> {
-    return this.#execute(importSpec({ ...request, compare: false }), request, control);
+    return this.#execute(this.#importSpec({ ...request, compare: false }), request, control);
   }
 
   planCopy(request: CopyPreviewRequest): Outcome<RestorePlan> {
@@ -95,8 +95,13 @@ export class Restorer {
     request: CopyPreviewRequest & Pick<RestoreRequest, 'confirm'>,
     control: JobControl,
   ): Outcome<MergeOutcome> {
-    const { from, to, existing, move } = request;
-    return this.#execute({ source: null, part: { from, to, existing, move } }, request, control);
+    const { from, to, existing, newAcl, move } = request;
+    return this.#execute({ source: null, part: { from, to, existing, newAcl, move } }, request, control);
+  }
+
+  #importSpec({ file, path, subtree, existing, newAcl, compare }: ImportRequest): RestoreSpec {
+    const source = this.#options.sources.fileSource(file);
+    return { source, part: { from: null, to: path, subtree, existing, newAcl, compare } };
   }
 
   async #resolve({ path, existing, ...source }: RestoreRequest): Outcome<RestoreSpec> {
@@ -114,8 +119,8 @@ export class Restorer {
     if (part === null) return sources.run(backupJobs.planReplacement, { source, live });
     const planned = await sources.run(backupJobs.mergeTree, { source, live, ...part, write: null });
     if (!planned.ok) return planned;
-    const { id, difference, destroys } = planned.value;
-    return ok({ id, difference, destroys });
+    const { id, difference, destroys, placement } = planned.value;
+    return ok({ id, difference, destroys, ...(placement && { placement }) });
   }
 
   async #execute(
@@ -210,10 +215,6 @@ export class Restorer {
   get #credential(): string {
     return ownerCredential(this.#options.ensembleStore.record.secret);
   }
-}
-
-function importSpec({ file, path, existing, compare }: ImportRequest): RestoreSpec {
-  return { source: { kind: 'file', file }, part: { from: null, to: path, existing, compare } };
 }
 
 function safetyBackupFields(before: SafetyBackup): Pick<RestoreOutcome, 'before' | 'beforeZxid'> {

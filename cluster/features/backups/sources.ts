@@ -35,6 +35,11 @@ export class TreeSources {
     return engines[this.#options.ensembleStore.engine];
   }
 
+  /** `location` is a file or the name of a backup. The job that reads it reports a missing one. */
+  fileSource(location: string): JobSource {
+    return { kind: 'file', file: this.#options.backupStore.find(location) ?? location };
+  }
+
   async resolve({ backup, upTo }: TreeSource): Promise<Result<JobSource, ApiError>> {
     const file = backup === null ? null : this.#options.backupStore.find(backup);
     if (backup !== null && file === null) return fail(backupErrors.notFound({ backup }));

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import type { ConnectionView, MonitoredCluster } from '../../api/connections.ts';
+import { privateMessageBytesMax } from '../../api/protocol.ts';
 import { Scope } from '../../base/scope.ts';
 import { type Instance, publishInstance } from '../../control/console-server/instance-file.ts';
 import { createLocalInstances } from '../../control/console-server/local-instances.ts';
@@ -87,6 +88,7 @@ export async function openRemote(
     preferencesFile,
     onDefect,
     dataFolder: connection.servers,
+    requestBytesMax: parts.isPrivate ? privateMessageBytesMax : undefined,
   }).catch(async (failure: unknown) => {
     await scope.close();
     throw failure;

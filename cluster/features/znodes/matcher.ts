@@ -1,10 +1,13 @@
 /** Matches a search query against a znode's path and value. */
 
+import { isUtf8 } from 'node:buffer';
 import { type Context, createContext, Script } from 'node:vm';
 import { unzipSync } from 'node:zlib';
 import type { ApiError } from '../../api/errors.ts';
 import type { SearchHit, SearchRequest } from '../../api/tree-operations.ts';
 import { detectCompression, hasOtherCompression } from '../../base/magic-bytes.ts';
+import { decodePercent, storedOffset } from '../../base/percent-encoding.ts';
+import { decodeLeniently, type TextEncoding } from '../../base/text-encodings.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { znodesErrors } from '../../i18n/messages/znodes.en.ts';
@@ -24,7 +27,7 @@ export type Match = (znode: SearchCandidate) => SearchHit | null;
 
 /** Throws `SyntaxError` for an invalid regular expression. `onCompressed` gets each value that could not be searched. */
 export function createMatcher(query: Query, onCompressed?: (path: string) => void): Match {
-  const { where, text, kinds, owner, sinceMs } = query;
+  const { where, text, kinds, owner, sinceMs, encoding = 'utf-8' } = query;
   const pattern = text === '' ? null : patternOf(query);
   return ({ path, kind, owner: session, data, dataLength, mtimeMs }) => {
     if (kinds.length > 0 && !kinds.includes(kind)) return null;
@@ -34,9 +37,10 @@ export function createMatcher(query: Query, onCompressed?: (path: string) => voi
     const readsValue =
       pattern !== null && where !== 'path' && inPath === null && data !== null && data.length > 0;
     const inValue = readsValue
-      ? excerptOf(
-          textOf(data, () => onCompressed?.(path)),
+      ? findInValue(
+          decompressed(data, () => onCompressed?.(path)),
           pattern,
+          encoding,
         )
       : null;
     if (pattern !== null && inPath === null && inValue === null) return null;
@@ -49,9 +53,24 @@ function patternOf({ text, syntax, matchCase }: Query): RegExp {
   return new RegExp(source, matchCase ? 'm' : 'im');
 }
 
+/** A percent-encoded path matches in both forms. The offsets are those of the stored one. */
 function findInPath(path: string, pattern: RegExp): SearchHit['inPath'] {
   const match = pattern.exec(path);
-  return match === null ? null : { from: match.index, to: match.index + match[0].length };
+  if (match !== null) return { from: match.index, to: match.index + match[0].length };
+  const decoded = path.includes('%') ? pattern.exec(decodePercent(path)) : null;
+  if (decoded === null) return null;
+  return {
+    from: storedOffset(path, decoded.index),
+    to: storedOffset(path, decoded.index + decoded[0].length),
+  };
+}
+
+function findInValue(bytes: Buffer, pattern: RegExp, encoding: TextEncoding): SearchHit['inValue'] {
+  const inUtf8 = () => excerptOf(bytes.toString('utf8'), pattern);
+  if (encoding === 'utf-8') return inUtf8();
+  const inEncoding = () => excerptOf(decodeLeniently(bytes, encoding), pattern);
+  // ASCII text matches in both, and the excerpt should show the right one.
+  return isUtf8(bytes) ? (inUtf8() ?? inEncoding()) : (inEncoding() ?? inUtf8());
 }
 
 function excerptOf(text: string, pattern: RegExp): SearchHit['inValue'] {
@@ -71,16 +90,16 @@ function trimSplitSurrogates(text: string): string {
 }
 
 /** If a compressed value cannot be decompressed, its raw bytes are searched. */
-function textOf(data: Uint8Array, onCompressed: () => void): string {
+function decompressed(data: Uint8Array, onCompressed: () => void): Buffer {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   if (detectCompression(bytes) !== null) {
     try {
-      return unzipSync(bytes, { maxOutputLength: decompressedBytesMax }).toString('utf8');
+      return unzipSync(bytes, { maxOutputLength: decompressedBytesMax });
     } catch {
       onCompressed();
     }
   } else if (hasOtherCompression(bytes)) onCompressed();
-  return bytes.toString('utf8');
+  return bytes;
 }
 
 export function invalidPattern(pattern: string, problem: DisplayText): ApiError {

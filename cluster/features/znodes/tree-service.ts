@@ -138,9 +138,19 @@ export class TreeService {
       ? restorer.copy(task, control)
       : restorer.import(task, control));
     if (!written.ok) return written;
-    const { id, difference, destroys, before, beforeZxid, differing = 0, source = null } = written.value;
+    const {
+      id,
+      difference,
+      destroys,
+      placement,
+      before,
+      beforeZxid,
+      differing = 0,
+      source = null,
+    } = written.value;
     if (task.kind === 'copy' && source !== null) this.#recordDeletion([task.from], source);
-    return ok({ kind: 'written', plan: { id, difference, destroys }, before, beforeZxid, differing, source });
+    const plan = { id, difference, destroys, ...(placement && { placement }) };
+    return ok({ kind: 'written', plan, before, beforeZxid, differing, source });
   }
 
   /** `deletion` is null if the job failed, so that its effect is unknown. */

@@ -30,7 +30,8 @@ export const backupMessages = defineMessages('backup', {
   fileIsArchive: 'it is an archive; extract it and specify the extracted file or folder',
   fileIsTransactionLog:
     'it is a ZooKeeper transaction log; specify the folder that contains the logs and snapshots',
-  fileIsJsonArray: "it is a JSON array, but an export has one object per line; convert it with `jq -c '.[]'`",
+  fileIsJsonArray:
+    'it is a JSON array, not a ZooKeeper snapshot; use `muster import` for exports of ZooNavigator',
   fileIsText: 'it is a text file, not a ZooKeeper snapshot; use `muster import` for exports and zkui files',
   fileIsEmpty: 'the file is empty',
   unknownFileType: 'it is not a ZooKeeper snapshot, a Muster backup or a text export',

@@ -31,7 +31,7 @@ export const backup: Translation<typeof backupMessages> & ErrorTranslation<typeo
   atLine: '第 {line} 行：{problem}',
   fileIsArchive: '这是压缩包；请先解压，再指定解压出的文件或目录',
   fileIsTransactionLog: '这是 ZooKeeper 事务日志；请指定包含它和快照的目录',
-  fileIsJsonArray: "这是 JSON 数组，而导出文件每行一个对象；请用 `jq -c '.[]'` 转换",
+  fileIsJsonArray: '这是 JSON 数组，不是 ZooKeeper 快照；ZooNavigator 的导出文件请使用 `muster import`',
   fileIsText: '这是文本文件，不是 ZooKeeper 快照；导出文件和 zkui 文件请使用 `muster import`',
   fileIsEmpty: '文件为空',
   unknownFileType: '它不是 ZooKeeper 快照、Muster 备份或文本导出文件',

@@ -11,6 +11,17 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   denied: 'ACLs appear to deny this session some of the writes ({paths}).',
   lostAccess: 'Znodes whose new ACL denies this session READ or ADMIN: {count} ({paths}).',
   unmatchableAcls: 'Znodes with an ACL entry that no client can match: {count} ({paths}).',
+  openedAcls:
+    'New znodes that get the open ACL (world:anyone:cdrwa) below a protected znode: {count} ({paths}). Any client can read and change them.',
+  inheritedAcls: "New znodes that have no ACL in the source and get their parent's: {count} ({paths}).",
+  openSourceAcls:
+    'Znodes that get the open ACL from the source, although they or their parents are protected here: {count} ({paths}).',
+  temporarilyOpen:
+    'This session is not logged in, so these new parents are open to everyone until their children exist: {count} ({paths}).',
+  maskedValues: 'Values that zkui has masked, and that are not imported: {count} ({paths}).',
+  chrootNotRecorded: 'The file does not record a chroot, so its paths below {paths} are taken as absolute.',
+  parentNotRecorded: 'The file does not record the parent of its znodes, so they are placed below {paths}.',
+  outsideChroot: 'Only the part of the source in the chroot {paths} is used.',
   compressedValues:
     'Compressed values that could not be searched: {count} ({paths}). Only valid gzip and zlib data of up to 32 MiB is decompressed.',
   largeValues:

@@ -10,6 +10,16 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   denied: 'ACL 可能会拒绝本会话的部分写入（{paths}）。',
   lostAccess: '新 ACL 不授予本会话 READ 或 ADMIN 权限的 Znode：{count} 个（{paths}）。',
   unmatchableAcls: 'ACL 中含有任何客户端都无法匹配的条目的 Znode：{count} 个（{paths}）。',
+  openedAcls:
+    '位于受保护的 Znode 之下、却将获得开放 ACL（world:anyone:cdrwa）的新 Znode：{count} 个（{paths}）。任何客户端都能读取和修改它们。',
+  inheritedAcls: '来源中没有 ACL、将使用父节点 ACL 的新 Znode：{count} 个（{paths}）。',
+  openSourceAcls: '自身或父节点在此处受保护、却将从来源获得开放 ACL 的 Znode：{count} 个（{paths}）。',
+  temporarilyOpen:
+    '本会话未登录，因此这些新的父节点在其子节点创建完成之前对所有人开放：{count} 个（{paths}）。',
+  maskedValues: '被 zkui 屏蔽、因而不会导入的值：{count} 个（{paths}）。',
+  chrootNotRecorded: '该文件未记录 chroot，因此其中 {paths} 之下的路径按绝对路径处理。',
+  parentNotRecorded: '该文件未记录其中 Znode 的父节点，因此它们会放在 {paths} 之下。',
+  outsideChroot: '只使用来源中位于 chroot {paths} 之内的部分。',
   compressedValues:
     '无法搜索的压缩值：{count} 个（{paths}）。只能解压不超过 32 MiB 的有效 gzip 和 zlib 数据。',
   largeValues:

@@ -51,6 +51,13 @@ export const znodesErrors = defineErrors('znodes', {
     meaning: 'Apache ZooKeeper can fail to write or load a snapshot of such a tree. Nothing was changed.',
     todo: 'Remove the deepest znodes from the source.',
   },
+  aboveMaxBuffer: {
+    code: 'badArguments',
+    reason: 'requestTooLarge',
+    what: "The {size} bytes for {path} exceed the server's packet size limit, `jute.maxbuffer`.",
+    meaning: 'The default is 1,048,575 bytes. Nothing was changed.',
+    todo: 'Store less data in the znode. On a remote cluster, you can raise the limit on every server and client.',
+  },
   valueTooLarge: {
     code: 'refused',
     reason: 'valueTooLarge',

@@ -39,6 +39,11 @@ export const znodes: Translation<typeof znodesMessages> & ErrorTranslation<typeo
     meaning: 'Apache ZooKeeper 可能无法写入或加载这种树的快照。未做任何更改。',
     todo: '请从来源中移除最深的 Znode。',
   },
+  aboveMaxBuffer: {
+    what: '{path} 的 {size} 字节超过了服务器的数据包大小上限 `jute.maxbuffer`。',
+    meaning: '默认值为 1,048,575 字节。未做任何更改。',
+    todo: '请减少该 Znode 的数据。对于远程集群，也可以在所有服务器和客户端上调高该上限。',
+  },
   valueTooLarge: {
     what: '{path} 的 {size} 字节数据加上路径和 ACL，超过了 `jute.maxbuffer` 的默认值 {limit} 字节。',
     todo: '请选择不含该 Znode 的子树，或从导出文件中删去它的值。远程集群可调高每台服务器的 `jute.maxbuffer`；如果来源是备份，本地集群可还原整棵树。',

@@ -141,8 +141,10 @@ it('stops reading a snapshot or a backup when the size check fails', async () =>
   const occasion = { takenAtMs: 0, ensemble: '', cluster: null, why: 'imported' } as const;
   await saveTree(backup, { ...(await openFile(file)), occasion });
   for (const source of [file, backup, folder]) {
-    const opened = openFile(source, ({ count }) => {
-      if (count > 2) throw new Error(`stopped at ${count}`);
+    const opened = openFile(source, {
+      checkSize: ({ count }) => {
+        if (count > 2) throw new Error(`stopped at ${count}`);
+      },
     });
     await expect(opened).rejects.toThrow('stopped at 3');
   }

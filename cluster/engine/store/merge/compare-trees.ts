@@ -21,12 +21,19 @@ export interface ComparedZnode {
   readonly after: Znode | undefined;
 }
 
+/**
+ * The znodes of which a file gives only a part, by path: `data` without an ACL, or only the `place` of an implied
+ * parent. Such a parent may have children that the file does not mention.
+ */
+export type SpecifiedFields = ReadonlyMap<string, 'data' | 'place'>;
+
 export interface SubtreeRef {
   readonly tree: Tree;
   /** Root of the subtree. */
   readonly path: string;
   /** False if `/zookeeper` is an ordinary znode, as in an exported subtree or under a chroot. Defaults to true. */
   readonly hasSystemZnodes?: boolean;
+  readonly specified?: SpecifiedFields | null;
 }
 
 /** The yielded znodes are valid until either tree changes. */
@@ -43,8 +50,18 @@ export function* compareTrees(before: SubtreeRef, after: SubtreeRef): Generator<
     const newZnode = after.tree.get(resolveInSubtree(after, below));
     if (oldZnode === undefined && newZnode === undefined) continue;
     yield { below, what: compareZnodes(oldZnode, newZnode), before: oldZnode, after: newZnode };
-    if (oldZnode?.childCount || newZnode?.childCount) levels.push(childPaths(below, [oldZnode, newZnode]));
+    if (!oldZnode?.childCount && !newZnode?.childCount) continue;
+    const parents = [
+      isImpliedParent(after, below) ? undefined : oldZnode,
+      isImpliedParent(before, below) ? undefined : newZnode,
+    ];
+    const areBothImplied = isImpliedParent(before, below) && isImpliedParent(after, below);
+    levels.push(childPaths(below, areBothImplied ? [oldZnode, newZnode] : parents));
   }
+}
+
+function isImpliedParent(subtree: SubtreeRef, below: string): boolean {
+  return subtree.specified?.get(resolveInSubtree(subtree, below)) === 'place';
 }
 
 /** The children of either znode in name order. Paths are built on demand, because a znode can have millions. */

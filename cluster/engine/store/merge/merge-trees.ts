@@ -3,8 +3,9 @@
  * concurrent changes are not silently overwritten.
  */
 import { unreachable } from '../../../base/assert.ts';
-import { isSpecialPath, isWithin, parentPath, rootPath } from '../../../base/path.ts';
+import { ancestorsOf, isSpecialPath, isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import { isSession } from '../owner.ts';
+import type { Acl } from '../records.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import {
@@ -39,6 +40,8 @@ export interface Merge extends CounterOptions {
   readonly existing: ExistingRule;
   /** Subtrees of the target that stay unchanged, because they could not be read on one side. */
   readonly excluded?: ReadonlySet<string>;
+  /** The ACL of a missing ancestor that the source does not have. Defaults to the open ACL. */
+  readonly aclOfAncestor?: (path: string) => readonly Acl[];
 }
 
 const noWrites: readonly TreeWrite[] = [];
@@ -54,7 +57,7 @@ export function* mergeTrees(merge: Merge): Generator<MergeStep, void> {
   /** An ephemeral znode in the target, under which nothing can be created. */
   let ephemeralPath = ephemeralAbove(into);
   const counters = new SequenceCounters(merge);
-  if (ephemeralPath === null) yield* planMissingParents({ source, into });
+  if (ephemeralPath === null) yield* planMissingParents(merge);
   for (const compared of compareTrees(into, source)) {
     const path = resolveInSubtree(into, compared.below);
     if (excludedPath === null || !isWithin(path, excludedPath))
@@ -116,14 +119,18 @@ function ephemeralAbove({ tree, path }: SubtreeRef): string | null {
   return null;
 }
 
-/** Creates missing ancestors of the target, copied from the source if the paths are the same. */
-function* planMissingParents({ source, into }: Pick<Merge, 'source' | 'into'>): Generator<MergeStep, void> {
-  const missing: string[] = [];
-  const isMissing = (path: string): boolean => path !== rootPath && into.tree.get(path) === undefined;
-  for (let path = parentPath(into.path); isMissing(path); path = parentPath(path)) missing.push(path);
-  for (const path of missing.toReversed()) {
-    const original = source.path === into.path ? source.tree.get(path) : undefined;
-    const writes = original === undefined ? [emptyCreate(path)] : planCreate(path, original);
+/** Creates missing ancestors of the target. They are copied from the source if the subtree returns to its place. */
+function* planMissingParents({ source, into, isInPlace, aclOfAncestor }: Merge): Generator<MergeStep, void> {
+  const ancestors = ancestorsOf(into.path);
+  const originals = isInPlace || source.path === into.path ? ancestorsOf(source.path) : [];
+  for (const [index, path] of ancestors.entries()) {
+    if (path === rootPath || into.tree.get(path) !== undefined) continue;
+    // Under a chroot, the same ancestor has a longer path in the source.
+    const originalPath = originals.at(index - ancestors.length);
+    const isKnown = originalPath !== undefined && !source.specified?.has(originalPath);
+    const original = isKnown ? source.tree.get(originalPath) : undefined;
+    const writes =
+      original === undefined ? [emptyCreate(path, aclOfAncestor?.(path))] : planCreate(path, original);
     yield { path, what: 'added', before: undefined, writes };
   }
 }

@@ -35,8 +35,8 @@ export function planCreate(path: string, znode: Znode): readonly TreeWrite[] {
   ];
 }
 
-export function emptyCreate(path: string): TreeWrite {
-  return { kind: 'create', wantsStat: false, path, data: noData, acl: openAcl, mode: 'persistent' };
+export function emptyCreate(path: string, acl = openAcl): TreeWrite {
+  return { kind: 'create', wantsStat: false, path, data: noData, acl, mode: 'persistent' };
 }
 
 /** Version-checked writes that give `before` the data and ACL of `after`. The create mode is unchanged. */

@@ -62,7 +62,7 @@ export function verifyBackupJob({
   file,
 }: JobInput<typeof backupJobs.verifyBackup>): JobOutcome<typeof backupJobs.verifyBackup> {
   return catchFileErrors(async () => {
-    const { title, imported } = await loadBackup(file);
+    const { title, imported } = await loadBackup(file, { hasApacheLimits: true });
     return ok({ title, partsOnly: isTooLarge(imported.tree) });
   });
 }

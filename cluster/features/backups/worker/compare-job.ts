@@ -10,8 +10,9 @@ import { compareTrees, resolveInSubtree } from '../../../engine/store/merge/comp
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
 import { openEnsembleTree, openSource, treeFingerprint } from '../../tree-files/worker/open-source.ts';
+import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import { isTooLarge, treeTooLarge } from '../../tree-files/worker/size-limits.ts';
-import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
+import { partialFileError, resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { backupJobs } from '../jobs.ts';
 import { fullRestorePlanId } from '../plan-id.ts';
 
@@ -21,17 +22,19 @@ export function compareJob({
   path,
 }: JobInput<typeof backupJobs.compareTrees>): JobOutcome<typeof backupJobs.compareTrees> {
   return catchFileErrors(async () => {
-    const before = await openSource(from);
+    const before = await openSource(from, { hasApacheLimits: true });
     if (!before.ok) return before;
-    const after = await openSource(to);
+    const after = await openSource(to, { hasApacheLimits: true });
     if (!after.ok) return after;
     const counter = new DifferenceCounter();
     const beforePath = resolveSourcePath(before.value, path);
     const afterPath = resolveSourcePath(after.value, path);
     if (!beforePath.ok) return beforePath;
     if (!afterPath.ok) return afterPath;
-    const first = { tree: before.value.tree, path: beforePath.value };
-    const second = { tree: after.value.tree, path: afterPath.value };
+    const first = { ...before.value, path: beforePath.value };
+    const second = { ...after.value, path: afterPath.value };
+    preserveUnspecified(first, second);
+    preserveUnspecified(second, first);
     for (const { below, what } of compareTrees(first, second))
       counter.add(resolveInSubtree({ path }, below), what);
     return ok(withIncompleteWarnings(counter.difference, [before.value, after.value]));
@@ -48,6 +51,8 @@ export function planReplacementJob({
     if (!desired.ok) return desired;
     const root = resolveSourcePath(desired.value, '/');
     if (!root.ok) return root;
+    const partial = partialFileError(desired.value, '/');
+    if (partial !== null) return fail(partial);
     const replacesFiles = restoreReplacesFiles[live.engine];
     if (!replacesFiles && isTooLarge(desired.value.tree)) return fail(treeTooLarge(desired.value.tree));
     const current = await openEnsembleTree(live);

@@ -6,7 +6,7 @@ import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
 import { openSource } from '../../tree-files/worker/open-source.ts';
-import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
+import { partialFileError, resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import { writeBundle } from '../../tree-files/worker/write-bundle.ts';
 import type { backupJobs } from '../jobs.ts';
 
@@ -19,11 +19,14 @@ export function exportJob({
   return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
-    const { tree, zxid, incomplete } = opened.value;
+    const { tree, zxid, incomplete, unrecorded } = opened.value;
+    const partial = partialFileError(opened.value, path);
+    if (partial !== null) return fail(partial);
     const localPath = resolveSourcePath(opened.value, path);
     if (!localPath.ok) return localPath;
     if (tree.get(localPath.value) === undefined) return fail(backupErrors.znodeNotFound({ path }));
-    const written = await writeBundle(file, { tree, path: localPath.value, origin: path, ensemble, zxid });
+    const content = { tree, path: localPath.value, origin: path, ensemble, zxid, unrecorded };
+    const written = await writeBundle(file, content);
     return ok(withIncompleteWarnings({ ...written, incomplete }, [opened.value]));
   });
 }

@@ -8,7 +8,7 @@ import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { openSource } from '../../tree-files/worker/open-source.ts';
 import { replayFromEarliest } from '../../tree-files/worker/replay-from-earliest.ts';
 import { toReplayTarget } from '../../tree-files/worker/replay-target.ts';
-import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
+import { valueAt } from '../../tree-files/worker/source-path.ts';
 import type { backupJobs } from '../jobs.ts';
 import { ZnodeHistoryCollector } from './znode-history.ts';
 import { zooKeeperHistory } from './zookeeper-history.ts';
@@ -40,15 +40,7 @@ export function readPastValueJob({
   path,
 }: JobInput<typeof backupJobs.readPast>): JobOutcome<typeof backupJobs.readPast> {
   return catchFileErrors(async () => {
-    const opened = await openSource(source);
-    if (!opened.ok) return opened;
-    const localPath = resolveSourcePath(opened.value, path);
-    const znode = localPath.ok ? opened.value.tree.get(localPath.value) : undefined;
-    if (znode === undefined) return ok(null);
-    const data = Buffer.from(znode.data ?? []);
-    return ok({
-      version: znode.version,
-      data: { base64: data.toString('base64'), length: data.length },
-    });
+    const opened = await openSource(source, { hasApacheLimits: true });
+    return opened.ok ? ok(valueAt(opened.value, path)) : opened;
   });
 }

@@ -165,9 +165,8 @@ export class GameDayRun {
 }
 
 function workloadTarget(target: ConnectionTarget, root: string): WorkloadTarget {
-  const { chroot, tls, tunnel, clientOptions, credential } = target;
+  const { chroot, tls, tunnel, sasl, credential } = target;
   const servers = target.servers.map(formatServer);
-  const sasl = clientOptions.login?.credential ?? null;
   return {
     connect: () => servers.join(','),
     readBarrier: () => 'transaction',

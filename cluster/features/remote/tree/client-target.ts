@@ -17,13 +17,7 @@ export function clientTarget(access: TreeAccess): TreeTarget {
     mayBeApache: true,
     identities,
     extendedTypesError,
-    // No request reports `jute.maxbuffer`. A server closes the connection on a larger packet, even on a read.
-    acceptsPacket: (bytes) =>
-      access.request('/', async (client) => {
-        if ((await client.exists('/'.padEnd(bytes, 'x'))).ok) return ok(true);
-        const reconnected = await client.sync('/');
-        return reconnected.ok ? ok(false) : reconnected;
-      }),
+    acceptsPacket: (bytes) => access.request('/', (client) => client.acceptsPacket(bytes)),
     sync: (path) => syncServer(access, path),
     walk: (options) => crawl(access, options),
     async aclOf(path) {

@@ -1,10 +1,12 @@
 /** Streams a subtree to a file in the export format. The file appears only when it is complete. */
+
+import { isMasked } from '../../../api/acl.ts';
 import type { ExportOutcome } from '../../../api/backups.ts';
 import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
-import { isWithin } from '../../../base/path.ts';
+import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { openAcl } from '../../../engine/store/acl.ts';
@@ -25,14 +27,7 @@ import type { VisitedZnode } from '../../znodes/subtree/target.ts';
 import { packetBytes } from '../../znodes/subtree/transactions.ts';
 import { syncServer, type TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import { Warnings } from '../../znodes/subtree/warnings.ts';
-import {
-  absolutePath,
-  childrenCreated,
-  isMasked,
-  isSystemZnode,
-  ownerOf,
-  relativePath,
-} from '../../znodes/subtree/znode-facts.ts';
+import { childrenCreated, isSystemZnode, ownerOf } from '../../znodes/subtree/znode-facts.ts';
 import type { Reporter } from '../../znodes/tree-tasks.ts';
 
 type Request = Omit<Extract<TreeReadRequest, { readonly kind: 'export' }>, 'kind'>;
@@ -84,7 +79,8 @@ export async function exportTree(
       return output.append(encodeZnode(omitsValue ? { ...znode, data: new Uint8Array() } : znode, request));
     };
     try {
-      await output.append(encodeBundleHeader({ path: origin, ensemble: access.name, zxid }));
+      const chroot = rehearsal === undefined ? access.chroot : '';
+      await output.append(encodeBundleHeader({ path: origin, chroot, ensemble: access.name, zxid }));
       const crawled = await crawl(access, { ...reporter, from: root, includeData: true, visit });
       if (!crawled.ok) return crawled;
       if (count.znodes + count.skipped === 0) return fail(noZnode(root));

@@ -97,6 +97,7 @@ describe('a preview', () => {
       sourceKept: ['/to'],
       denied: ['/from/fixed'],
       lostAccess: ['/to/fixed'],
+      temporarilyOpen: ['/to/fixed'],
       ephemeralsLeft: ['/from/lock'],
       ephemeralDestination: ['/to/taken'],
       unknownTypes: ['/from'],

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ExportOutcome, ExportRequest, ImportRequest } from '../../../api/backups.ts';
+import type { ExportOutcome, ExportRequest, ImportRequest, RestorePlan } from '../../../api/backups.ts';
 import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import type {
@@ -17,7 +17,9 @@ import type { Handlers } from '../../../control/console-server/handlers.ts';
 import type { Rehearsals } from '../../../control/console-server/ports.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
 import { remoteTreeMessages as messages } from '../../../i18n/messages/remote-tree.en.ts';
+import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
 import { TransferFiles } from '../../tree-files/transfer-files.ts';
+import { valueAt } from '../../tree-files/worker/source-path.ts';
 import { ApplicationFinder } from '../../znodes/applications/application-finder.ts';
 import { sessionSource } from '../../znodes/applications/metadata-reader.ts';
 import { transferHandlers } from '../../znodes/handlers.ts';
@@ -25,6 +27,7 @@ import { patternError } from '../../znodes/matcher.ts';
 import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subtrees.ts';
 import { cancelled } from '../../znodes/subtree/errors.ts';
 import { loadFile } from '../../znodes/subtree/load-subtree.ts';
+import { placeFile } from '../../znodes/subtree/place-file.ts';
 import { searchTree } from '../../znodes/subtree/search.ts';
 import { planAcls, setAcls } from '../../znodes/subtree/set-acls.ts';
 import type { TreeTarget } from '../../znodes/subtree/target.ts';
@@ -84,8 +87,15 @@ export class RemoteTree {
       'tree.survey': ({ paths }) => this.#runPreview((reporter) => surveySubtrees(target, paths, reporter)),
       'tree.plan': (request) =>
         this.#runPreview((reporter) =>
-          withFile(request, (transfer) => planTransfer(target, transfer, reporter)),
+          withFile(request, access.chroot, async (transfer, withWarnings) => {
+            const plan = await planTransfer(target, transfer, reporter);
+            return plan.ok ? ok(withWarnings(plan.value)) : plan;
+          }),
         ),
+      'tree.fileValue': async ({ file, path }) => {
+        const loaded = await loadFile(file);
+        return loaded.ok ? ok(valueAt(loaded.value, path)) : loaded;
+      },
       'tree.planCopy': (request) => this.#runPreview((reporter) => planTransfer(target, request, reporter)),
       'tree.export': (request) => this.#export(request),
       'tree.pack': async ({ name, ...request }) => {
@@ -152,9 +162,10 @@ export class RemoteTree {
 
   #import(request: ImportRequest, reporter: Reporter): Outcome<WrittenOutcome> {
     const { confirm } = request;
-    return withFile(request, (transfer) =>
-      runTransfer(this.#target, { ...transfer, confirm, compare: false }, reporter),
-    );
+    return withFile(request, this.#access.chroot, async (transfer, withWarnings) => {
+      const written = await runTransfer(this.#target, { ...transfer, confirm, compare: false }, reporter);
+      return written.ok ? ok({ ...written.value, plan: withWarnings(written.value.plan) }) : written;
+    });
   }
 
   async #read(request: TreeReadRequest, reporter: Reporter): Outcome<TreeOperationOutcome> {
@@ -215,12 +226,19 @@ export class RemoteTree {
   }
 }
 
+/** Runs a preview or an import of a file, whose result also warns if the file lacks writes. */
 async function withFile<Value>(
-  { file, path, existing, compare }: ImportRequest,
-  operation: (transfer: Transfer) => Outcome<Value>,
+  request: ImportRequest,
+  chroot: string,
+  operation: (transfer: Transfer, withWarnings: (plan: RestorePlan) => RestorePlan) => Outcome<Value>,
 ): Outcome<Value> {
-  const source = await loadFile(file);
-  return source.ok
-    ? operation({ from: source.value, to: path ?? source.value.origin, existing, compare })
-    : source;
+  const { file, existing, newAcl, compare } = request;
+  const loaded = await loadFile(file);
+  if (!loaded.ok) return loaded;
+  const placed = placeFile(loaded.value, chroot, request);
+  if (!placed.ok) return placed;
+  return operation({ ...placed.value, existing, newAcl, compare }, (plan) => ({
+    ...plan,
+    difference: withIncompleteWarnings(plan.difference, [loaded.value]),
+  }));
 }

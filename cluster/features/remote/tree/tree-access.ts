@@ -17,7 +17,7 @@ export function treeAccess(ensemble: RemoteEnsemble): TreeAccess {
       // Servers before 3.7 cannot report the identities.
       const { login } = connection;
       return known.ok && login !== null
-        ? ok([...known.value, { scheme: login.scheme, id: login.user }])
+        ? ok([...known.value, { scheme: login.scheme === 'digest' ? 'digest' : 'sasl', id: login.user }])
         : known;
     },
     extendedTypesError: () => ensemble.unsupportedError('containersAndTtl'),

@@ -10,9 +10,9 @@ import { mergeTrees } from '../../../engine/store/merge/merge-trees.ts';
 import { containerOwner, noOwner, type Owner, ttlOwner } from '../../../engine/store/owner.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import { ImportedTree } from '../../../zookeeper-files/format/imported-tree.ts';
+import { preserveUnspecified } from './partial-tree.ts';
 import { readBundle } from './read-bundle.ts';
 import { writeBundle } from './write-bundle.ts';
-import { preserveUnspecified } from './zkui-lines.ts';
 
 let folder: string;
 let file: string;
@@ -174,7 +174,7 @@ it('leaves ACLs and parent data unchanged in a zkui import', async () => {
   writeFileSync(file, '/config/secret=new=1\n/config=secret=changed\n');
   const { imported, specified } = await readBundle(file);
   const into = { tree: live, path: '/' };
-  preserveUnspecified(specified ?? new Map(), { tree: imported.tree, into });
+  preserveUnspecified({ tree: imported.tree, path: '/', specified }, into);
   const steps = [...mergeTrees({ source: { tree: imported.tree, path: '/' }, into, existing: 'overwrite' })];
   const writes = steps.flatMap((step) => step.writes.map(({ kind, path }) => `${kind} ${path}`));
   expect(writes).toEqual(['setData /config/secret', 'create /config/secret/new']);

@@ -1,7 +1,7 @@
 /**
  * The text export format ("bundle"): one JSON object per line, suitable for diffs and version control.
  *
- *   {"format":"muster-tree","version":1,"path":"/config",…}
+ *   {"format":"muster-tree","version":1,"path":"/config","chroot":"",…}
  *   {"path":"/","text":"on"}
  *   {"path":"/a","base64":"AAEC","acl":["digest:ann:…=:cdrwa"],"kind":"container","versions":[3,1]}
  *   {"path":"/b","unreadable":true}
@@ -17,8 +17,9 @@ import { z } from 'zod';
 import { localizeProblem } from '../../../api/validation.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { zxid } from '../../../base/ids.ts';
-import { isValidPath } from '../../../base/path.ts';
+import { absolutePath, isValidPath, rootPath } from '../../../base/path.ts';
 import { isResolvedAcl, openAcl } from '../../../engine/store/acl.ts';
+import type { SpecifiedFields } from '../../../engine/store/merge/compare-trees.ts';
 import {
   changeKinds,
   type HistoryChange,
@@ -48,6 +49,8 @@ const headerSchema = z.object({
   version: z.literal([1, 2]),
   /** Original path of the exported subtree. */
   path: z.string(),
+  /** What `path` is relative to; empty if it is absolute. Releases up to 0.4 do not write it. */
+  chroot: z.string().optional(),
   ensemble: z.string(),
   zxid: z.string(),
 });
@@ -81,7 +84,7 @@ const changeSchema = z.strictObject({
 const trailerSchema = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
 export function encodeBundleHeader(
-  content: Pick<Header, 'path' | 'ensemble' | 'zxid'>,
+  content: Pick<Header, 'path' | 'chroot' | 'ensemble' | 'zxid'>,
   formatVersion: Header['version'] = 1,
 ): string {
   return JSON.stringify({ format: 'muster-tree', version: formatVersion, ...content } satisfies Header);
@@ -123,6 +126,22 @@ export function encodeBundleTrailer(znodes: number): string {
   return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof trailerSchema>);
 }
 
+export interface ParsedBundle {
+  readonly imported: ImportedTree;
+  /** Original path of the subtree, including the chroot unless that is `unrecorded`. */
+  readonly path: string;
+  /** Null if the file specifies every field of every znode. */
+  readonly specified: SpecifiedFields | null;
+  /** The subtrees that the export could not read, relative to its root. */
+  readonly unreadable?: readonly string[];
+  /** Only in the export of another history. */
+  readonly changes?: HistoryChanges | undefined;
+  /** What the file does not say about the original place of its znodes. */
+  readonly unrecorded?: 'chroot' | 'parent' | undefined;
+  /** The znodes for which the file has a mask instead of the value. They are not in the tree. */
+  readonly masked?: readonly string[];
+}
+
 export class BundleReader {
   readonly #imported: ImportedTree;
   readonly #unreadable: string[] = [];
@@ -143,20 +162,18 @@ export class BundleReader {
     else if (!this.#isComplete) this.#readZnode(text, lineNumber);
   }
 
-  finish(lines: number): {
-    readonly imported: ImportedTree;
-    readonly path: string;
-    readonly specified: null;
-    readonly unreadable: readonly string[];
-    readonly changes: HistoryChanges | undefined;
-  } {
+  finish(lines: number): ParsedBundle {
     if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
+    const { path, chroot } = this.#header;
+    // The export of another history comes from a server's files, whose paths are absolute.
+    const isHistory = this.#header.version === 2;
     return {
       imported: this.#imported,
-      path: this.#header.path,
+      path: absolutePath(path, chroot || rootPath),
       specified: null,
       unreadable: this.#unreadable,
-      changes: this.#header.version === 2 ? this.#changes : undefined,
+      changes: isHistory ? this.#changes : undefined,
+      unrecorded: chroot === undefined && !isHistory ? 'chroot' : undefined,
     };
   }
 
@@ -256,6 +273,8 @@ function parse<Value extends object>(schema: z.ZodType<Value>, text: string, lin
     const { data } = parsed;
     // Checked outside the schemas, because Zod issues cannot carry translatable messages.
     if ('path' in data && !isValidPath(String(data.path)))
+      throw lineError(lineNumber, backupMessages.invalidPath);
+    if ('chroot' in data && data.chroot !== '' && !isValidPath(String(data.chroot)))
       throw lineError(lineNumber, backupMessages.invalidPath);
     if ('text' in data && 'base64' in data) throw lineError(lineNumber, backupMessages.ambiguousData);
     return data;

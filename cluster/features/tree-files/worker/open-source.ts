@@ -1,43 +1,42 @@
 /** Loads a job's source as a tree: the ensemble, a backup, a text export or Apache ZooKeeper data. */
 
+import { readdirSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import type { BackupTitle } from '../../../api/backups.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { withFileContext } from '../../../control/jobs/unusable-file.ts';
+import { UnusableFile, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { readRange } from '../../../engine/runtime/text-file.ts';
 import { DigestSum } from '../../../engine/store/digest.ts';
-import type { HistoryChanges } from '../../../engine/store/merge/merge-history.ts';
 import type { SessionIdMapper } from '../../../engine/store/snapshot-file/file-format.ts';
 import { beginStoreImage, type StoreImage } from '../../../engine/store/store-image.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { backupErrors, backupMessages } from '../../../i18n/messages/backup.en.ts';
-import type { ImportedTree, SizeCheck } from '../../../zookeeper-files/format/imported-tree.ts';
+import { treeFileMessages } from '../../../i18n/messages/tree-file.en.ts';
+import type { ImportedTree } from '../../../zookeeper-files/format/imported-tree.ts';
+import { isArchiveName } from '../../../zookeeper-files/input/classify-file.ts';
 import { fileTypeOf, hasBackupMagic } from '../../../zookeeper-files/input/file-type.ts';
 import { openServerTree } from '../../../zookeeper-files/tree/open-server.ts';
 import type { ServerTree } from '../../../zookeeper-files/tree/server-tree.ts';
 import { incompleteness, rebuiltIncompleteness } from '../incomplete-tree.ts';
 import type { EnsembleSource, JobSource, RaftSource, ZooKeeperSource } from '../source.ts';
+import type { ParsedBundle } from './bundle.ts';
 import { readBundle } from './read-bundle.ts';
 import { toReplayTarget } from './replay-target.ts';
 import { stateAt } from './state-at.ts';
-import { loadBackup } from './stored-tree.ts';
-import type { SpecifiedFields } from './zkui-lines.ts';
+import { type LoadOptions, loadBackup } from './stored-tree.ts';
 import { readCheckedTree, readEnsembleTree } from './zookeeper-tree.ts';
+import { readZooNavigator } from './zoonavigator.ts';
 
-export interface LoadedTree {
+export interface LoadedTree extends Pick<ParsedBundle, 'specified' | 'changes' | 'unrecorded' | 'masked'> {
   readonly tree: Tree;
   readonly zxid: Zxid;
-  /** For a subtree export, the original path of its root. Null for a complete tree. */
+  /** For a subtree export, the original path of its root, including any chroot. Null for a complete tree. */
   readonly exportRoot: string | null;
-  /** Null if the source specifies every field of every znode. */
-  readonly specified: SpecifiedFields | null;
   /** The subtrees that an export from a remote ensemble could not read, as paths in `tree`. */
   readonly unreadable: readonly string[];
-  /** Only in the export of another history. */
-  readonly changes?: HistoryChanges | undefined;
   /** Starts a store image, from which a snapshot file can be written. */
   readonly beginImage: () => StoreImage;
   readonly toOriginalId?: SessionIdMapper;
@@ -45,8 +44,11 @@ export interface LoadedTree {
 }
 
 /** Throws `UnusableFile`. */
-export async function openSource(source: JobSource): Promise<Result<LoadedTree, ApiError>> {
-  return source.kind === 'own' ? openEnsembleTree(source) : ok(await openFile(source.file));
+export async function openSource(
+  source: JobSource,
+  options: LoadOptions = {},
+): Promise<Result<LoadedTree, ApiError>> {
+  return source.kind === 'own' ? openEnsembleTree(source) : ok(await openFile(source.file, options));
 }
 
 /** Throws `UnusableFile`. */
@@ -81,23 +83,28 @@ export function treeFingerprint({ tree, zxid: lastZxid }: LoadedTree): string {
 }
 
 /** Throws `UnusableFile`. */
-export async function openFile(file: string, checkSize?: SizeCheck): Promise<LoadedTree> {
+export async function openFile(file: string, options: LoadOptions = {}): Promise<LoadedTree> {
+  const { checkSize } = options;
   const start = await withFileContext(file, () => readFirstBytes(file));
   if (start !== null && hasBackupMagic(start)) {
-    const { title, imported } = await loadBackup(file, checkSize);
+    const { title, imported } = await loadBackup(file, options);
     return { ...toLoadedTree(imported, zxid(Number(title.zxid))), incomplete: title.incomplete };
   }
-  if (start !== null && (await withFileContext(file, () => fileTypeOf(file))) === 'text') {
-    const {
-      imported,
-      path,
-      specified,
-      changes,
-      unreadable = [],
-    } = await withFileContext(file, () => readBundle(file, checkSize));
-    return { ...toLoadedTree(imported, imported.latest), exportRoot: path, specified, unreadable, changes };
+  const type = start === null ? null : await withFileContext(file, () => fileTypeOf(file));
+  if (type === 'text' || type === 'jsonArray') {
+    const read = type === 'text' ? readBundle : readZooNavigator;
+    const { imported, path, ...facts } = await withFileContext(file, async () => read(file, checkSize));
+    return { ...toLoadedTree(imported, imported.latest), ...facts, exportRoot: path };
   }
+  if (start === null && hasOnlyOtherFiles(file)) throw new UnusableFile(file, treeFileMessages.notDataFolder);
   return fromServerTree(await openServerTree({ place: file, logs: null, upTo: null, checkSize }));
+}
+
+/** Whether no name in a folder is that of one of ZooKeeper's data files, or of an archive that may hold some. */
+function hasOnlyOtherFiles(folder: string): boolean {
+  return !readdirSync(folder, { recursive: true, encoding: 'utf8' }).some(
+    (name) => /(?:^|[\\/])(?:version-2$|(?:snapshot|log)\.[\da-f]+)/.test(name) || isArchiveName(name),
+  );
 }
 
 export function fromServerTree(tree: ServerTree): LoadedTree {

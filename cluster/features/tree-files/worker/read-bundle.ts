@@ -2,27 +2,14 @@
 
 import { MalformedInput } from '../../../base/bytes.ts';
 import { readLines } from '../../../engine/runtime/text-file.ts';
-import type { HistoryChanges } from '../../../engine/store/merge/merge-history.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
 import { ImportedTree, type SizeCheck } from '../../../zookeeper-files/format/imported-tree.ts';
-import { BundleReader } from './bundle.ts';
-import { type SpecifiedFields, ZkuiReader } from './zkui-lines.ts';
+import { BundleReader, type ParsedBundle } from './bundle.ts';
+import { ZkuiReader } from './zkui-lines.ts';
 
 /** The data and the ACL of the largest znode, with every byte escaped. */
 const lineLengthMax = 16 * 1024 * 1024;
 const unpackedBytesMax = 64 * 1024 * 1024;
-
-export interface ParsedBundle {
-  readonly imported: ImportedTree;
-  /** Original path of the subtree. */
-  readonly path: string;
-  /** Null if the file specifies every field of every znode. */
-  readonly specified: SpecifiedFields | null;
-  /** The subtrees that the export could not read, relative to its root. */
-  readonly unreadable?: readonly string[];
-  /** Only in the export of another history. */
-  readonly changes?: HistoryChanges | undefined;
-}
 
 /** Throws `MalformedInput` with the line number. */
 export async function readBundle(file: string, checkSize?: SizeCheck): Promise<ParsedBundle> {

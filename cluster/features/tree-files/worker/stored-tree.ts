@@ -131,12 +131,21 @@ export interface StoredTree {
   readonly state: StoreState | null;
 }
 
+export interface LoadOptions {
+  readonly checkSize?: SizeCheck;
+  /** Accepts the values and ACL schemes that only Apache ZooKeeper can store, as a real cluster's backup may have. */
+  readonly hasApacheLimits?: boolean;
+}
+
 /** Loads a backup and checks its digest against the header. Throws `UnusableFile`. */
-export function loadBackup(file: string, checkSize?: SizeCheck): Promise<StoredTree> {
+export function loadBackup(
+  file: string,
+  { checkSize, hasApacheLimits }: LoadOptions = {},
+): Promise<StoredTree> {
   return withFileContext(file, async () => {
     const title = await readBackupHeader(file);
     const imported = new ImportedTree(checkSize);
-    const reader = new SnapshotFileReader(imported);
+    const reader = new SnapshotFileReader(imported, hasApacheLimits ? imported.missingAcls : null);
     for await (const bytes of readSnapshot(file)) reader.push(bytes);
     reader.finish();
     imported.renumberSessions();

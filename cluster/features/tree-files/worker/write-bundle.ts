@@ -1,6 +1,7 @@
 /** Writes a text export atomically. Only the owner can read it, because ACLs contain password hashes. */
 
 import { type FileHandle, open, rm } from 'node:fs/promises';
+import { gzipSync } from 'node:zlib';
 import type { ExportOutcome } from '../../../api/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { childPathOf } from '../../../base/path.ts';
@@ -13,12 +14,18 @@ import {
 import type { HistoryChanges } from '../../../engine/store/merge/merge-history.ts';
 import { isSession } from '../../../engine/store/owner.ts';
 import { Tree } from '../../../engine/store/tree.ts';
-import { encodeBundleChange, encodeBundleHeader, encodeBundleTrailer, encodeBundleZnode } from './bundle.ts';
+import {
+  encodeBundleChange,
+  encodeBundleHeader,
+  encodeBundleTrailer,
+  encodeBundleZnode,
+  type ParsedBundle,
+} from './bundle.ts';
 
 /** Small enough for the lines to be freed in the young generation of the heap. */
 const charactersPerWrite = 128 * 1024;
 
-export interface BundleContent extends SubtreeRef {
+export interface BundleContent extends SubtreeRef, Pick<ParsedBundle, 'unrecorded'> {
   /** Original path of the subtree. */
   readonly origin: string;
   readonly ensemble: string;
@@ -27,7 +34,7 @@ export interface BundleContent extends SubtreeRef {
   readonly changes?: HistoryChanges | undefined;
 }
 
-/** Buffers lines into a draft, which replaces the file on `commit`. */
+/** Buffers lines into a draft, which replaces the file on `commit`. A name that ends in `.gz` compresses them. */
 export class BundleFile {
   readonly #path: string;
   readonly #draft: FileHandle;
@@ -68,7 +75,8 @@ export class BundleFile {
     const text = this.#text;
     this.#text = '';
     // `writeFile` throws on a full disk, whereas `write` may just return a short count.
-    return this.#draft.writeFile(text);
+    // A gzip file can consist of several members (RFC 1952, section 2.2).
+    return this.#draft.writeFile(/\.gz$/i.test(this.#path) ? gzipSync(text) : text);
   }
 }
 
@@ -84,10 +92,14 @@ export async function writeBundle(path: string, content: BundleContent): Promise
 }
 
 function* linesOf(
-  { tree, path, origin, ensemble, zxid, changes }: BundleContent,
+  { tree, path, origin, ensemble, zxid, changes, unrecorded }: BundleContent,
   count: { znodes: number; skipped: number },
 ): Generator<string, void> {
-  yield encodeBundleHeader({ path: origin, ensemble, zxid: String(zxid) }, changes === undefined ? 1 : 2);
+  const chroot = unrecorded === undefined ? '' : undefined;
+  yield encodeBundleHeader(
+    { path: origin, chroot, ensemble, zxid: String(zxid) },
+    changes === undefined ? 1 : 2,
+  );
   for (const [changed, change] of changes ?? []) yield encodeBundleChange(changed, change);
   // Comparing with an empty tree lists every exportable znode as added.
   for (const { below, what, after } of compareTrees({ tree: new Tree(), path }, { tree, path })) {

@@ -1,6 +1,7 @@
 /** Filters and sorts the children of a znode. */
 import { type ChildOrder, childrenOrderedMax, type ListingRequest } from '../../../api/tree-listing.ts';
 import type { ZnodeStat } from '../../../api/znode.ts';
+import { decodePercent } from '../../../base/percent-encoding.ts';
 
 /** Cache lifetime for results sorted by size or modification. */
 const orderTtlMs = 3_000;
@@ -35,8 +36,10 @@ export async function arrange(
 ): Promise<Arranged> {
   const requested = { order, filter, filterAt };
   const needle = filter.toLowerCase();
+  const hasNeedle = (text: string): boolean =>
+    filterAt === 'start' ? text.toLowerCase().startsWith(needle) : text.toLowerCase().includes(needle);
   const matches = (name: string): boolean =>
-    filterAt === 'start' ? name.toLowerCase().startsWith(needle) : name.toLowerCase().includes(needle);
+    hasNeedle(name) || (name.includes('%') && hasNeedle(decodePercent(name)));
   const matching = needle === '' ? names : names.filter(matches);
   const atMs = performance.now();
   if (order === 'name' || matching.length > childrenOrderedMax)

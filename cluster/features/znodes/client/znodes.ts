@@ -6,13 +6,14 @@
 import { aclError } from '../../../api/acl.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../../api/znode.ts';
-import { consoleOperationMs, consoleSessionTimeoutMs } from '../../../base/limits.ts';
+import { clientFrameBytesMax, consoleOperationMs, consoleSessionTimeoutMs } from '../../../base/limits.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Stop, StopAsync } from '../../../base/scope.ts';
-import { createZkClient, openAcl } from '../../../client/client.ts';
+import { createPart, createZkClient, expectKind, openAcl } from '../../../client/client.ts';
 import type { ZkClientOptions } from '../../../client/client-options.ts';
 import type { ClientState } from '../../../client/session.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';
+import { znodesErrors } from '../../../i18n/messages/znodes.en.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
 import { ConsoleIdentities } from './identities.ts';
@@ -42,6 +43,8 @@ class Rereads {
   }
 }
 
+/** The request header, the length fields and the open ACL. */
+const packetOverheadBytes = 64;
 /** Minimum interval between reads of a watched value. */
 const valuePeriodMs = 100;
 /** Longer, because a znode can have 100,000 children. */
@@ -133,7 +136,7 @@ export function createZnodes(options: {
     },
     runRequest,
     ...createReads(runRequest),
-    ...createWrites(runRequest, { session, rereads, requiring }),
+    ...createWrites(runRequest, { session, rereads, requiring }, options.ownerCredential === null),
     ...createWatches(runRequest, { session, rereads, requiring }),
     ...createIdentity(runRequest, {
       session,
@@ -184,27 +187,48 @@ function createReads(
 function createWrites(
   runRequest: RunRequest,
   { session, rereads, requiring }: SessionParts,
+  isRemote: boolean,
 ): Pick<Znodes, 'create' | 'set' | 'setAcl' | 'remove'> {
+  /** A value above the default packet limit is sent only to a remote server that is shown to accept it. */
+  async function sizeError(
+    path: string,
+    { length }: Uint8Array,
+    acl: unknown = null,
+  ): Promise<ApiError | null> {
+    if (length <= clientFrameBytesMax) return null;
+    const bytes = length + Buffer.byteLength(path + JSON.stringify(acl)) + packetOverheadBytes;
+    const accepted = isRemote ? await runRequest(path, (client) => client.acceptsPacket(bytes)) : ok(false);
+    if (!accepted.ok) return accepted.error;
+    return accepted.value ? null : znodesErrors.aboveMaxBuffer({ size: length, path });
+  }
   return {
     async create({ path, data, mode, acl }) {
       const refusal = aclError(path, acl ?? []);
       if (refusal !== null) return fail(refusal);
       const bytes = decodeBytes(data);
+      const tooLarge = await sizeError(path, bytes, acl);
+      if (tooLarge !== null) return fail(tooLarge);
       const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
       const run =
         mode === 'container' || typeof mode === 'object' ? requiring('containersAndTtl') : runRequest;
       const created = await run(path, async (client) => {
-        const response = await client.create({ path, data: bytes, mode, acl: acl ?? openAcl });
+        const response = await client.writeLarge(
+          createPart({ path, data: bytes, mode, acl: acl ?? openAcl }),
+        );
         // Hold the session permanently, because closing it would delete the ephemeral znode.
         if (isEphemeral && (response.ok || response.error.outcome === 'unknown')) session.hold();
         return response;
       });
-      return created.ok ? ok({ path: created.value }) : created;
+      return created.ok ? ok({ path: expectKind(created.value, 'created').path }) : created;
     },
     async set({ path, data, version }) {
       const bytes = decodeBytes(data);
-      const set = await runRequest(path, (client) => client.setData({ path, data: bytes, version }));
-      return set.ok ? ok({ path, stat: statView(set.value) }) : set;
+      const tooLarge = await sizeError(path, bytes);
+      if (tooLarge !== null) return fail(tooLarge);
+      const set = await runRequest(path, (client) =>
+        client.writeLarge({ kind: 'setData', path, data: bytes, version }),
+      );
+      return set.ok ? ok({ path, stat: statView(expectKind(set.value, 'stat').stat) }) : set;
     },
     async setAcl({ path, acl, version }) {
       const refusal = aclError(path, acl);

@@ -17,7 +17,7 @@ import { batchesOf, writesPerBatch } from './batches.ts';
 import { afterWrites, withNote } from './errors.ts';
 import type { MergePlan } from './plan-merge.ts';
 import type { TreeTarget } from './target.ts';
-import { allowsCompletion, withTemporaryEntry } from './temporary-acl.ts';
+import { allowsCompletion, needsTemporaryEntry, withTemporaryEntry } from './temporary-acl.ts';
 import { multiBytes, packetBytes, transactionsOf } from './transactions.ts';
 
 const aclsPerBatch = 128;
@@ -128,16 +128,13 @@ class MergeWriter {
   }
 
   #withTemporaryEntry(step: MergeStep): { readonly step: MergeStep; readonly finalAcl?: AclWrite } {
-    const { path, after, writes, advances = [] } = step;
+    const { path, after, writes } = step;
     if (after === undefined) return { step };
     const { identities, unfinished } = this.#merge;
     const finalAcl = { kind: 'setAcl', path, acl: after.acl.acl, version: 0 } as const;
     if (unfinished.has(path)) return { step, finalAcl };
     const [write] = writes;
-    const isParent = after.childCount > 0 || advances.length > 0;
-    // The caller's identities are not trusted here: an entry with the same user name may have another password.
-    if (this.#target.isOwner || write?.kind !== 'create' || !isParent || allowsCompletion(write.acl, []))
-      return { step };
+    if (this.#target.isOwner || write?.kind !== 'create' || !needsTemporaryEntry(step)) return { step };
     return {
       step: { ...step, writes: [{ ...write, acl: withTemporaryEntry(write.acl, identities) }] },
       finalAcl,

@@ -13,6 +13,7 @@ import {
 } from '../../remote/tree/testing/store-sessions.ts';
 import { openFile } from '../../tree-files/worker/open-source.ts';
 import { loadFile } from './load-subtree.ts';
+import { mergeSource } from './target.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-load-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -66,7 +67,7 @@ describe('a loaded destination', () => {
   it('holds the value of a parent that a zkui file only implies', async () => {
     const sessions = storeSessions();
     unwrap(await sessions.ann.create({ path: '/app', data: filled(100) }));
-    const source = unwrap(await loadFile(writeLines('zkui.txt', ['/app=key=value'])));
+    const source = mergeSource(unwrap(await loadFile(writeLines('zkui.txt', ['/app=key=value']))));
     const { tree } = unwrap(
       await targetFor(sessions, 'ann').loadDestination('/', { ...silentReporter(), source }),
     );
@@ -81,8 +82,10 @@ describe('a loaded file', () => {
     ['export', [header, '{"path":"/"}', '{"path":"/a"}', '{"path":"/b"}', 'not read']],
     ['zkui', ['/=a=1', '/=b=2', 'not read']],
   ])('is not read beyond the limit: %s', async (name, lines) => {
-    const opened = openFile(writeLines(name, lines), ({ count }) => {
-      if (count > 2) throw new Error('too large');
+    const opened = openFile(writeLines(name, lines), {
+      checkSize({ count }) {
+        if (count > 2) throw new Error('too large');
+      },
     });
     await expect(opened).rejects.toThrow('too large');
   });

@@ -2,7 +2,14 @@
 
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { sessionId, zxid } from '../../../base/ids.ts';
-import { ancestorsOf, parentPath, rootPath } from '../../../base/path.ts';
+import {
+  absolutePath,
+  ancestorsOf,
+  childPathOf,
+  parentPath,
+  relativePath,
+  rootPath,
+} from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { openAcl } from '../../../engine/store/acl.ts';
@@ -18,9 +25,9 @@ import { noZnode } from '../client/znode-failures.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { crawl } from './crawl.ts';
 import { exceedsLoadLimits, fileTooLarge, tooLarge, unreadableRoot } from './errors.ts';
-import { type MergeSource, mergeSource, type VisitedZnode, type WalkOptions } from './target.ts';
+import type { VisitedZnode, WalkOptions } from './target.ts';
 import { syncServer, type TreeAccess } from './tree-access.ts';
-import { absolutePath, childrenCreated, relativePath } from './znode-facts.ts';
+import { childrenCreated } from './znode-facts.ts';
 
 /** The root of the subtree is `/`, as in an export file. */
 export type SourceTree = Pick<LoadedTree, 'tree' | 'exportRoot' | 'specified' | 'unreadable'>;
@@ -35,7 +42,7 @@ export interface DestinationTree {
 }
 
 /** What a destination is compared with. */
-type Counterpart = SubtreeRef & Pick<LoadedTree, 'specified' | 'changes'>;
+type Counterpart = SubtreeRef & Pick<LoadedTree, 'changes'>;
 
 /** Shorter values are always held, because the planner recognizes its placeholder by the content. */
 const omittedBytesMin = 33;
@@ -57,10 +64,10 @@ export async function loadSource(access: TreeAccess, root: string, reporter: Rep
 }
 
 /** Stops reading at the limits, so that a larger file cannot exhaust the memory. */
-export function loadFile(file: string): Outcome<MergeSource> {
+export function loadFile(file: string): Outcome<LoadedTree> {
   return catchFileErrors(async () => {
     try {
-      return ok(mergeSource(await openFile(file, checkSize)));
+      return ok(await openFile(file, { checkSize, hasApacheLimits: true }));
     } catch (failure) {
       if (failure instanceof LimitExceeded) return fail(fileTooLarge(file));
       throw failure;
@@ -88,20 +95,30 @@ export async function loadDestination(
       return path === rootPath ? fail(chrootMissing(access)) : ok({ tree, unreadable });
     insert(tree, { path, isReadable: false, stat: stat.ok ? stat.value : null, acl: null });
   }
-  const loaded = await load(
-    access,
-    { root, tree, reporter, isNeeded: source && neededFor(source) },
-    (znode) => {
+  const inSource = (path: string) => absolutePath(relativePath(path, root), source?.path ?? rootPath);
+  const isImplied = (path: string) => source?.specified?.get(inSource(path)) === 'place';
+  // Of the children of an implied parent, only those that the file names are read.
+  const isNamed = (path: string) =>
+    !isImplied(parentPath(path)) || source?.tree.get(inSource(path)) !== undefined;
+  const isNeeded = source?.specified ? isNamed : source && neededFor(source);
+  const starts = [root];
+  for (const start of starts) {
+    const loaded = await load(access, { root: start, tree, reporter, isNeeded }, (znode) => {
+      const { path } = znode;
+      if (!znode.isReadable && isImplied(path)) {
+        // A znode can be readable although its parent is not.
+        insert(tree, { ...znode, acl: znode.acl ?? [] });
+        for (const name of source?.tree.get(inSource(path))?.childNames() ?? [])
+          starts.push(childPathOf(path, name));
+        return;
+      }
       if (source === undefined) insert(tree, znode);
-      else
-        insertCompared(tree, znode, {
-          source,
-          path: absolutePath(relativePath(znode.path, root), source.path),
-        });
-      if (!znode.isReadable) unreadable.push(znode.path);
-    },
-  );
-  return loaded.ok ? ok({ tree, unreadable }) : loaded;
+      else insertCompared(tree, znode, { source, path: inSource(path) });
+      if (!znode.isReadable) unreadable.push(path);
+    });
+    if (!loaded.ok) return loaded;
+  }
+  return ok({ tree, unreadable });
 }
 
 /** The changes of another history concern few znodes of a tree that may be too large to load. */

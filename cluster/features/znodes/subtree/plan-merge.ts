@@ -2,11 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { KnownIdentity } from '../../../api/acl.ts';
-import type { ImportRule, RestorePlan } from '../../../api/backups.ts';
+import { isMasked, type KnownIdentity } from '../../../api/acl.ts';
+import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
-import { isSpecialPath, isWithin, systemPath } from '../../../base/path.ts';
+import { absolutePath, isSpecialPath, isWithin, relativePath, systemPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { maskAcl } from '../../../engine/store/acl.ts';
 import {
@@ -19,19 +19,21 @@ import { mergeHistory } from '../../../engine/store/merge/merge-history.ts';
 import { type MergeStep, mergeTrees } from '../../../engine/store/merge/merge-trees.ts';
 import type { TreeWrite } from '../../../engine/store/requests.ts';
 import { DifferenceCounter } from '../../backups/worker/compare-job.ts';
-import { preserveUnspecified } from '../../tree-files/worker/zkui-lines.ts';
+import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { cancelled } from './errors.ts';
+import { type NewAcls, prepareNewAcls } from './new-acls.ts';
 import { MergeReview } from './review-merge.ts';
-import type { Destination, MergeSource, TreeReader } from './target.ts';
+import { type Destination, type MergeSource, maskedPaths, type TreeReader } from './target.ts';
 import { hasTemporaryEntry } from './temporary-acl.ts';
 import { withoutVersionWrites } from './transactions.ts';
-import { absolutePath, isMasked, isSystemZnode, relativePath } from './znode-facts.ts';
+import { isSystemZnode } from './znode-facts.ts';
 
 export interface MergeRequest {
   readonly source: MergeSource;
   readonly to: string;
   readonly existing: ImportRule;
+  readonly newAcl?: NewAclRule | undefined;
   /** `copy` and `move` have their source in the same ensemble. `compare` only lists the differences. */
   readonly purpose: 'import' | 'copy' | 'move' | 'compare';
 }
@@ -62,14 +64,11 @@ export async function planMerge(
   if (!destination.ok) return destination;
   const identities = await reader.identities();
   if (!identities.ok) return identities;
-  const { steps, unreadable, unfinished } = await prepare(reader, request, {
-    ...destination.value,
-    identities: identities.value,
-  });
-  const review = new MergeReview(reader, request, {
-    tree: destination.value.tree,
-    identities: identities.value,
-  });
+  const newAcls = await prepareNewAcls(reader, destination.value.tree, request);
+  if (!newAcls.ok) return newAcls;
+  const context = { ...destination.value, identities: identities.value, newAcls: newAcls.value };
+  const { steps, unreadable, unfinished } = await prepare(reader, request, context);
+  const review = new MergeReview(reader, request, context);
   const lost: string[] = [];
   const counter = new DifferenceCounter(existing === 'unchanged' ? 'kept' : null);
   const id = createHash('sha256').update(`${reader.name} ${to}\n`);
@@ -100,8 +99,11 @@ export async function planMerge(
   const losesCounters = purpose === 'move' && lost.length > 0;
   if (losesCounters) id.update(`${source.origin} ${lost.join(' ')}`);
   // With `unchanged`, each write repeats one that a client made on the same version.
-  const destroys = (existing !== 'unchanged' && difference.changed + difference.removed > 0) || losesCounters;
-  const plan = { id: id.digest('hex').slice(0, 12), difference, destroys };
+  const losesData = existing !== 'unchanged' && difference.changed + difference.removed > 0;
+  const assumesParent = source.note === 'parentNotRecorded' && total > 0;
+  const destroys = losesData || losesCounters || assumesParent;
+  const { placement } = source;
+  const plan = { id: id.digest('hex').slice(0, 12), difference, destroys, ...(placement && { placement }) };
   return ok({ plan, identities: identities.value, unfinished, total, steps });
 }
 
@@ -109,7 +111,7 @@ export async function planMerge(
 async function prepare(
   reader: TreeReader,
   { source, to, existing, purpose }: MergeRequest,
-  destination: Destination & Pick<MergePlan, 'identities'>,
+  destination: Destination & Pick<MergePlan, 'identities'> & { readonly newAcls: NewAcls },
 ) {
   const into: SubtreeRef = { tree: destination.tree, path: to, hasSystemZnodes: reader.isOwner };
   const hidden = source.unreadable
@@ -121,7 +123,8 @@ async function prepare(
     ...destination.unreadable,
   ])
     addUnreadable(unreadable, { path, why: 'noAuth' });
-  if (source.specified !== null) preserveUnspecified(source.specified, { tree: source.tree, into });
+  const { choose } = destination.newAcls;
+  preserveUnspecified(source, into, choose);
   const unfinished = new Set<string>();
   let compared = 0;
   for (const { below, what, before, after } of compareTrees(into, source)) {
@@ -146,10 +149,11 @@ async function prepare(
   const protectsSystem = !reader.isOwner && reader.chroot === '' && !isSystemZnode(reader, to);
   const excluded = new Set([
     ...hidden.map((below) => absolutePath(below, to)),
+    ...maskedPaths(source, to),
     ...destination.unreadable,
     ...(protectsSystem ? [systemPath] : []),
   ]);
-  const merge = { source, into, excluded, isInPlace: source.origin === to };
+  const merge = { source, into, excluded, isInPlace: source.origin === to, aclOfAncestor: choose };
   function* steps(onCounterLost: (path: string) => void = () => undefined): Generator<MergeStep, void> {
     const planned =
       existing === 'unchanged'

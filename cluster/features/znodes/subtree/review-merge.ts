@@ -2,7 +2,7 @@
 import { aclError, grants, type KnownIdentity, lostAccess, type Permission } from '../../../api/acl.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
-import { isWithin, parentPath } from '../../../base/path.ts';
+import { absolutePath, isWithin, parentPath, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { isSession } from '../../../engine/store/owner.ts';
@@ -11,11 +11,12 @@ import type { TreeWrite } from '../../../engine/store/requests.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { znodesErrors } from '../../../i18n/messages/znodes.en.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import type { NewAcls } from './new-acls.ts';
 import { readQuotas } from './quotas.ts';
-import type { MergeSource, TreeReader } from './target.ts';
+import { type MergeSource, maskedPaths, type TreeReader } from './target.ts';
+import { isAuthenticated, needsTemporaryEntry } from './temporary-acl.ts';
 import { packetBytes, transactionsOf, withoutVersionWrites } from './transactions.ts';
 import { Warnings } from './warnings.ts';
-import { absolutePath, relativePath } from './znode-facts.ts';
 
 /** ZooKeeper writes snapshots recursively. With 3,000 levels it can fail with a `StackOverflowError`. */
 const levelsMax = 1_000;
@@ -31,6 +32,7 @@ interface Request {
 interface Destination {
   readonly tree: Tree;
   readonly identities: readonly KnownIdentity[];
+  readonly newAcls: NewAcls;
 }
 
 export class MergeReview {
@@ -64,6 +66,11 @@ export class MergeReview {
       for (const permission of ['create', 'delete'] as const) this.#require(permission, parentPath(child));
     }
     if (writes.length === 0) return null;
+    const aclRefusal = this.#destination.newAcls.check(step, this.#warnings);
+    if (aclRefusal !== null) return aclRefusal;
+    const isTemporarilyOpen =
+      !this.#reader.isOwner && !isAuthenticated(this.#destination.identities) && needsTemporaryEntry(step);
+    if (isTemporarilyOpen) this.#warnings.add('temporarilyOpen', path);
     this.#growth.znodes += Number(before === undefined) - Number(what === 'removed');
     this.#growth.bytes += (after?.dataLength ?? 0) - (before?.dataLength ?? 0);
     const essential = withoutVersionWrites(step);
@@ -90,6 +97,8 @@ export class MergeReview {
     const reader = this.#reader;
     const warnings = this.#warnings;
     const { source, to, purpose } = this.#request;
+    if (source.note !== undefined) warnings.add(source.note, reader.chroot || to);
+    for (const path of maskedPaths(source, to)) warnings.add('maskedValues', path);
     if (purpose === 'compare') return ok(warnings);
     const tooOld = this.#needsExtendedTypes ? await reader.extendedTypesError() : null;
     if (tooOld !== null) return fail(tooOld);

@@ -4,8 +4,10 @@
  * client requests.
  */
 import type { KnownIdentity } from '../../../api/acl.ts';
+import type { RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { SearchHit } from '../../../api/tree-operations.ts';
+import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import type { SubtreeRef } from '../../../engine/store/merge/compare-trees.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
@@ -56,9 +58,14 @@ export interface WalkOptions extends Pick<Reporter, 'signal' | 'progress'> {
 }
 
 /** The source of a copy, an import or a restore. */
-export interface MergeSource extends SubtreeRef, Pick<LoadedTree, 'specified' | 'unreadable' | 'changes'> {
-  /** The path that the root of the subtree had in its ensemble. */
+export interface MergeSource
+  extends SubtreeRef,
+    Pick<LoadedTree, 'unreadable' | 'changes' | 'masked'>,
+    Pick<RestorePlan, 'placement'> {
+  /** The path that the root of the subtree had in its ensemble, without the chroot of the destination. */
   readonly origin: string;
+  /** What the preview must say about the placement of a file. */
+  readonly note?: 'chrootNotRecorded' | 'parentNotRecorded' | 'outsideChroot' | undefined;
 }
 
 export interface Destination {
@@ -110,8 +117,16 @@ export function mergeSource(
     specified,
     unreadable,
     changes,
-  }: Pick<LoadedTree, 'tree' | 'exportRoot' | 'specified' | 'unreadable' | 'changes'>,
+    masked = [],
+  }: Pick<LoadedTree, 'tree' | 'exportRoot' | 'specified' | 'unreadable' | 'changes' | 'masked'>,
   { path, origin } = { path: '/', origin: exportRoot ?? '/' },
 ): MergeSource {
-  return { tree, path, origin, specified, unreadable, changes, hasSystemZnodes: exportRoot === null };
+  return { tree, path, origin, specified, unreadable, changes, masked, hasSystemZnodes: exportRoot === null };
+}
+
+/** The paths below `to` for which the source has a mask instead of a value. */
+export function maskedPaths({ masked = [], path: root }: MergeSource, to: string): readonly string[] {
+  return masked
+    .filter((path) => isWithin(path, root))
+    .map((path) => absolutePath(relativePath(path, root), to));
 }

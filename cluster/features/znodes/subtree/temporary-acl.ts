@@ -4,6 +4,7 @@
  */
 import { grants, type KnownIdentity, permissionBits } from '../../../api/acl.ts';
 import { hasSameData, isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
+import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import type { Znode } from '../../../engine/store/znode.ts';
 
@@ -17,12 +18,22 @@ export function allowsCompletion(acl: readonly Acl[], identities: readonly Known
   return needed.every((name) => grants(acl, name, identities));
 }
 
+/** The caller's identities are not trusted here: an entry with the same user name may have another password. */
+export function needsTemporaryEntry({ after, writes: [write], advances = [] }: MergeStep): boolean {
+  const isParent = after !== undefined && (after.childCount > 0 || advances.length > 0);
+  return isParent && write?.kind === 'create' && !allowsCompletion(write.acl, []);
+}
+
+export const isAuthenticated = (identities: readonly KnownIdentity[]): boolean =>
+  identities.some(({ scheme }) => scheme !== 'ip');
+
 export function withTemporaryEntry(
   acl: readonly Acl[],
   identities: readonly KnownIdentity[],
 ): readonly Acl[] {
-  const isAuthenticated = identities.some(({ scheme }) => scheme !== 'ip');
-  const identity = isAuthenticated ? { scheme: 'auth', id: '' } : { scheme: 'world', id: 'anyone' };
+  const identity = isAuthenticated(identities)
+    ? { scheme: 'auth', id: '' }
+    : { scheme: 'world', id: 'anyone' };
   return [...acl, { ...identity, permissions: temporaryPermissions }];
 }
 

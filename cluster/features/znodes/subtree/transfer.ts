@@ -1,16 +1,19 @@
 /** Import, restore, copy and move: plan, write, verify, and for a move delete the source. */
 
-import type { ImportRule, RestorePlan } from '../../../api/backups.ts';
-import type { Outcome } from '../../../api/errors.ts';
+import { isMasked } from '../../../api/acl.ts';
+import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
+import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { Deletion, WrittenOutcome } from '../../../api/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
-import { isWithin } from '../../../base/path.ts';
+import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { maskAcl } from '../../../engine/store/acl.ts';
 import { hasSameData, isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { isSession } from '../../../engine/store/owner.ts';
 import { remoteTreeErrors } from '../../../i18n/messages/remote-tree.en.ts';
+import { serverMessages } from '../../../i18n/messages/server.en.ts';
+import { treeFileErrors, treeFileMessages } from '../../../i18n/messages/tree-file.en.ts';
 import { znodesMessages } from '../../../i18n/messages/znodes.en.ts';
 import { notConfirmed } from '../../backups/errors.ts';
 import type { Reporter } from '../tree-tasks.ts';
@@ -21,13 +24,14 @@ import { afterWrites, cancelled, exceedsLoadLimits, reservedPath, tooLarge, with
 import { PackedStack } from './packed-stack.ts';
 import { type MergePlan, type MergeRequest, planMerge } from './plan-merge.ts';
 import type { MergeSource, TreeReader, TreeTarget } from './target.ts';
-import { absolutePath, isMasked, isSystemZnode, relativePath } from './znode-facts.ts';
+import { isSystemZnode } from './znode-facts.ts';
 
 export interface Transfer {
   /** A path in the same ensemble, or a tree from a file. */
   readonly from: string | MergeSource;
   readonly to: string;
   readonly existing: ImportRule;
+  readonly newAcl?: NewAclRule | undefined;
   readonly move?: boolean | undefined;
   /** Only lists the differences. */
   readonly compare?: boolean | undefined;
@@ -68,11 +72,10 @@ async function attemptTransfer(
   if (!planned.ok) return planned;
   const { request, merge } = planned.value;
   const { id, destroys, difference } = merge.plan;
-  if (destroys && transfer.confirm !== id) {
-    const error = notConfirmed(merge.plan, transfer.confirm);
-    const [path] = request.purpose === 'move' ? (difference.lostCounters?.paths ?? []) : [];
-    return fail(path === undefined ? error : { ...error, what: znodesMessages.moveLosesCounter({ path }) });
-  }
+  if (destroys && transfer.confirm !== id) return fail(confirmationError(planned.value, transfer.confirm));
+  const opened = difference.warnings?.find(({ kind }) => kind === 'openedAcls');
+  if (opened !== undefined && transfer.newAcl === 'ask')
+    return fail(treeFileErrors.opensProtected({ warning: opened.text }, {}));
   reporter.step('writing');
   const applied = await applyMerge(target, merge, reporter);
   if (!applied.ok) return applied;
@@ -94,13 +97,30 @@ async function attemptTransfer(
   return fail(request.existing === 'replace' ? withNote(error, znodesMessages.repeatMove) : error);
 }
 
+/** The error explains what must be confirmed, if that is not the loss of existing znodes. */
+function confirmationError({ request, merge }: Planned, confirmed: string | null): ApiError {
+  const { id, difference } = merge.plan;
+  const error = notConfirmed(merge.plan, confirmed);
+  if (request.source.note === 'parentNotRecorded' && difference.changed + difference.removed === 0) {
+    const todo = treeFileMessages.parentAdvice({ id });
+    return {
+      ...error,
+      what: treeFileMessages.parentNotRecorded,
+      meaning: serverMessages.nothingChanged,
+      todo,
+    };
+  }
+  const [path] = request.purpose === 'move' ? (difference.lostCounters?.paths ?? []) : [];
+  return path === undefined ? error : { ...error, what: znodesMessages.moveLosesCounter({ path }) };
+}
+
 interface Planned {
   readonly request: MergeRequest;
   readonly merge: MergePlan;
 }
 
 async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter): Outcome<Planned> {
-  const { from, to, existing, move = false, compare = false } = transfer;
+  const { from, to, existing, newAcl, move = false, compare = false } = transfer;
   const isCopy = typeof from === 'string';
   if (!compare) {
     if (isCopy && (isWithin(to, from) || isWithin(from, to)))
@@ -110,6 +130,8 @@ async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter):
   }
   const loaded = isCopy ? await reader.loadSource(from, reporter) : ok(from);
   if (!loaded.ok) return loaded;
+  if (existing === 'replace' && !compare && loaded.value.changes !== undefined)
+    return fail(treeFileErrors.partialFile({ path: to }, { path: to }));
   const source = existing === 'unchanged' ? loaded.value : { ...loaded.value, changes: undefined };
   if (existing === 'unchanged' && source.changes === undefined)
     return fail(remoteTreeErrors.notHistoryExport());
@@ -119,7 +141,7 @@ async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter):
   reporter.step('looking');
   const writtenAs = isCopy ? 'copy' : 'import';
   const purpose = compare ? 'compare' : move ? 'move' : writtenAs;
-  const request = { source, to, existing, purpose } as const;
+  const request = { source, to, existing, newAcl, purpose } as const;
   const merge = await planMerge(reader, request, reporter);
   if (!merge.ok) return merge;
   const { count: hidden = 0, listed: [first] = [] } = merge.value.plan.difference.unreadable ?? {};

@@ -3,14 +3,13 @@ import type { Outcome } from '../../../api/errors.ts';
 import { unreadableListedMax } from '../../../api/tree-unreadable.ts';
 import type { Measurement, TreeUsage } from '../../../api/tree-usage.ts';
 import { sessionId } from '../../../base/ids.ts';
-import { isWithin } from '../../../base/path.ts';
+import { absolutePath, isWithin } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
 import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { VisitedZnode, WalkOptions } from '../subtree/target.ts';
 import { measureUsage } from '../subtree/usage.ts';
-import { absolutePath } from '../subtree/znode-facts.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { walkTree } from './owner-target.ts';
 

@@ -12,9 +12,10 @@ import { type LoadedTree, openEnsembleTree, openSource } from '../../tree-files/
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { treeJobs } from '../jobs.ts';
 import { deleteSubtrees, surveySubtrees } from '../subtree/delete-subtrees.ts';
+import { placeFile } from '../subtree/place-file.ts';
 import { searchTree } from '../subtree/search.ts';
-import { type MergeSource, mergeSource, type TreeReader } from '../subtree/target.ts';
-import { planTransfer, runTransfer } from '../subtree/transfer.ts';
+import { mergeSource, type TreeReader } from '../subtree/target.ts';
+import { planTransfer, runTransfer, type Transfer } from '../subtree/transfer.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { measureLoadedTree } from './file-usage.ts';
 import { ownerReader, searchReader, withOwnerSession } from './owner-target.ts';
@@ -73,19 +74,19 @@ export function mergeJob(
   input: JobInput<typeof backupJobs.mergeTree>,
   reportProgress: ReportProgress,
 ): JobOutcome<typeof backupJobs.mergeTree> {
-  const { live, existing, move, compare, write } = input;
+  const { live, existing, newAcl, move, compare, write } = input;
   const reporter = jobReporter(reportProgress);
   return withLiveTree(live, async (reader, tree) => {
-    const source = input.source === null ? null : await openSource(input.source);
+    const source = input.source === null ? null : await openSource(input.source, { hasApacheLimits: true });
     if (source?.ok === false) return source;
-    const from = source === null ? ok(input.from ?? '/') : mergeSourceAt(source.value, input.from);
-    if (!from.ok) return from;
+    const placed = placeSource(source?.value ?? null, input);
+    if (!placed.ok) return placed;
     const withWarnings = (plan: RestorePlan): RestorePlan => ({
       ...plan,
       difference: withIncompleteWarnings(plan.difference, source === null ? [tree] : [source.value, tree]),
     });
-    const to = input.to ?? (typeof from.value === 'string' ? from.value : from.value.origin);
-    const transfer = { from: from.value, to, existing, move, compare };
+    const { to } = placed.value;
+    const transfer = { ...placed.value, existing, newAcl, move, compare };
     if (write === null) {
       const planned = await planTransfer(reader, transfer, reporter);
       return planned.ok
@@ -101,10 +102,17 @@ export function mergeJob(
   });
 }
 
-function mergeSourceAt(loaded: LoadedTree, from: string | null): Result<MergeSource, ApiError> {
-  const origin = from ?? loaded.exportRoot ?? '/';
-  const path = resolveSourcePath(loaded, origin);
-  return path.ok ? ok(mergeSource(loaded, { path: path.value, origin })) : path;
+/** Without a source, this is a copy within the live tree. */
+function placeSource(
+  loaded: LoadedTree | null,
+  { from, to, subtree }: JobInput<typeof backupJobs.mergeTree>,
+): Result<Pick<Transfer, 'from' | 'to'>, ApiError> {
+  if (loaded === null) return ok({ from: from ?? '/', to: to ?? '/' });
+  if (from === null) return placeFile(loaded, '', { path: to, subtree });
+  const path = resolveSourcePath(loaded, from);
+  return path.ok
+    ? ok({ from: mergeSource(loaded, { path: path.value, origin: from }), to: to ?? from })
+    : path;
 }
 
 function withLiveTree<Value>(
