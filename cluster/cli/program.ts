@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import { musterVersion } from '../base/version.ts';
 import type { RunLine } from './drills/run-line.ts';
 import { addOverview, helpLayout, wrapHelp } from './help.ts';
+import { checkLocalPaths } from './local-paths.ts';
 import { checkRepeatedOptions } from './repeated-options.ts';
 import { withInstalledCommand } from './shared/outcome.ts';
 
@@ -115,5 +116,6 @@ export async function createProgram(run: RunLine, commandName?: string): Promise
   for (const { load } of needed.length > 0 ? needed : commandModules) (await load())(program, run);
   addOverview(program);
   checkRepeatedOptions(program);
+  checkLocalPaths(program);
   return program;
 }

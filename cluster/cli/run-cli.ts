@@ -10,15 +10,19 @@ import {
   clearWarnings,
   exitCodes,
   formatOf,
+  printError,
   reportFailure,
   usageFailure,
 } from './shared/outcome.ts';
 
-/** A closed pipe (`muster … | head`) or terminal is not an error. */
+/** A closed pipe (`muster … | head`) or terminal is not an error, but a full disk is. */
 export function ignoreClosedOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (failure: NodeJS.ErrnoException) => {
-      if (failure.code !== 'EPIPE' && failure.code !== 'EIO') throw failure;
+      if (failure.code === 'EPIPE' || failure.code === 'EIO') return;
+      if (stream === process.stdout)
+        printError(`muster: Cannot write to standard output: ${failure.message}.`);
+      process.exitCode = exitCodes.refused;
     });
   }
 }

@@ -1,23 +1,19 @@
 /** `backup take|list|verify|compare|delete|schedule|import`. For `backup restore`, see restore.ts. */
 
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import type { ServerImport, TreeSource } from '../../api/backups.ts';
-import { parseId } from '../../base/ids.ts';
+import type { ServerImport } from '../../api/backups.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { DisplayText } from '../../i18n/message.ts';
 import { requireOption } from '../shared/file-options.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import { withTargetOptions } from '../shared/instance-connection.ts';
 import { integerParser, parseDuration, parseZxid } from '../shared/option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
-import { failIfIncomplete } from '../shared/tree-text.ts';
-import { backupTable, backupText, differenceText, scheduleText } from './backup-text.ts';
+import { type Output, withOutput } from '../shared/streams.ts';
+import { withTreeOptions } from '../shared/tree-job.ts';
+import { backupTable, backupText, scheduleText } from './backup-text.ts';
+import { compareBackups, verifyBackups } from './check-backups.ts';
 import type { RemoteBackupOptions } from './remote-backups.ts';
-
-interface CompareOptions extends InstanceOptions {
-  readonly path: string;
-}
 
 interface ScheduleOptions extends InstanceOptions {
   /** Milliseconds; 0 disables the schedule. */
@@ -34,21 +30,24 @@ interface ImportOptions extends InstanceOptions {
 export function addBackupCommands(program: Command): Command {
   const backup = program.command('backup').description('take, verify and restore backups');
   addTakeAndList(backup);
-  withInstanceOptions(backup.command('verify'))
+  withTargetOptions(backup.command('verify'))
     .description('verify a backup by restoring it into a temporary store')
     .argument('[backup]', 'backup name or file (default: all backups)')
     .addHelpText(
       'after',
-      '\nExit code 1 if a backup fails verification.\n\nExample:\n  $ muster backup verify',
+      '\nExit code 1 if a backup fails verification.\n\nExamples:\n  $ muster backup verify\n  $ muster backup verify --connection prod',
     )
-    .action(verify);
-  withInstanceOptions(backup.command('compare'))
+    .action(verifyBackups);
+  withTreeOptions(backup.command('compare'))
     .description('show the differences between two trees')
     .argument('<from>', 'backup name, file, zxid (0x…) or "now"')
     .argument('[to]', 'tree to compare with, in the same format', 'now')
     .option('--path <path>', 'compare only this subtree', '/')
-    .addHelpText('after', '\nExample:\n  $ muster backup compare 0x1000002a --path /config')
-    .action(compare);
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ muster backup compare 0x1000002a --path /config\n  $ muster backup compare NAME --connection prod',
+    )
+    .action(compareBackups);
   withInstanceOptions(backup.command('delete'))
     .description('delete a backup')
     .argument('<backup>', 'backup name')
@@ -94,7 +93,7 @@ function addTakeAndList(backup: Command): void {
   const remote = () => import('./remote-backups.ts');
   withClusterOptions(backup.command('take'))
     .description('take and verify a backup that includes all acknowledged writes')
-    .option('--to <file>', 'also write a copy to this file', (file) => resolve(file))
+    .option('--to <file>', 'also write a copy to this file, or - for standard output')
     .option('--folder <folder>', "with servers: where to write it (default: in Muster's home)", (folder) =>
       resolve(folder),
     )
@@ -134,14 +133,18 @@ To load the result, run \`muster backup restore NAME\`.
 Example:
   $ muster backup import /var/lib/zookeeper`;
 
-async function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const backup = await send('backup.take', { to: options.to ?? null, replace: true });
-    if (!backup.ok) return backup;
-    printResult(formatOf(options), { human: backupText(backup.value), json: { backup: backup.value } });
-    if (backup.value.incomplete !== undefined) process.exitCode = exitCodes.refused;
-    return ok(null);
-  });
+function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
+  const run = (output: Output | null) =>
+    withInstance(options, async ({ send }) => {
+      const backup = await send('backup.take', { to: output?.file ?? null, replace: true });
+      if (!backup.ok) return backup;
+      if (backup.value.incomplete !== undefined) process.exitCode = exitCodes.refused;
+      const result = { human: backupText(backup.value), json: { backup: backup.value } };
+      if (output !== null) return output.finish(result);
+      printResult(formatOf(options), result);
+      return ok(null);
+    });
+  return options.to === undefined ? run(null) : withOutput(options.to, options, run);
 }
 
 async function list(options: InstanceOptions): Promise<void> {
@@ -149,50 +152,6 @@ async function list(options: InstanceOptions): Promise<void> {
     const listing = await send('backup.list', {});
     if (!listing.ok) return listing;
     printResult(formatOf(options), { human: backupTable(listing.value), json: listing.value });
-    return ok(null);
-  });
-}
-
-const subtreesOnlyText = 'verified, but too large for a full restore; restore subtrees with --path';
-
-async function verify(location: string | undefined, options: InstanceOptions): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const listing = location === undefined ? await send('backup.list', {}) : null;
-    if (listing?.ok === false) return listing;
-    const locations = listing?.value.backups.map(({ name }) => name) ?? [resolveBackup(location ?? '')];
-    const unreadable =
-      listing?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
-    const checked: {
-      readonly backup: string;
-      readonly problem: DisplayText | null;
-      readonly partsOnly?: boolean;
-    }[] = [...unreadable];
-    for (const backup of locations) {
-      const response = await send('backup.verify', { backup });
-      if (!response.ok) return response;
-      const { problem, partsOnly } = response.value;
-      checked.push({ backup, problem, partsOnly });
-    }
-    const lines = checked.map(({ backup, problem, partsOnly }) => {
-      const successText = partsOnly === true ? subtreesOnlyText : 'verified';
-      return `${backup}: ${problem ?? successText}`;
-    });
-    printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
-    if (checked.some(({ problem }) => problem !== null)) process.exitCode = exitCodes.refused;
-    return ok(null);
-  });
-}
-
-async function compare(from: string, to: string, options: CompareOptions): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const response = await send('backup.compare', {
-      from: parseTreeSource(from),
-      to: parseTreeSource(to),
-      path: options.path,
-    });
-    if (!response.ok) return response;
-    printResult(formatOf(options), { human: differenceText(response.value), json: response.value });
-    failIfIncomplete(response.value);
     return ok(null);
   });
 }
@@ -260,18 +219,6 @@ function digestMismatch({ backup }: ServerImport): CliFailure {
     todo: 'Compare with an import from another server of that ensemble before using this backup.',
     facts: { backup: backup.name },
   };
-}
-
-/** An existing file takes precedence over a backup with the same name. */
-export function resolveBackup(text: string): string {
-  return existsSync(text) || /[\\/]/.test(text) ? resolve(text) : text;
-}
-
-function parseTreeSource(text: string): TreeSource {
-  if (text === 'now') return { backup: null, upTo: null };
-  return /^0x/i.test(text) || (parseId(text) !== null && !existsSync(text))
-    ? { backup: null, upTo: parseZxid(text) }
-    : { backup: resolveBackup(text), upTo: null };
 }
 
 function parseInterval(text: string): number {

@@ -5,7 +5,7 @@ import { hex } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
-import { resolveBackup } from './backups.ts';
+import { resolveBackup } from './check-backups.ts';
 
 interface RebuildOptions extends InstanceOptions {
   readonly confirm?: string;

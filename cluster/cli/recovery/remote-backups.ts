@@ -1,6 +1,8 @@
-/** `backup take` and `backup list` for a cluster that Muster does not run. */
+/** The `backup` commands for a cluster that Muster does not run. */
 
-import type { TakenRemoteBackup } from '../../api/backups.ts';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { RemoteBackupList, TakenRemoteBackup } from '../../api/backups.ts';
 import { hexId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
@@ -10,6 +12,7 @@ import { checkSources, isHostSource, refusedSourceText } from '../../features/ou
 import { findBackups } from '../../features/remote-backups/backup-folders.ts';
 import type { BackupRequest } from '../../features/remote-backups/jobs.ts';
 import { takeRemoteBackup } from '../../features/remote-backups/worker/take-backup.ts';
+import { backupErrors } from '../../i18n/messages/backup.en.ts';
 import { remoteBackupErrors } from '../../i18n/messages/remote-backup.en.ts';
 import { countText } from '../shared/count-text.ts';
 import {
@@ -102,17 +105,39 @@ function takenText({
   ].join('\n');
 }
 
-export async function listRemoteBackups(
+export async function knownBackups(
   named: readonly string[],
   options: RemoteBackupOptions,
-): Promise<void> {
+): Promise<Result<RemoteBackupList, CliFailure>> {
   const cluster = selectCluster(named, options);
-  if (!cluster.ok) return reportFailure(cluster.error, formatOf(options));
+  if (!cluster.ok) return cluster;
   const { sources, connection } = cluster.value;
   const list = await tryFileOperation(() =>
     findBackups(stateFolder(hostContext()), [...sources, connection?.id ?? '']),
   );
-  if (!list.ok) return reportFailure(toCliFailure(list.error), formatOf(options));
+  return list.ok ? list : fail(toCliFailure(list.error));
+}
+
+/** `location` is a file, or the name of one of the connection's backups. */
+export async function findBackupFile(
+  location: string,
+  options: RemoteBackupOptions,
+): Promise<Result<string, CliFailure>> {
+  if (existsSync(location)) return ok(resolve(location));
+  const list = await knownBackups([], options);
+  if (!list.ok) return list;
+  const found = list.value.backups.find(({ name }) => name === location);
+  return found === undefined
+    ? fail(toCliFailure(backupErrors.notFound({ backup: location })))
+    : ok(found.file);
+}
+
+export async function listRemoteBackups(
+  named: readonly string[],
+  options: RemoteBackupOptions,
+): Promise<void> {
+  const list = await knownBackups(named, options);
+  if (!list.ok) return reportFailure(list.error, formatOf(options));
   const rows = list.value.backups.map(({ zxid, znodes, sizeBytes, file }) => [
     hexId(zxid),
     String(znodes),

@@ -8,6 +8,7 @@ import {
   existingRule,
   type ImportRule,
   importRule,
+  type NewAclRule,
   type RestoreOutcome,
   type RestorePlan,
   type RestoreRequest,
@@ -20,11 +21,12 @@ import { sizeText } from '../../base/size-text.ts';
 import {
   type FileOptions,
   type PointInTimeOptions,
+  requireOption,
   withFileOptions,
   withPointInTimeOptions,
   zxidLimitOf,
 } from '../shared/file-options.ts';
-import { withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import { withInstance } from '../shared/instance-client.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
 import {
   type CliFailure,
@@ -35,6 +37,7 @@ import {
   toCliFailure,
   usageFailure,
 } from '../shared/outcome.ts';
+import { type Output, withInput, withOutput } from '../shared/streams.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import {
   deletionLines,
@@ -43,17 +46,24 @@ import {
   unreadableLines,
   warningLines,
 } from '../shared/tree-text.ts';
+import { withNewAcl } from '../znodes/open-acl.ts';
 import { differenceText, incompleteLines } from './backup-text.ts';
-import { addBackupCommands, resolveBackup } from './backups.ts';
+import { addBackupCommands } from './backups.ts';
+import { resolveBackup } from './check-backups.ts';
 
 export interface MergeOptions<Rule = ExistingRule> extends TreeOptions {
   readonly existing: Rule;
+  readonly newAcl?: NewAclRule;
   readonly dryRun?: true;
   readonly confirm?: string;
 }
 
 interface RestoreOptions extends MergeOptions, PointInTimeOptions {
   readonly path: string;
+}
+
+interface ImportOptions extends MergeOptions<ImportRule> {
+  readonly check?: true;
 }
 
 interface ExportOptions extends TreeOptions, FileOptions {
@@ -63,7 +73,9 @@ interface ExportOptions extends TreeOptions, FileOptions {
 export function addRestoreCommands(program: Command): void {
   const backup = addBackupCommands(program);
   withMergeOptions(
-    withPointInTimeOptions(withInstanceOptions(backup.command('restore')), { acceptsTime: false }),
+    withPointInTimeOptions(withTreeOptions(backup.command('restore'), { writes: true }), {
+      acceptsTime: false,
+    }),
     'replace',
   )
     .description('restore the tree or a subtree from a backup or to a point in time')
@@ -74,26 +86,30 @@ export function addRestoreCommands(program: Command): void {
   withFileOptions(withTreeOptions(program.command('export')), { hasPast: true })
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
-    .argument('<file>', 'output file')
+    .argument('<file>', 'output file, compressed if it ends in .gz, or - for standard output')
     .option('--backup <backup>', 'export from this backup instead of the live tree')
     .addHelpText('after', exportHelp)
-    .action(exportTree);
+    .action((path: string, file: string, options: ExportOptions) =>
+      withOutput(file, options, (output) => exportTree(path, output, options)),
+    );
   withMergeOptions(
     withTreeOptions(program.command('import'), { writes: true }),
     'overwrite',
     importRule.options,
   )
-    .description('import an export file or zkui lines (/path=name=value)')
-    .argument('<file>', 'input file')
+    .description('import an export of Muster, zkui or ZooNavigator')
+    .argument('<file>', 'input file, or - for standard input')
     .argument('[path]', 'destination path (default: the original path)')
     .option('--check', 'change nothing, and exit with 1 unless the import is complete')
     .addHelpText('after', importHelp)
-    .action(importTree);
+    .action((name: string, path: string | undefined, options: ImportOptions) =>
+      withInput(name, options, (file) => importTree({ file, path: path ?? null }, options)),
+    );
 }
 
 export const noRemoteHistory = usageFailure(
-  'A remote cluster has no backups or past states.',
-  'Omit --backup, --up-to and --before.',
+  'A connection gives access only to the current tree.',
+  'Omit --backup, --up-to and --before, or read a backup with --dir instead of --connection.',
 );
 
 const exportHelp = `
@@ -105,6 +121,8 @@ Examples:
   $ muster export /config config.jsonl --dir /var/lib/zookeeper --before 2026-03-01T14:05Z`;
 
 const importHelp = `
+Without a path, the znodes return to their original place, also through a chroot. If the file does
+not record that place, the command asks for the path.
 "--existing unchanged" applies a file of \`muster recover --export\` without --confirm. It overwrites or
 deletes a znode only if that is still as in the compared copies, and lists the others as kept.
 
@@ -118,9 +136,12 @@ sessions expire; Apache ZooKeeper servers are restarted for this. Ephemeral znod
 A restore that overwrites or deletes data requires --confirm with the plan id from --dry-run, and takes
 a backup first.
 
+With --connection, --path is required and is relative to the chroot. No backup is taken first.
+
 To find the zxid of a write, use \`muster log\` or \`muster wal export\`.
 
-Example:
+Examples:
+  $ muster backup restore NAME --path /app --connection prod --allow-writes prod
   $ muster backup restore --path /config --before 0x1000002a
   $ muster backup restore NAME --dry-run
   $ muster backup restore NAME --confirm 3f9c0a12b7de-41`;
@@ -139,11 +160,20 @@ export function withMergeOptions(
         .choices(rules)
         .default(existing),
     )
+    .addOption(
+      new Option(
+        '--new-acl <rule>',
+        'the ACL of new znodes for which the source has none (default: open)',
+      ).choices(['parent', 'open']),
+    )
     .option('--dry-run', 'only preview the changes')
     .option('--confirm <plan>', 'apply the plan with this id');
 }
 
-async function restore(backup: string | undefined, options: RestoreOptions): Promise<void> {
+async function restore(backup: string | undefined, options: RestoreOptions, command: Command): Promise<void> {
+  if ((options.connection ?? options.allowWrites) !== undefined)
+    return restoreSubtree(backup, options, command);
+  requireOption(command, 'connection', ['newAcl']);
   const upTo = zxidLimitOf(options);
   await withInstance(options, async ({ send }) => {
     if (backup === undefined && upTo === null)
@@ -166,12 +196,24 @@ async function restore(backup: string | undefined, options: RestoreOptions): Pro
   });
 }
 
+/** Returns a subtree of a backup to a cluster that keeps running. */
+async function restoreSubtree(backup: string | undefined, options: RestoreOptions, command: Command) {
+  const hasPath = command.getOptionValueSource('path') !== 'default';
+  if (backup === undefined || zxidLimitOf(options) !== null || !hasPath) {
+    const what = 'With --connection, a restore takes a backup and --path, and no point in time.';
+    const todo = 'To replace all data of a cluster that has lost it, use `muster recover`.';
+    return reportFailure(usageFailure(what, todo), formatOf(options));
+  }
+  const file = await (await import('./remote-backups.ts')).findBackupFile(backup, options);
+  if (!file.ok) return reportFailure(file.error, formatOf(options));
+  const target = { file: file.value, path: null, subtree: options.path };
+  return withTree(options, (client) => importFile(client, target, options), { writes: !options.dryRun });
+}
+
 function importTree(
-  file: string,
-  path: string | undefined,
-  options: MergeOptions<ImportRule> & { readonly check?: true },
+  target: { readonly file: string; readonly path: string | null },
+  options: ImportOptions,
 ): Promise<void> {
-  const target = { file: resolve(file), path: path ?? null };
   if (!options.check)
     return withTree(options, (client) => importFile(client, target, options), { writes: !options.dryRun });
   return withTree(options, async ({ send }) => {
@@ -188,54 +230,58 @@ function importTree(
   });
 }
 
-const isImported = ({ added, changed, removed, unreadable }: TreeDifference): boolean =>
-  added + changed + removed + (unreadable?.count ?? 0) === 0;
+const isImported = ({ added, changed, removed, unreadable, warnings = [] }: TreeDifference): boolean =>
+  added + changed + removed + (unreadable?.count ?? 0) === 0 &&
+  !warnings.some(({ kind }) => kind === 'maskedValues');
 
 /** `amend` adds what the file itself lacks to the printed difference. */
 export async function importFile(
   client: TargetClient,
   {
-    amend = (difference) => difference,
+    amend = ({ difference }) => difference,
     ...target
   }: {
     readonly file: string;
     readonly path: string | null;
-    readonly amend?: (difference: TreeDifference) => TreeDifference;
+    readonly subtree?: string;
+    readonly amend?: (plan: RestorePlan) => TreeDifference;
   },
   options: MergeOptions<ImportRule>,
 ): Promise<Result<null, CliFailure>> {
-  const { existing, confirm = null, dryRun } = options;
-  const request = { ...target, existing, confirm };
-  const amended = (plan: RestorePlan) => ({ ...plan, difference: amend(plan.difference) });
+  const { existing, newAcl, confirm = null, dryRun } = options;
+  const request = { ...target, existing, newAcl, confirm };
+  const amended = (plan: RestorePlan) => ({ ...plan, difference: amend(plan) });
   if (dryRun) {
     const response = await client.send('tree.plan', request);
     if (response.ok) printRestore(amended(response.value), options);
     return response.ok ? ok(null) : response;
   }
-  const written = await finishTreeJob(
-    client,
-    await client.send('tree.begin', { kind: 'import', ...request }),
-    'written',
+  const written = await withNewAcl(options, async (rule) =>
+    finishTreeJob(
+      client,
+      await client.send('tree.begin', { kind: 'import', ...request, newAcl: rule }),
+      'written',
+    ),
   );
   if (written.ok)
     printWritten({ ...written.value, plan: amended(written.value.plan) }, { ...options, move: false });
   return written.ok ? ok(null) : written;
 }
 
-async function exportTree(path: string, file: string, options: ExportOptions): Promise<void> {
+async function exportTree(path: string, output: Output, options: ExportOptions): Promise<void> {
   const backup = options.backup === undefined ? null : resolveBackup(options.backup);
   const from = { backup, upTo: zxidLimitOf(options) };
   if (options.connection !== undefined && (from.backup ?? from.upTo) !== null)
     return reportFailure(noRemoteHistory, formatOf(options));
-  const request = { path, file: resolve(file), replace: true };
-  const print = (written: Result<ExportOutcome, CliFailure>) => {
+  const request = { path, file: output.file, replace: true };
+  const print = async (written: Result<ExportOutcome, CliFailure>) => {
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid, unreadable, incomplete } = written.value;
     const warnings = written.value.warnings?.filter(({ kind }) => kind !== 'incompleteTree');
     const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
     const moment = `${hexId(zxid)}${options.connection === undefined ? '' : ' or later'}`;
-    const summary = `${request.file}: ${znodes} znodes as of ${moment}, ${sizeText(sizeBytes)}${skippedText}.`;
-    printResult(formatOf(options), {
+    const summary = `${output.name}: ${znodes} znodes as of ${moment}, ${sizeText(sizeBytes)}${skippedText}.`;
+    const finished = await output.finish({
       human: [
         summary,
         ...unreadableLines(unreadable),
@@ -243,11 +289,11 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
         ...incompleteLines(written.value),
       ].join('\n'),
       isUserData: true,
-      json: { file: request.file, znodes, skipped, sizeBytes, zxid, unreadable, incomplete, warnings },
+      json: { file: output.name, znodes, skipped, sizeBytes, zxid, unreadable, incomplete, warnings },
     });
     if (incomplete !== undefined) process.exitCode = exitCodes.refused;
     failIfUnreadable(unreadable);
-    return ok(null);
+    return finished;
   };
   if (options.dir !== undefined) {
     const { checkOutputFile } = await import('../../features/tree-files/output-file.ts');

@@ -3,6 +3,7 @@
 import { InvalidArgumentError } from 'commander';
 import { parseDurationMs } from '../../base/duration.ts';
 import { hex, parseId } from '../../base/ids.ts';
+import { encodingByLabel, type TextEncoding, textEncodings } from '../../base/text-encodings.ts';
 import { parsePastTime } from '../../base/timestamp.ts';
 
 export type OnOff = 'on' | 'off';
@@ -76,4 +77,10 @@ export function parseSince(text: string): number {
   throw new InvalidArgumentError(
     'Expected a duration such as 5m, or a time with its zone such as 2026-03-01T14:05Z.',
   );
+}
+
+export function parseEncoding(text: string): TextEncoding {
+  const encoding = encodingByLabel(text);
+  if (encoding !== undefined) return encoding;
+  throw new InvalidArgumentError(`Expected one of ${textEncodings.join(', ')}.`);
 }

@@ -53,7 +53,7 @@ export function failIfIncomplete({ unreadable, lostCounters, warnings = [] }: Tr
   failIfUnreadable(unreadable);
   if (
     lostCounters !== undefined ||
-    warnings.some(({ kind }) => kind === 'ephemeralDestination' || kind === 'incompleteTree')
+    warnings.some(({ kind }) => ['ephemeralDestination', 'incompleteTree', 'maskedValues'].includes(kind))
   )
     process.exitCode = exitCodes.refused;
 }

@@ -1,9 +1,11 @@
 /** `cp`, `mv` and `diff`: subtrees within one ensemble, or from another connection. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { ExportOutcome, TreeDifference } from '../../api/backups.ts';
+import type { ExportOutcome, RestorePlan, TreeDifference } from '../../api/backups.ts';
+import { assert } from '../../base/assert.ts';
+import { absolutePath, isWithin, relativePath } from '../../base/path.ts';
 import { ok, type Result } from '../../base/result.ts';
 import {
   importFile,
@@ -17,6 +19,7 @@ import type { TargetClient } from '../shared/instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { failIfIncomplete, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { withNewAcl } from './open-acl.ts';
 
 interface SourceOptions extends TreeOptions, FileOptions {
   readonly fromConnection?: string;
@@ -48,18 +51,16 @@ export function addCopyCommands(program: Command): void {
   withFileOptions(withTreeOptions(program.command('diff')), { conflicts: ['fromConnection'] })
     .description('compare the data and ACLs of two subtrees; the exit code is 1 if they differ')
     .argument('<from>', 'source path')
-    .argument('[to]', 'destination path (default: the source path)')
+    .argument('[to]', 'destination path (default: the same znode, allowing for chroots)')
     .option('--from-connection <name>', sourceHelp)
     .addHelpText('after', diffHelp)
-    .action((from: string, to: string | undefined, options: SourceOptions) =>
-      diff(from, to ?? from, options),
-    );
+    .action(diff);
 }
 
 const diffHelp = `
 With --dir, the source is read from those files, at the point that --before or --up-to selects. The
 destination is the cluster that --connection or --data names, a second --dir, or else the last state
-of the same files.
+of the same files. Paths in files are absolute, and those of a connection are relative to its chroot.
 
 Examples:
   $ muster diff /config /config --from-connection prod --connection staging
@@ -70,45 +71,42 @@ function copy(
   { from, to, move }: { readonly from: string; readonly to: string; readonly move: boolean },
   options: MergeOptions & SourceOptions,
 ): Promise<void> {
-  const { existing, confirm = null, dryRun, fromConnection } = options;
+  const { existing, newAcl, confirm = null, dryRun, fromConnection } = options;
   const run = async (client: TargetClient): Outcome => {
     if (fromConnection !== undefined)
       return withSourceFile(from, options, (file, exported) => {
-        const amend = (difference: TreeDifference) => ({
-          ...withSkipped(difference, exported, { from, to }),
-          warnings: [...(exported.warnings ?? []), ...(difference.warnings ?? [])],
+        const amend = (plan: RestorePlan) => ({
+          ...withSkipped(plan, exported, from),
+          warnings: [...(exported.warnings ?? []), ...(plan.difference.warnings ?? [])],
         });
         return importFile(client, { file, path: to, amend }, options);
       });
     if (dryRun) {
-      const plan = await client.send('tree.planCopy', { from, to, existing, move });
+      const plan = await client.send('tree.planCopy', { from, to, existing, newAcl, move });
       if (plan.ok) printRestore(plan.value, options, move ? [`The move then deletes ${from}.`] : []);
       return plan.ok ? ok(null) : plan;
     }
-    const started = await client.send('tree.begin', { kind: 'copy', from, to, existing, move, confirm });
-    const written = await finishTreeJob(client, started, 'written');
+    const request = { kind: 'copy', from, to, existing, move, confirm } as const;
+    const written = await withNewAcl(options, async (rule) =>
+      finishTreeJob(client, await client.send('tree.begin', { ...request, newAcl: rule }), 'written'),
+    );
     if (written.ok) printWritten(written.value, { ...options, move });
     return written.ok ? ok(null) : written;
   };
   return withTree(options, run, { writes: !dryRun });
 }
 
-async function diff(from: string, to: string, options: SourceOptions): Promise<void> {
+async function diff(from: string, destination: string | undefined, options: SourceOptions): Promise<void> {
+  const to = destination ?? from;
   if (options.dir !== undefined && (options.connection ?? options.data) === undefined) {
     const { diffFiles } = await import('./diff-files.ts');
     return diffFiles({ from, to }, options, (difference) => printDifference(difference, options));
   }
   const existing = 'replace';
-  const print = (
-    plan: Result<{ readonly difference: TreeDifference }, CliFailure>,
-    exported?: ExportOutcome,
-  ) => {
+  const print = (plan: Result<RestorePlan, CliFailure>, exported?: ExportOutcome) => {
     if (!plan.ok) return plan;
     const { difference } = plan.value;
-    printDifference(
-      exported === undefined ? difference : withSkipped(difference, exported, { from, to }),
-      options,
-    );
+    printDifference(exported === undefined ? difference : withSkipped(plan.value, exported, from), options);
     return ok(null);
   };
   return withTree(options, async ({ send }) =>
@@ -116,7 +114,13 @@ async function diff(from: string, to: string, options: SourceOptions): Promise<v
       ? print(await send('tree.planCopy', { from, to, existing, compare: true }))
       : withSourceFile(from, options, async (file, exported) =>
           print(
-            await send('tree.plan', { file, path: to, existing, confirm: null, compare: true }),
+            await send('tree.plan', {
+              file,
+              path: destination ?? null,
+              existing,
+              confirm: null,
+              compare: true,
+            }),
             exported,
           ),
         ),
@@ -157,12 +161,18 @@ async function withSourceFile(
 
 /** Adds the source's ephemeral znodes, which its export omits, under their destination paths. */
 function withSkipped(
-  difference: TreeDifference,
-  { skipped, skippedPaths = [] }: ExportOutcome,
-  { from, to }: { readonly from: string; readonly to: string },
+  { difference, placement }: RestorePlan,
+  { skipped: total, skippedPaths = [] }: ExportOutcome,
+  exportedPath: string,
 ): TreeDifference {
+  assert(placement !== undefined, 'the plan of a file has no placement');
+  const { root, from, to } = placement;
   const counted = new Set(difference.listed.filter(({ what }) => what === 'skipped').map(({ path }) => path));
-  const paths = skippedPaths.map((path) => posix.join(to, posix.relative(from, path)));
+  const paths = skippedPaths
+    .map((path) => absolutePath(relativePath(path, exportedPath), root))
+    .filter((path) => isWithin(path, from))
+    .map((path) => absolutePath(relativePath(path, from), to));
+  const skipped = from === root ? total : paths.length;
   const added = paths
     .filter((path) => !counted.has(path))
     .map((path) => ({ path, what: 'skipped' as const }));

@@ -10,11 +10,12 @@ import {
 } from '../../api/tree-operations.ts';
 import { isValidPath } from '../../base/path.ts';
 import { fail, ok } from '../../base/result.ts';
-import { resolveBackup } from '../recovery/backups.ts';
+import type { TextEncoding } from '../../base/text-encodings.ts';
+import { resolveBackup } from '../recovery/check-backups.ts';
 import { noRemoteHistory } from '../recovery/restore.ts';
 import { type FileOptions, withFileOptions, zxidLimitOf } from '../shared/file-options.ts';
 import { parseSession } from '../shared/ids.ts';
-import { parseSince } from '../shared/option-values.ts';
+import { parseEncoding, parseSince } from '../shared/option-values.ts';
 import {
   exitCodes,
   formatOf,
@@ -37,6 +38,7 @@ interface FindOptions extends TreeOptions, FileOptions {
   readonly in: SearchRequest['where'];
   readonly regex?: true;
   readonly matchCase?: true;
+  readonly encoding?: TextEncoding;
   readonly type?: SearchRequest['kinds'];
   readonly owner?: string;
   readonly backup?: string;
@@ -49,6 +51,7 @@ const deletionsNote =
   'Deletions and ACL changes appear only in a transaction log: use `muster log`, with --dir for the files of a remote server.';
 
 const help = `
+A percent-encoded name matches as stored and decoded, and is printed as stored.
 --since compares the mtime of the znodes that exist, and lists the newest first.
 ${deletionsNote}
 Exit code 1 if a part of the tree could not be read, or if more than ${hitsListedMax} znodes match.
@@ -75,6 +78,7 @@ export function addFindCommand(program: Command): void {
     )
     .option('--regex', 'the text is a JavaScript regular expression')
     .option('--match-case', 'distinguish upper and lower case')
+    .option('--encoding <name>', 'also search the values in this encoding, such as gbk', parseEncoding)
     .option(
       '--type <types>',
       'only these types, separated by commas: persistent, ephemeral, container, ttl',
@@ -98,6 +102,7 @@ async function find(path: string, text: string, options: FindOptions, command: C
     where: options.in,
     syntax: options.regex ? 'pattern' : 'text',
     matchCase: options.matchCase === true,
+    encoding: options.encoding,
     kinds: options.type ?? [],
     owner: options.owner ?? null,
     sinceMs: options.since,

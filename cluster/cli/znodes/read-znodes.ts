@@ -1,17 +1,20 @@
 /** `ls`, `get`, `stat` and `getacl`: reads znodes. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { formatAclEntry } from '../../api/acl.ts';
 import type { ZnodeStat, ZnodeValue } from '../../api/znode.ts';
 import { hexId } from '../../base/ids.ts';
 import { childrenPageMax } from '../../base/limits.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { decodeText, type TextEncoding } from '../../base/text-encodings.ts';
 import { type FileOptions, withFileOptions } from '../shared/file-options.ts';
 import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
-import { type CliFailure, formatOf, printLine, printResult } from '../shared/outcome.ts';
+import { parseEncoding } from '../shared/option-values.ts';
+import { type CliFailure, exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
 
 type ReadOptions = TargetOptions & FileOptions;
+type GetOptions = ReadOptions & { readonly encoding?: TextEncoding };
 type Source = Pick<InstanceClient, 'send'>;
 
 /** Maximum length of the hex dump of a binary value. */
@@ -40,13 +43,16 @@ export function addReadCommands(program: Command): void {
   withFileOptions(withTargetOptions(program.command('get')))
     .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
+    .addOption(
+      new Option('--encoding <name>', 'convert the data from this encoding, such as gbk, to UTF-8')
+        .argParser(parseEncoding)
+        .conflicts('json'),
+    )
     .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
-    .action(async (path: string, options: ReadOptions) => {
+    .action(async (path: string, options: GetOptions) => {
       await withSource(path, options, async ({ send }) => {
         const value = await send('znode.get', { path });
-        if (!value.ok) return value;
-        printValue(value.value, options);
-        return ok(null);
+        return value.ok ? printValue(value.value, options) : value;
       });
     });
   withFileOptions(withTargetOptions(program.command('stat')))
@@ -103,28 +109,42 @@ async function allChildren({ send }: Source, path: string): Promise<Result<reado
   }
 }
 
-function printValue(value: ZnodeValue, options: TargetOptions): void {
-  const bytes = Buffer.from(value.data.base64, 'base64');
+function printValue(value: ZnodeValue, options: GetOptions): Result<null, CliFailure> {
+  const { encoding } = options;
+  const stored = Buffer.from(value.data.base64, 'base64');
+  const text = encoding === undefined ? undefined : decodeText(stored, encoding);
+  if (text === null)
+    return fail({
+      exit: exitCodes.refused,
+      code: 'invalidEncoding',
+      what: `The value is not valid ${encoding}.`,
+      meaning: '',
+      todo: 'Choose another encoding, or omit --encoding to get the stored bytes.',
+      facts: {},
+    });
+  const bytes = text === undefined ? stored : Buffer.from(text);
   if (options.json === true) printResult('json', { human: '', json: { ...value } });
   else if (process.stdout.isTTY && bytes.length > 0) printLine(displayValue(bytes));
   else process.stdout.write(bytes);
+  return ok(null);
 }
 
 /** Returns printable UTF-8 as text and anything else as a hex dump. */
-function displayValue(bytes: Buffer): string {
-  const text = bytes.toString('utf8');
+export function displayValue(bytes: Buffer): string {
+  const text = decodeText(bytes, 'utf-8')?.replaceAll('\r\n', '\n');
   // The terminal would interpret control characters.
-  const isText = Buffer.from(text).equals(bytes) && !/[\p{Cc}]/u.test(text.replace(/[\n\t]/g, ''));
-  if (isText) return text;
+  if (text !== undefined && !/[^\P{Cc}\n\t]/u.test(text)) return text;
   const rows =
     bytes
       .subarray(0, maxHexBytes)
       .toString('hex')
       .match(/.{1,64}/g) ?? [];
   const more = bytes.length > maxHexBytes ? [`… ${bytes.length - maxHexBytes} more`] : [];
-  return [`${bytes.length} bytes of binary data; redirect the output to save them:`, ...rows, ...more].join(
-    '\n',
-  );
+  return [
+    `${bytes.length} bytes of binary data; redirect the output to save them, or use --encoding for text:`,
+    ...rows,
+    ...more,
+  ].join('\n');
 }
 
 /** Uses the field names and order of zkCli. */

@@ -5,7 +5,7 @@ import { type Measurement, type TreeUsage, usageQuery } from '../../api/tree-usa
 import { clientFrameBytesMax, usageEntriesMax } from '../../base/limits.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { LoadedTree } from '../../features/tree-files/worker/open-source.ts';
-import { resolveBackup } from '../recovery/backups.ts';
+import { resolveBackup } from '../recovery/check-backups.ts';
 import { noRemoteHistory } from '../recovery/restore.ts';
 import { type FileOptions, withFileOptions, zxidLimitOf } from '../shared/file-options.ts';
 import { integerParser } from '../shared/option-values.ts';
@@ -102,7 +102,7 @@ async function measureFiles(measurement: Measurement, options: UsageOptions): Pr
   showProgress({ step: 'reading', done: 0, total: 0 });
   return backup === undefined
     ? withFiles(options, ({ loaded }) => print(loaded))
-    : withScanner(options, async () => print(await openFile(resolve(backup))));
+    : withScanner(options, async () => print(await openFile(resolve(backup), { hasApacheLimits: true })));
 }
 
 function printUsage(usage: TreeUsage, options: UsageOptions): void {

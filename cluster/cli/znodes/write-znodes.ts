@@ -1,18 +1,37 @@
 /** `create`, `set` and `rm`: modifies znodes. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { inheritanceOf, parseAclList } from '../../api/acl.ts';
 import type { EncodedBytes } from '../../api/bytes.ts';
-import type { ZnodeCreateMode } from '../../api/znode.ts';
+import type { TreeWarning } from '../../api/tree-warnings.ts';
+import type { ZnodeAcl, ZnodeCreateMode } from '../../api/znode.ts';
+import { clientFrameBytesMax } from '../../base/limits.ts';
+import { parentPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { decodeText, encodeText, findUnencodable, type TextEncoding } from '../../base/text-encodings.ts';
 import { readBytes } from '../../engine/runtime/text-file.ts';
+import { subtreeWarningMessages } from '../../i18n/messages/subtree-warning.en.ts';
+import { treeFileErrors } from '../../i18n/messages/tree-file.en.ts';
+import { znodesErrors } from '../../i18n/messages/znodes.en.ts';
+import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
-import { parseMilliseconds } from '../shared/option-values.ts';
-import { type CliFailure, formatOf, printResult, reportFailure, usageFailure } from '../shared/outcome.ts';
+import { parseEncoding, parseMilliseconds } from '../shared/option-values.ts';
+import {
+  type CliFailure,
+  formatOf,
+  printError,
+  printResult,
+  reportFailure,
+  toCliFailure,
+  usageFailure,
+} from '../shared/outcome.ts';
 import { withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
+import { acceptsOpenAcl } from './open-acl.ts';
 
 interface DataOptions extends TargetOptions {
   readonly file?: string;
+  readonly encoding?: TextEncoding;
 }
 
 interface VersionOptions extends TargetOptions {
@@ -22,9 +41,14 @@ interface VersionOptions extends TargetOptions {
 const versionHelp = 'expected data version; -1 matches any';
 const standardInput = 0;
 
+const encodingOption = () =>
+  new Option('--encoding <name>', 'store the text in this encoding, such as gbk (default: utf-8)')
+    .argParser(parseEncoding)
+    .conflicts('file');
+
 export function addWriteCommands(program: Command): void {
   withTargetOptions(program.command('create'), { writes: true })
-    .description('create a znode with the open ACL')
+    .description('create a znode')
     .argument('<path>', 'absolute path; its parent must exist')
     .argument('[data]', 'value as text (default: empty)')
     .option('-e, --ephemeral', "owned by the console's session; deleted when `muster up` exits")
@@ -32,13 +56,22 @@ export function addWriteCommands(program: Command): void {
     .option('-c, --container', 'delete automatically after its last child is deleted')
     .option('-t, --ttl <ms>', 'delete after this time without changes or children', parseTtl)
     .option('--file <file>', 'read the value from a file, or - for standard input')
-    .addHelpText('after', '\nExample:\n  $ muster create -s /jobs/job- "first one"')
+    .addOption(encodingOption())
+    .option(
+      '--acl <entries|parent>',
+      "ACL entries as scheme:id:permissions, separated by commas, or the parent's ACL (default: world:anyone:cdrwa)",
+    )
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ muster create -s /jobs/job- "first one"\n  $ muster create /db/password --file - --acl parent',
+    )
     .action(create);
   withTargetOptions(program.command('set'), { writes: true })
     .description("replace a znode's value")
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text')
     .option('--file <file>', 'read the value from a file, or - for standard input')
+    .addOption(encodingOption())
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
@@ -65,10 +98,11 @@ interface CreateOptions extends DataOptions {
   readonly sequential?: boolean;
   readonly container?: boolean;
   readonly ttl?: number;
+  readonly acl?: string;
 }
 
 async function create(path: string, text: string | undefined, options: CreateOptions): Promise<void> {
-  const data = readData(text, options);
+  const data = readData(path, text, options);
   if (!data.ok) {
     reportFailure(data.error, formatOf(options));
     return;
@@ -81,28 +115,72 @@ async function create(path: string, text: string | undefined, options: CreateOpt
   if (options.ephemeral && options.connection !== undefined)
     return reportFailure(ephemeralOnConnection, formatOf(options));
   await write(options, async ({ send }) => {
-    const created = await send('znode.create', { path, data: data.value, mode, acl: null });
+    const chosen = await chooseAcl({ send }, path, options);
+    if (!chosen.ok) return chosen;
+    const { acl, ...warnings } = chosen.value;
+    const created = await send('znode.create', { path, data: data.value, mode, acl });
     if (!created.ok) return created;
     printResult(formatOf(options), {
       human: created.value.path,
       isUserData: true,
-      json: { path: created.value.path, mode },
+      json: { path: created.value.path, mode, ...warnings },
     });
     return ok(null);
   });
 }
+
+/** Null is the open ACL. */
+async function chooseAcl(
+  { send }: Pick<InstanceClient, 'send'>,
+  path: string,
+  options: CreateOptions,
+): Promise<Result<{ readonly acl: ZnodeAcl[] | null; readonly warnings?: TreeWarning[] }, CliFailure>> {
+  if (options.acl !== undefined && options.acl !== 'parent') {
+    const acl = parseAclList(options.acl);
+    // The text is not repeated, because it may have a password.
+    return acl === null ? fail(invalidAcl) : ok({ acl });
+  }
+  const parent = parentPath(path);
+  const read = await send('znode.acl', { path: parent });
+  if (!read.ok && read.error.code !== 'noAuth') {
+    // The create request reports a missing parent or an invalid path better.
+    const isLeftToCreate = options.acl === undefined && ['noNode', 'usage'].includes(read.error.code);
+    return isLeftToCreate ? ok({ acl: null }) : read;
+  }
+  const { isProtected, acl } = inheritanceOf(read.ok ? read.value.acl : null);
+  if (options.acl === 'parent')
+    return acl === null
+      ? fail(toCliFailure(treeFileErrors.parentAclHidden({ parent })))
+      : ok({ acl: [...acl] });
+  if (!isProtected) return ok({ acl: null });
+  const text = subtreeWarningMessages.openedAcls({ count: 1, paths: path });
+  const refusal = {
+    ...toCliFailure(treeFileErrors.opensProtected({ warning: text }, {})),
+    todo: 'Choose the ACL with --acl parent or --acl ENTRIES.',
+  };
+  return (await acceptsOpenAcl(refusal, options))
+    ? ok({ acl: null, warnings: [{ kind: 'openedAcls', count: 1, paths: [path], text }] })
+    : fail(refusal);
+}
+
+const invalidAcl = usageFailure(
+  'The value of --acl is not an ACL.',
+  'Use "parent", or scheme:id:permissions such as sasl:app:cdrwa.',
+);
 
 async function set(
   path: string,
   text: string | undefined,
   options: DataOptions & VersionOptions,
 ): Promise<void> {
-  const data = text === undefined && options.file === undefined ? fail(noData) : readData(text, options);
+  const data =
+    text === undefined && options.file === undefined ? fail(noData) : readData(path, text, options);
   if (!data.ok) {
     reportFailure(data.error, formatOf(options));
     return;
   }
   await write(options, async ({ send }) => {
+    if (options.encoding === undefined && /\P{ASCII}/u.test(text ?? '')) await warnIfNotUtf8({ send }, path);
     const response = await send('znode.set', { path, data: data.value, version: options.version });
     if (!response.ok) return response;
     const { version } = response.value.stat;
@@ -113,6 +191,15 @@ async function set(
     });
     return ok(null);
   });
+}
+
+/** Without READ permission, the current encoding is unknown. The write reports any other failure. */
+async function warnIfNotUtf8({ send }: Pick<InstanceClient, 'send'>, path: string): Promise<void> {
+  const current = await send('znode.get', { path });
+  if (current.ok && decodeText(Buffer.from(current.value.data.base64, 'base64'), 'utf-8') === null)
+    printError(
+      'Warning: The current value is not UTF-8, but the new one is. Use --encoding to store another encoding.',
+    );
 }
 
 const removeHelp = `
@@ -146,13 +233,25 @@ async function remove(
 
 const noData = usageFailure('No value was specified.', 'Pass it as an argument or with --file.');
 
-function readData(text: string | undefined, { file }: DataOptions): Result<EncodedBytes, CliFailure> {
+function readData(
+  path: string,
+  text: string | undefined,
+  { file, connection, encoding = 'utf-8' }: DataOptions,
+): Result<EncodedBytes, CliFailure> {
   if (text !== undefined && file !== undefined) {
     return fail(usageFailure('The value was specified twice.', 'Use either an argument or --file.'));
   }
-  if (file === undefined) return ok(encode(Buffer.from(text ?? '')));
+  const lacking = findUnencodable(text ?? '', encoding);
+  if (lacking !== null)
+    return fail(usageFailure(`${encoding} has no character "${lacking}".`, 'Choose another encoding.'));
+  if (file === undefined) return ok(encode(Buffer.from(encodeText(text ?? '', encoding))));
   try {
-    return ok(encode(readBytes(file === '-' ? standardInput : file, 64 * 1024 * 1024)));
+    const bytes = readBytes(file === '-' ? standardInput : file, 64 * 1024 * 1024);
+    // The console of a local ensemble would not accept the request either.
+    const isTooLarge = connection === undefined && bytes.length > clientFrameBytesMax;
+    return isTooLarge
+      ? fail(toCliFailure(znodesErrors.aboveMaxBuffer({ size: bytes.length, path })))
+      : ok(encode(bytes));
   } catch (failure) {
     const problem = failure instanceof Error ? failure.message : String(failure);
     return fail(usageFailure(`Cannot read the value: ${problem}.`, 'Check the name and size of the file.'));

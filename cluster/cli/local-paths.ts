@@ -1,0 +1,28 @@
+/** A URL or `-` in place of a file or folder would otherwise become the name of a local one. */
+import type { Command } from 'commander';
+
+const namesPath = /[<[](?:files?|folder)(?:\.{3})?[>\]]/;
+
+/** `-` is allowed if the description of the option or argument says what it means. */
+export function checkLocalPaths(command: Command): void {
+  command.commands.forEach(checkLocalPaths);
+  const check = (label: string, description: string, value: unknown): void => {
+    for (const text of [value].flat().filter((it) => typeof it === 'string')) {
+      // The rest of a URL may have a password.
+      const [scheme] = /^[a-z][\w+.-]+:\/\//i.exec(text) ?? [];
+      if (scheme !== undefined) command.error(`${label} must be a local path, not a URL (${scheme})`);
+      if (text === '-' && !description.includes('- for standard'))
+        command.error(`${label} cannot be -; write ./- for a file of that name`);
+    }
+  };
+  for (const option of command.options.filter(({ flags }) => namesPath.test(flags)))
+    command.on(`option:${option.name()}`, (text) => check(`${option.long}`, option.description, text));
+  command.hook('preAction', (_, running) => {
+    if (running !== command) return;
+    for (const [index, argument] of command.registeredArguments.entries()) {
+      const label = `<${argument.name()}>`;
+      const texts = command.args.slice(index, argument.variadic ? undefined : index + 1);
+      if (namesPath.test(label)) check(label, argument.description, texts);
+    }
+  });
+}

@@ -1,0 +1,32 @@
+import { execFileSync } from 'node:child_process';
+import { lstatSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { writeEvidence } from '../../features/outage/diagnosis/testing/outages.ts';
+import { checkOutputFile } from '../../features/tree-files/output-file.ts';
+import { withOutput } from './streams.ts';
+
+const write = (name: string) =>
+  withOutput(name, {}, async ({ file, finish }) => {
+    expect(await checkOutputFile({ file, replace: true }, [])).toMatchObject({ ok: true });
+    writeFileSync(file, 'new');
+    expect(await finish({ human: '', json: {} })).toMatchObject({ ok: true });
+  });
+
+describe('an output', { tags: ['posix'] }, () => {
+  it('reaches the reader of a pipe, which a job refuses to replace', async () => {
+    const pipe = join(writeEvidence({ file: '' }), 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    expect((await Promise.all([readFile(pipe, 'utf8'), write(pipe)]))[0]).toBe('new');
+    expect(await checkOutputFile({ file: pipe, replace: true }, [])).toMatchObject({ ok: false });
+  });
+
+  it('is written through a link', async () => {
+    const folder = writeEvidence({ file: 'old' });
+    symlinkSync('file', join(folder, 'link'));
+    await write(join(folder, 'link'));
+    expect(lstatSync(join(folder, 'link')).isSymbolicLink()).toBe(true);
+    expect(readFileSync(join(folder, 'file'), 'utf8')).toBe('new');
+  });
+});
