@@ -85,14 +85,15 @@ function toStoredDraft({ base, content, view }: Draft): StoredDraft {
   return {
     value: base.value,
     view,
+    encoding: base.encoding,
     content: content.kind === 'text' ? content : { kind: 'bytes', data: encodeBytes(content.bytes) },
   };
 }
 
 async function restoreDrafts(store: Store, stored: readonly StoredDraft[]): Promise<void> {
   const drafts = new Map<string, Draft>();
-  for (const { value, view, content } of stored) {
-    const base = await decodeZnodeValue(value);
+  for (const { value, view, encoding, content } of stored) {
+    const base = { ...(await decodeZnodeValue(value)), encoding };
     const restored: Content =
       content.kind === 'text' ? content : { kind: 'bytes', bytes: decodeBytes(content.data) };
     drafts.set(value.path, { base, view: view as ValueView, content: restored, stage: { kind: 'typing' } });

@@ -22,11 +22,11 @@ export interface NewZnode {
   readonly path: string;
   readonly data: Uint8Array<ArrayBuffer>;
   readonly mode: ZnodeCreateMode;
-  /** Defaults to the open ACL. */
+  /** Defaults to that of the nearest existing ancestor, which missing ancestors also get. */
   readonly acl?: readonly ZnodeAcl[] | null;
   /** Compression to apply before writing. */
   readonly compression?: Compression | null;
-  /** Creates missing ancestors as persistent znodes with the open ACL. */
+  /** Creates missing ancestors as persistent znodes. */
   readonly createsParents?: boolean;
 }
 

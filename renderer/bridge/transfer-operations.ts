@@ -56,7 +56,7 @@ export async function saveExport(
   return ok(null);
 }
 
-export async function readTransferFile(
+async function readTransferFile(
   send: SendCommand,
   { file, sizeBytes }: TransferFile,
 ): Promise<Result<Uint8Array<ArrayBuffer>[], Failure>> {

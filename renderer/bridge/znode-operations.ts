@@ -2,6 +2,7 @@
 
 import type { CommandOutput } from '../../cluster/api/commands.ts';
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
+import { parentPath } from '../../cluster/base/path.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import { encodeBytes } from '../format/bytes.ts';
 import { ancestry } from '../format/znode-path.ts';
@@ -12,6 +13,7 @@ import type { Channel } from './channel.ts';
 import { compressBytes } from './compression.ts';
 import { commitDraft } from './draft-writer.ts';
 import type { NewZnode, Operations } from './operations.ts';
+import { proposeAcl } from './proposed-acl.ts';
 import type { Tracker } from './tracker.ts';
 
 const empty = encodeBytes(new Uint8Array());
@@ -48,11 +50,13 @@ async function createZnode(
   { path, data, mode, acl = null, compression = null, createsParents = false }: NewZnode,
 ): Promise<Result<CommandOutput<'znode.create'>, Failure>> {
   const encoded = encodeBytes(await compressBytes(data, compression));
-  const request = { path, data: encoded, mode, acl: acl === null ? null : [...acl] };
+  const proposed = await proposeAcl((name, input) => channel.command(name, input), parentPath(path));
+  if (!proposed.ok) return proposed;
+  const request = { path, data: encoded, mode, acl: acl === null ? proposed.value.acl : [...acl] };
   const created = await channel.command('znode.create', request);
   if (created.ok || created.error.code !== 'noNode' || !createsParents) return created;
   for (const ancestor of ancestry(path).slice(1, -1)) {
-    const parent = { path: ancestor, data: empty, mode: 'persistent', acl: null } as const;
+    const parent = { path: ancestor, data: empty, mode: 'persistent', acl: proposed.value.acl } as const;
     const result = await channel.command('znode.create', parent);
     if (!result.ok && result.error.code !== 'nodeExists') return result;
   }

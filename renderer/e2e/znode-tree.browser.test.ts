@@ -91,6 +91,20 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
   });
 
+  it('restores one znode from a backup', async () => {
+    await live.muster('backup', 'take');
+    await live.muster('set', '/services/svc2', 'wrong');
+    const page = await live.page('#/znodes/services/svc2');
+    await page.getByRole('treeitem', { name: /svc2/, selected: true }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Restore from a backup…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Restore /services/svc2 from a backup' });
+    await dialog.getByText('Changed 1').waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await dialog.getByRole('button', { name: 'Write 1 znode' }).click();
+    await page.getByText('Verified: the target matches the source.').waitFor();
+    expect(await live.muster('get', '/services/svc2')).toContain('8002');
+  });
+
   it('autocompletes a path and scrolls the tree to it', async () => {
     const page = await live.page('#/znodes');
     const path = page.getByRole('combobox', { name: 'Path' });

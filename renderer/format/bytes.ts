@@ -1,5 +1,6 @@
 /** Lossless conversions between base64, bytes, text and hex. */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
+import { decodeText } from '../../cluster/base/text-encodings.ts';
 
 export function decodeBytes(encoded: EncodedBytes): Uint8Array<ArrayBuffer> {
   const binary = atob(encoded.base64);
@@ -21,11 +22,7 @@ export function encodeBytes(bytes: Uint8Array): EncodedBytes {
 
 /** Preserves the BOM. Returns null for invalid UTF-8 instead of substituting characters. */
 export function strictUtf8(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return decodeText(bytes, 'utf-8');
 }
 
 export function utf8Bytes(text: string): Uint8Array<ArrayBuffer> {

@@ -1,10 +1,13 @@
 /** A znode value with its decompressed bytes. */
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Compression } from '../../cluster/base/magic-bytes.ts';
+import type { TextEncoding } from '../../cluster/base/text-encodings.ts';
 
 export interface DecodedValue {
   readonly value: ZnodeValue;
   /** The stored compression, which is reapplied on save. */
   readonly compression: Compression | null;
+  /** The encoding that the user has chosen for it. Absent for UTF-8. */
+  readonly encoding?: TextEncoding | undefined;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }

@@ -222,3 +222,19 @@ it('removes identical ACL entries from the table when the ACL changes', async ()
   await scripted.advance(5_000);
   expect(identities()).toEqual(['digest:backup:x']);
 });
+
+describe('a value in another encoding', () => {
+  it('is read and written in the encoding that the user has chosen', async () => {
+    scripted.server.znodes.write('/app/a%3Ab', Uint8Array.of(0xb6, 0xa9));
+    await open('#/znodes/app/a%253Ab');
+    expect(screen.getByText('Decoded name').nextSibling?.textContent).toBe('a:b');
+    fireEvent.change(screen.getByRole('combobox', { name: 'Encoding' }), { target: { value: 'gbk' } });
+    await click('Edit');
+    await typeNewData('订😀');
+    screen.getByText(/has no character “😀”/);
+    await typeNewData('订单');
+    await click('Review change');
+    await click(/^(Commit|Write|Save)/);
+    await waitFor(() => expect([...storedBytes('/app/a%3Ab')]).toEqual([0xb6, 0xa9, 0xb5, 0xa5]));
+  });
+});

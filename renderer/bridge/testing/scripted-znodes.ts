@@ -12,6 +12,8 @@ import { noon, sampleStat } from '../../store/testing/samples.ts';
 type ApiResult<Value> = Result<Value, ApiError>;
 
 export class ScriptedZnodes {
+  /** The others have the open ACL. */
+  readonly acls = new Map<string, CommandOutput<'znode.acl'>['acl']>();
   readonly #values = new Map<string, ZnodeValue>([
     ['/', { path: '/', data: encodeBytes(utf8Bytes('')), stat: sampleStat() }],
   ]);
@@ -70,7 +72,8 @@ export class ScriptedZnodes {
   acl(path: string): ApiResult<CommandOutput<'znode.acl'>> {
     const value = this.get(path);
     if (!value.ok) return value;
-    return ok({ path, stat: value.value.stat, acl: [{ permissions: 31, scheme: 'world', id: 'anyone' }] });
+    const acl = this.acls.get(path) ?? [{ permissions: 31, scheme: 'world', id: 'anyone' }];
+    return ok({ path, stat: value.value.stat, acl });
   }
 
   children({

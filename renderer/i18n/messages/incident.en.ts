@@ -230,6 +230,13 @@ export const en = {
   'connections.noAuth': 'None',
   'connections.noAuthHelp': 'Anonymous access only.',
   'connections.digestHelp': 'For znodes with digest ACLs.',
+  'connections.kerberosHelp': 'For servers that require Kerberos. It needs a JDK.',
+  'connections.principal': 'Principal',
+  'connections.principalHelp': 'Optional with a ticket.',
+  'connections.service': 'Service',
+  'connections.serviceHelp': 'The servers’ service name or whole principal.',
+  'connections.keytab': 'Keytab',
+  'connections.keytabHelp': 'Leave it empty to use your ticket from kinit.',
   'connections.saslHelp': 'For servers that require SASL.',
   'connections.passwordHelp': 'Kept in memory until Muster stops, never on disk.',
   'connections.keyPassphrase': 'Key passphrase',
@@ -270,7 +277,8 @@ export const en = {
   'gameDay.about':
     'Run a workload while you break and repair this cluster. The report gives downtime, elections, lost writes and linearizability. Muster injects no faults.',
   'gameDay.path': 'Path',
-  'gameDay.pathHelp': 'The workload creates its own znode under this path and deletes it afterwards.',
+  'gameDay.pathHelp':
+    'The workload creates its own znode under this path, with the open ACL, and deletes it afterwards.',
   'gameDay.report': 'Game day report',
   'gameDay.duration': 'Duration',
   'gameDay.downtime': 'Downtime',

@@ -9,7 +9,8 @@ export const en = {
 
   'value.data': 'Data',
   'value.decompressing': 'Decompressing…',
-  'value.notText': 'The data is not valid UTF-8. It is shown and edited as raw bytes.',
+  'value.notText':
+    'The data is not valid {encoding}. It is shown and edited as raw bytes, unless you choose its encoding.',
   'value.binaryFormat': '{format} data is shown and edited as raw bytes.',
   'value.format': 'Format',
   'value.formatted': 'Formatted for display only. Edit opens the original text.',
@@ -121,10 +122,15 @@ export const en = {
   'edit.outcomeUnknown':
     'The write may or may not have succeeded, and the znode cannot be read to check. Your edit is kept.',
   'edit.resolving': 'No response. Checking whether the write succeeded…',
+  'value.encoding': 'Encoding',
+  'znode.decodedName': 'Decoded name',
+  'znode.storedName': 'Stored name',
+  'edit.unencodable': 'The encoding of this value has no character “{character}”.',
+  'edit.encodingChanges': 'The encoding will change: only one of the two values is UTF-8.',
   'edit.lineEndsChange': 'Line endings will also change.',
   'edit.deletedWhileEditing': 'The znode was deleted while you were editing.',
   'edit.resolve': 'Resolve',
-  'edit.deletedHelp': 'You can recreate it with your data as a persistent znode with an open ACL.',
+  'edit.deletedHelp': 'You can recreate it with your data as a persistent znode with the ACL of its parent.',
   'edit.deletedLabel': 'Deleted',
   'edit.conflictMerged':
     'The changes do not overlap and were merged automatically. Review the result before writing it.',
@@ -138,7 +144,7 @@ export const en = {
   'create.persistentHelp': 'Exists until it is deleted.',
   'create.sequential': 'Sequential (append a 10-digit counter)',
   'create.fullPath': 'Full path:',
-  'create.parents': 'Missing parents are created as persistent znodes with an open ACL:',
+  'create.parents': 'Missing parents are created as persistent znodes with the ACL of their own parent:',
   'create.customAcl': 'Set a custom ACL',
   'create.unit': 'Unit',
   'create.seconds': 'seconds',

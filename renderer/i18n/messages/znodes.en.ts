@@ -113,6 +113,9 @@ export const en = {
   'create.submit': 'Create',
   'create.creating': 'Creating…',
   'create.open': 'Open to everyone (world:anyone, cdrwa)',
+  'create.parentAcl': 'The same ACL as {path}:',
+  'create.creatorAcl':
+    'Only the identities of this session get access, because the ACL of {path} cannot be copied.',
   'create.slash': 'Path segments cannot be empty',
   'create.reserved': '"." and ".." are not valid names',
 

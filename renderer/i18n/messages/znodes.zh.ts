@@ -113,6 +113,8 @@ export const zh = {
   'create.submit': '创建',
   'create.creating': '正在创建…',
   'create.open': '对所有人开放 (world:anyone, cdrwa)',
+  'create.parentAcl': '与 {path} 相同的 ACL：',
+  'create.creatorAcl': '无法复制 {path} 的 ACL，因此只有本会话的身份可以访问。',
   'create.slash': '路径中不能有空段',
   'create.reserved': '"." 和 ".." 不能作为名称',
 

@@ -2,6 +2,7 @@
 
 import { Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { needsPassword } from '../../../cluster/api/connection-rules.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes } from '../../store/route.ts';
@@ -35,7 +36,8 @@ export function ConnectionActions({ connection }: { readonly connection: SavedCo
   };
   const toggle = async () => {
     if (address !== null) finish(await close.send({ id }));
-    else if (login === null && tls === null) finish(await open.send({ id, password: null, anew: false }));
+    else if (!needsPassword(login) && tls === null)
+      finish(await open.send({ id, password: null, anew: false }));
     else goTo(connection);
   };
   const remove = async () => {

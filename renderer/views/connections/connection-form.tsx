@@ -2,6 +2,7 @@
 
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import { useState } from 'react';
+import { needsPassword } from '../../../cluster/api/connection-rules.ts';
 import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import {
   type ConnectionSettings,
@@ -63,10 +64,12 @@ function useConnectionForm(props: FormProps) {
   const save = useCommand('connection.save');
   const open = useCommand('connection.open');
   const isReady =
-    settings.name.trim() !== '' && settings.servers.trim() !== '' && settings.login?.user !== '';
+    settings.name.trim() !== '' &&
+    settings.servers.trim() !== '' &&
+    !(needsPassword(settings.login) && settings.login?.user === '');
   const isBusy = [attempt, save, open, hostFields].some(({ state }) => state.kind === 'running');
   const secrets = {
-    password: settings.login === null ? null : password.value,
+    password: needsPassword(settings.login) ? password.value : null,
     ...(settings.tls && { passphrases }),
   };
   const change = (changed: Partial<ConnectionSettings>): void => {
@@ -112,7 +115,7 @@ export function ConnectionForm(props: FormProps) {
       <AddressFields settings={settings} onChange={change} />
       <NetworkFields settings={settings} onChange={change} />
       <ProtectionFields settings={settings} onChange={change} />
-      {(settings.login === null || settings.opensAtStart) && (
+      {(!needsPassword(settings.login) || settings.opensAtStart) && (
         <Checkbox
           label={t('clusters.opensAtStart')}
           checked={settings.opensAtStart === true}

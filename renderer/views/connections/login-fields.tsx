@@ -1,10 +1,17 @@
 /** Authentication section of the connection form. */
+
+import { needsPassword } from '../../../cluster/api/connection-rules.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
+import { PathField } from '../path-field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 import { PasswordField, type PasswordState } from './password-field.tsx';
 
-const schemeHelp = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
+const schemeHelp = {
+  digest: 'connections.digestHelp',
+  sasl: 'connections.saslHelp',
+  kerberos: 'connections.kerberosHelp',
+} as const;
 
 export function LoginFields(props: ConnectionFieldProps & { readonly password: PasswordState }) {
   const t = useIncidentTranslate();
@@ -22,30 +29,58 @@ export function LoginFields(props: ConnectionFieldProps & { readonly password: P
             onChange={({ target: { value } }) =>
               onChange({
                 login:
-                  value === 'digest' || value === 'sasl' ? { scheme: value, user: login?.user ?? '' } : null,
+                  value === 'digest' || value === 'sasl' || value === 'kerberos'
+                    ? { scheme: value, user: login?.user ?? '' }
+                    : null,
               })
             }
           >
             <option value="">{t('connections.noAuth')}</option>
             <option value="digest">digest</option>
             <option value="sasl">SASL DIGEST-MD5</option>
+            <option value="kerberos">Kerberos</option>
           </Select>
         )}
       />
       {login !== null && (
+        <Field
+          label={t(login.scheme === 'kerberos' ? 'connections.principal' : 'acl.user')}
+          help={login.scheme === 'kerberos' ? t('connections.principalHelp') : ''}
+          control={(ids) => (
+            <TextInput
+              {...ids}
+              value={login.user}
+              onChange={({ target }) => onChange({ login: { ...login, user: target.value } })}
+              className="font-mono text-xs"
+            />
+          )}
+        />
+      )}
+      {needsPassword(login) && <PasswordField label={t('acl.password')} password={props.password} />}
+      {login?.scheme === 'kerberos' && (
         <>
           <Field
-            label={t('acl.user')}
+            label={t('connections.service')}
+            help={t('connections.serviceHelp')}
             control={(ids) => (
               <TextInput
                 {...ids}
-                value={login.user}
-                onChange={({ target }) => onChange({ login: { ...login, user: target.value } })}
+                placeholder="zookeeper"
+                value={login.service ?? ''}
+                onChange={({ target }) => onChange({ login: { ...login, service: target.value.trim() } })}
                 className="font-mono text-xs"
               />
             )}
           />
-          <PasswordField label={t('acl.password')} password={props.password} />
+          <div className="col-span-2 col-start-2">
+            <PathField
+              kind="file"
+              label={t('connections.keytab')}
+              help={t('connections.keytabHelp')}
+              value={login.keytab ?? ''}
+              onChange={(keytab) => onChange({ login: { ...login, keytab } })}
+            />
+          </div>
         </>
       )}
     </div>

@@ -1,5 +1,6 @@
 /** Opens a saved connection, prompting for its password and passphrases. */
 import { useEffect, useRef, useState } from 'react';
+import { needsPassword } from '../../../cluster/api/connection-rules.ts';
 import type { Passphrases } from '../../../cluster/api/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { Route } from '../../store/route.ts';
@@ -25,6 +26,7 @@ export function OpenConnection(props: {
   const password = usePassword(props.connection.id);
   const [passphrases, setPassphrases] = useState<Passphrases>({});
   const { id, login, tls } = props.connection;
+  const hasPassword = needsPassword(login);
   const open = async (enteredPassword: string | null): Promise<void> => {
     if (!(await password.commit(props.connection))) return;
     const opened = await send({ id, password: enteredPassword, ...(tls && { passphrases }), anew: true });
@@ -33,7 +35,7 @@ export function OpenConnection(props: {
   const hasStarted = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on mount.
   useEffect(() => {
-    if (login === null && !hasStarted.current) void open(null);
+    if (!hasPassword && !hasStarted.current) void open(null);
     hasStarted.current = true;
   }, []);
   const isBusy = state.kind === 'running' || state.kind === 'done';
@@ -42,20 +44,20 @@ export function OpenConnection(props: {
       className="flex flex-col gap-3"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isBusy) void open(login === null ? null : password.value);
+        if (!isBusy) void open(hasPassword ? password.value : null);
       }}
     >
-      {login !== null && (
+      {hasPassword && (
         <PasswordField
           autoFocus
-          label={t('connections.passwordOf', { user: login.user })}
+          label={t('connections.passwordOf', { user: login?.user ?? '' })}
           password={password}
         />
       )}
       {tls !== null && (
         <PassphraseFields
           tls={tls}
-          autoFocus={login === null}
+          autoFocus={!hasPassword}
           passphrases={passphrases}
           onPassphrases={setPassphrases}
         />

@@ -1,5 +1,7 @@
 /** A connection's password. The desktop app can save it, encrypted with the system keyring. */
 import { useEffect, useState } from 'react';
+import { needsPassword } from '../../../cluster/api/connection-rules.ts';
+import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -32,12 +34,12 @@ export function usePassword(connection: string | null) {
     login,
   }: {
     readonly id: string;
-    readonly login: object | null;
+    readonly login: ConnectionSettings['login'];
   }): Promise<boolean> {
-    const password = shouldSave && login !== null ? value : null;
+    const password = shouldSave && needsPassword(login) ? value : null;
     const result = await desktopBridge()?.savePassword({ connection: id, password });
     setProblem(result?.ok === false ? result.error : null);
-    return result?.ok !== false || login === null;
+    return result?.ok !== false || !needsPassword(login);
   }
   return { value, setTyped: setInput, shouldSave, setShouldSave, problem, commit };
 }

@@ -98,7 +98,8 @@ function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
           },
           {
             name: t('connections.login'),
-            value: login === null ? t('connections.noAuth') : `${login.scheme}:${login.user}`,
+            value:
+              login === null ? t('connections.noAuth') : [login.scheme, login.user].filter(Boolean).join(':'),
           },
           { name: 'TLS', value: tls === null ? t('common.none') : t('remote.encrypted') },
           ...(connection.ssh ? [{ name: 'SSH', value: connection.ssh, mono: true }] : []),

@@ -13,9 +13,11 @@ import { Button } from '../../ui/button.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useCan } from '../use-can.ts';
+import { useTreeTasks } from './bulk/tree-tasks.tsx';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
 import { HistoryPanel } from './history/history-panel.tsx';
+import { useHasBackups } from './transfer/use-has-backups.ts';
 
 export function MissingZnode(props: {
   readonly znode: Extract<SelectedZnode, { kind: 'absent' }>;
@@ -27,6 +29,8 @@ export function MissingZnode(props: {
   const { path, last } = props.znode;
   const isBeingWritten = useSelect(({ treeJobs }) => isPendingTarget(treeJobs, path));
   const parent = parentPath(path);
+  const { startTask } = useTreeTasks();
+  const hasBackups = useHasBackups();
   const hasHistory = useCan('past');
   const missingChroot = useSelect(({ remote }) =>
     remote?.hasRoot === false ? chrootOf(remote.connection.servers) : null,
@@ -61,6 +65,9 @@ export function MissingZnode(props: {
           <Button changes tone="primary" onClick={() => setCreating(true)}>
             {t('znode.createHere')}
           </Button>
+          {hasBackups && (
+            <Button onClick={() => startTask({ kind: 'restore', path })}>{t('tree.restore')}</Button>
+          )}
           {hasHistory && !showHistory && (
             <Button onClick={() => setShowHistory(true)}>{t('znode.showHistory')}</Button>
           )}

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../cluster/api/znode.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
+import { decodePercent } from '../../../cluster/base/percent-encoding.ts';
 import { decodeZnodeValue } from '../../bridge/compression.ts';
 import { ancestry, baseName } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -18,6 +19,7 @@ import { CreateDialog } from './create/create-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
 import { usePane } from './panes/pane-context.tsx';
 import { KindTag } from './stat/kind-tag.tsx';
+import { useEncoding } from './value/value-encoding.tsx';
 
 const leadingCount = 2;
 const trailingCount = 4;
@@ -39,7 +41,11 @@ export function ZnodeHeading(props: {
   const { path, stat } = value;
   const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isEphemeral = stat.ephemeralOwner !== '0';
-  const edit = () => void decodeZnodeValue(value).then((base) => dispatch({ kind: 'edit.started', base }));
+  const { encodingOf } = useEncoding();
+  const edit = () =>
+    void decodeZnodeValue(value).then((base) =>
+      dispatch({ kind: 'edit.started', base: { ...base, encoding: encodingOf(base) } }),
+    );
   const { isActive, isOnlyPane } = usePane();
   const canEdit = useBlocked() === null && !props.isEditing;
   useShortcut('znodes.edit', canEdit && isActive ? edit : null);
@@ -77,6 +83,7 @@ export function ZnodeHeading(props: {
           <span className={labelClass}>{t('znode.delete')}</span>
         </Button>
       </div>
+      <EncodedName name={baseName(path)} />
       {dialog === 'create' && (
         <DialogBoundary onClose={() => setDialog(null)}>
           <CreateDialog parent={path} name="" onClose={() => setDialog(null)} />
@@ -88,6 +95,21 @@ export function ZnodeHeading(props: {
         </DialogBoundary>
       )}
     </header>
+  );
+}
+
+/** Shows a percent-encoded name in full, in both forms. */
+function EncodedName({ name }: { readonly name: string }) {
+  const t = useTranslate();
+  const decoded = decodePercent(name);
+  if (decoded === name) return null;
+  return (
+    <dl className="grid w-full grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-1 text-xs">
+      <dt className="text-ink-3">{t('znode.decodedName')}</dt>
+      <dd className="font-mono break-all">{decoded}</dd>
+      <dt className="text-ink-3">{t('znode.storedName')}</dt>
+      <dd className="font-mono break-all text-ink-2">{name}</dd>
+    </dl>
   );
 }
 

@@ -7,6 +7,7 @@ import { TreeTasksProvider } from './bulk/tree-tasks.tsx';
 import { ZnodePanes } from './panes/znode-panes.tsx';
 import { PathBar } from './path-bar.tsx';
 import { SidePanel } from './side-panel.tsx';
+import { EncodingProvider } from './value/value-encoding.tsx';
 
 const treeWidthMin = 240;
 const treeWidthMax = 720;
@@ -39,7 +40,9 @@ export function ZnodesScreen() {
             </>
           )}
           <div className="min-w-0 grow">
-            <ZnodePanes />
+            <EncodingProvider>
+              <ZnodePanes />
+            </EncodingProvider>
           </div>
         </div>
       </div>

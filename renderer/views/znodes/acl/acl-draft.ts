@@ -9,7 +9,8 @@ export type Scheme = (typeof schemes)[number];
 export interface AclRow {
   /** Stable React key. */
   readonly key: number;
-  readonly scheme: Scheme;
+  /** A `Scheme`, or that of a server's own authentication provider. */
+  readonly scheme: string;
   /** For `digest`, the user name only. */
   readonly id: string;
   /** The existing digest hash; null if there is none or the user name was edited. */
@@ -21,12 +22,11 @@ export interface AclRow {
 
 export function aclToRows(acl: readonly ZnodeAcl[]): readonly AclRow[] {
   return acl.map(({ scheme, id, permissions }, key) => {
-    const knownScheme = schemes.find((candidate) => candidate === scheme) ?? 'world';
     const [user = '', ...hash] = id.split(':');
-    const isDigest = knownScheme === 'digest';
+    const isDigest = scheme === 'digest';
     return {
       key,
-      scheme: knownScheme,
+      scheme,
       id: isDigest ? user : id,
       hash: isDigest ? hash.join(':') : null,
       password: '',

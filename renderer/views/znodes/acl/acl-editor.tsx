@@ -73,6 +73,7 @@ export function AclEditor(props: {
                       {t(schemeLabels[scheme])}
                     </option>
                   ))}
+                  {!schemes.some((scheme) => scheme === row.scheme) && <option>{row.scheme}</option>}
                 </Select>
                 <IdentityFields row={row} onChange={(patch) => change(row.key, patch)} />
                 <IconButton
@@ -113,11 +114,11 @@ export function AclEditor(props: {
   );
 }
 
-const placeholders = {
+const placeholders: Readonly<Record<string, string>> = {
   ip: '10.0.0.0/8',
   sasl: 'kafka/host@REALM',
   x509: 'CN=client,O=example',
-} as const;
+};
 
 function IdentityFields(props: {
   readonly row: AclRow;

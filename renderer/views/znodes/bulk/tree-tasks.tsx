@@ -10,13 +10,14 @@ import { RehearseDialog } from '../remote/rehearse-dialog.tsx';
 import { CopyDialog } from '../transfer/copy-dialog.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
 import { ImportDialog } from '../transfer/import-dialog.tsx';
+import { RestoreDialog } from '../transfer/restore-dialog.tsx';
 import { UsageDialog } from '../usage/usage-dialog.tsx';
 
 export type TreeTask =
   | { readonly kind: 'create'; readonly path: string }
   | { readonly kind: 'delete'; readonly paths: readonly string[] }
   | { readonly kind: 'copy'; readonly path: string; readonly mode: 'copy' | 'move' }
-  | { readonly kind: 'import' | 'compare' | 'rehearse' | 'usage'; readonly path: string }
+  | { readonly kind: 'import' | 'restore' | 'compare' | 'rehearse' | 'usage'; readonly path: string }
   | { readonly kind: 'download'; readonly paths: readonly string[] }
   | { readonly kind: 'search'; readonly path: string };
 
@@ -78,6 +79,8 @@ function TaskDialog({ task, onClose }: { readonly task: TreeTask; readonly onClo
       return <CopyDialog path={task.path} mode={task.mode} onClose={onClose} />;
     case 'import':
       return <ImportDialog path={task.path} onClose={onClose} />;
+    case 'restore':
+      return <RestoreDialog path={task.path} onClose={onClose} />;
     case 'compare':
       return <CompareDialog path={task.path} onClose={onClose} />;
     case 'rehearse':

@@ -1,6 +1,9 @@
 /** Dialog for creating a znode with its type, data and ACL. */
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { formatAclEntry } from '../../../../cluster/api/acl.ts';
+import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
+import { type ProposedAcl, proposeAcl } from '../../../bridge/proposed-acl.ts';
 import { type Content, contentBytes, detectContent } from '../../../format/value-content.ts';
 import { guessLanguage } from '../../../format/value-language.ts';
 import { childPath } from '../../../format/znode-path.ts';
@@ -14,7 +17,7 @@ import { Field, TextInput } from '../../../ui/field.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useQuery } from '../../use-query.ts';
-import { type AclRow, presetRows, previewAcl, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
+import { type AclRow, aclToRows, presetRows, previewAcl, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
 import { AclEditor } from '../acl/acl-editor.tsx';
 import { AclWarnings } from '../acl/acl-warnings.tsx';
 import { UploadButton } from '../value/upload-button.tsx';
@@ -55,7 +58,7 @@ export function CreateDialog(props: {
     unit: 'min',
   });
   const [content, setContent] = useState<Content>(noContent);
-  /** Null uses the open ACL. */
+  /** Null uses the proposed ACL. */
   const [acl, setAcl] = useState<readonly AclRow[] | null>(null);
   const [creating, setCreating] = useState(false);
   const mode = toCreateMode(form);
@@ -92,7 +95,11 @@ export function CreateDialog(props: {
         <NameField form={form} onChange={(name) => setForm({ ...form, name })} />
         <KindFields form={form} onChange={(change) => setForm({ ...form, ...change })} />
         <DataFields content={content} onChange={setContent} />
-        <AclFields rows={acl} onChange={setAcl} />
+        <AclFields
+          parent={nameProblem(form) === null ? parentPath(targetPath(form)) : parent}
+          rows={acl}
+          onChange={setAcl}
+        />
         <DialogButtons>
           <Button onClick={onClose}>{t('common.cancel')}</Button>
           <Button changes type="submit" tone="primary" disabled={!isReady}>
@@ -137,30 +144,68 @@ function DataFields(props: { readonly content: Content; readonly onChange: (cont
   );
 }
 
+/** Null until it is known. If it cannot be read, the creation fails with the reason. */
+function useProposedAcl(parent: string): ProposedAcl | null {
+  const { sendCommand } = useOperations();
+  const [proposed, setProposed] = useState<ProposedAcl | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    void proposeAcl(sendCommand, parent).then(
+      (read) => isCurrent && setProposed(read.ok ? read.value : null),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [sendCommand, parent]);
+  return proposed;
+}
+
+const proposalLabels = {
+  open: 'create.open',
+  parent: 'create.parentAcl',
+  creator: 'create.creatorAcl',
+} as const;
+
 function AclFields(props: {
+  readonly parent: string;
   readonly rows: readonly AclRow[] | null;
   readonly onChange: (rows: readonly AclRow[] | null) => void;
 }) {
   const t = useTranslate();
   const { query } = useQuery('identity.read', {});
   const { rows, onChange } = props;
+  const proposed = useProposedAcl(props.parent);
+  const identities = query.last?.value.identities ?? [];
+  const initialRows = () => (proposed?.acl ? aclToRows(proposed.acl) : presetRows('readable'));
   return (
     <div className="flex flex-col gap-2">
       <Checkbox
         label={t('create.customAcl')}
         checked={rows !== null}
-        onChange={(isCustom) => onChange(isCustom ? presetRows('readable') : null)}
+        onChange={(isCustom) => onChange(isCustom ? initialRows() : null)}
       />
-      {rows === null ? (
-        <p className="text-xs text-ink-3">{t('create.open')}</p>
-      ) : (
+      {rows === null && proposed !== null && (
+        <p className="text-xs break-words text-ink-3">
+          {t(proposalLabels[proposed.kind], { path: proposed.parent })}{' '}
+          {proposed.kind === 'parent' && (
+            <span className="font-mono">{proposed.acl?.map(formatShortEntry).join(', ')}</span>
+          )}
+        </p>
+      )}
+      {rows === null && proposed?.acl && <AclWarnings acl={proposed.acl} identities={identities} />}
+      {rows !== null && (
         <>
           <AclEditor rows={rows} onChange={onChange} />
-          <AclWarnings acl={previewAcl(rows)} identities={query.last?.value.identities ?? []} />
+          <AclWarnings acl={previewAcl(rows)} identities={identities} />
         </>
       )}
     </div>
   );
+}
+
+/** Omits a password hash. */
+function formatShortEntry(entry: ZnodeAcl): string {
+  return formatAclEntry(entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*/, '') } : entry);
 }
 
 /** Name field of the create dialog, with a preview of the full path. */

@@ -4,7 +4,7 @@
  */
 import { useMemo, useState } from 'react';
 import { type MergeChoice, type MergedPart, mergedText, mergeTexts } from '../../../format/merge-texts.ts';
-import type { Content } from '../../../format/value-content.ts';
+import { type Content, withText } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { DecodedValue } from '../../../store/decoded-value.ts';
 import type { Draft } from '../../../store/draft.ts';
@@ -26,7 +26,6 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
     (part, index) => part.kind === 'change' && part.by === 'conflict' && !choices.has(index),
   );
   const rebase = (content: Content) => dispatch({ kind: 'edit.rebased', theirs, content });
-  const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   return (
     <>
       <div role="alert" className="shrink-0 rounded-md bg-warn-soft px-3 py-2 text-warn">
@@ -61,7 +60,7 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
           <Button
             tone="primary"
             disabled={merged === null}
-            onClick={() => merged !== null && rebase({ kind: 'text', text: merged, lineEnd })}
+            onClick={() => merged !== null && rebase(withText(draft.content, merged))}
           >
             {t('edit.takeMerged')}
           </Button>

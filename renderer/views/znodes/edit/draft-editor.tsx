@@ -2,7 +2,13 @@
 import { useState } from 'react';
 import { clientFrameBytesMax } from '../../../../cluster/base/limits.ts';
 import { minifyJson, prettyJson } from '../../../format/json-text.ts';
-import { contentBytes, detectContent, textContent } from '../../../format/value-content.ts';
+import {
+  contentBytes,
+  detectContent,
+  editableText,
+  unencodableIn,
+  withText,
+} from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft, ValueView } from '../../../store/draft.ts';
 import { isChanged } from '../../../store/znode-edit.ts';
@@ -30,12 +36,13 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
   const bytes = contentBytes(content);
   const isTooLarge = base.compression === null && bytes.length > clientFrameBytesMax;
   const changed = isChanged(draft);
+  const character = unencodableIn(content);
   return (
     <>
       <div className="flex shrink-0 flex-wrap items-center gap-2">
         <ViewPicker
           view={view}
-          isText={content.kind === 'text' || textContent(content.bytes) !== null}
+          isText={content.kind === 'text' || editableText(content.bytes, base.encoding) !== null}
           onChoose={(next) => dispatch({ kind: 'edit.viewed', path, view: next })}
         />
         {view === 'json' && content.kind === 'text' && <JsonTools draft={draft} text={content.text} />}
@@ -68,12 +75,17 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
             {t('edit.tooLarge', { max: formats.bytes(clientFrameBytesMax) })}
           </span>
         )}
+        {character !== null && (
+          <span role="alert" className="text-xs text-bad">
+            {t('edit.unencodable', { character })}
+          </span>
+        )}
         <span className="ml-auto flex items-center gap-2">
           {!changed && <span className="text-xs text-ink-3">{t('edit.noChanges')}</span>}
           <Button onClick={() => dispatch({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
           <Button
             tone="primary"
-            disabled={!changed || isTooLarge}
+            disabled={!changed || isTooLarge || character !== null}
             onClick={() => dispatch({ kind: 'edit.reviewed', path })}
           >
             {t('edit.review')}
@@ -97,7 +109,6 @@ function TextEditor(props: {
   const { draft, text, view } = props;
   const problem = useSyntaxProblem(text, view);
   const { path } = draft.base.value;
-  const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   return (
     <>
       <TextDiagnostics text={text} language={view} problem={problem} onJump={setCursor} />
@@ -107,7 +118,7 @@ function TextEditor(props: {
         value={text}
         language={view}
         onChange={(newText) =>
-          dispatch({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } })
+          dispatch({ kind: 'edit.typed', path, content: withText(draft.content, newText) })
         }
         problemLine={problem?.line ?? null}
         position={cursor}
@@ -122,11 +133,10 @@ function JsonTools({ draft, text }: { readonly draft: Draft; readonly text: stri
   const t = useTranslate();
   const { dispatch } = useOperations();
   const { path } = draft.base.value;
-  const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   const write = (formatted: string | null) => {
     if (formatted === null) return;
     const newText = text.endsWith('\n') ? `${formatted}\n` : formatted;
-    dispatch({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } });
+    dispatch({ kind: 'edit.typed', path, content: withText(draft.content, newText) });
   };
   return (
     <>

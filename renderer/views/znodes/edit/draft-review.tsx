@@ -5,7 +5,7 @@ import { syntaxProblem } from '../../../format/syntax-problem.ts';
 import { guessLanguage } from '../../../format/value-language.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft } from '../../../store/draft.ts';
-import { baseContent, isChanged } from '../../../store/znode-edit.ts';
+import { baseContent, changesEncoding, isChanged } from '../../../store/znode-edit.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
@@ -32,6 +32,7 @@ export function DraftReview({ draft }: { readonly draft: Draft }) {
         after={{ label: t('edit.yours'), content }}
       />
       {broken !== null && <Banner tone="warn">{t('edit.becomesInvalid', { language: broken })}</Banner>}
+      {changesEncoding(draft) && <Banner tone="warn">{t('edit.encodingChanges')}</Banner>}
       {changesLineEndings && <p className="shrink-0 text-xs text-warn">{t('edit.lineEndsChange')}</p>}
       <div className="flex shrink-0 flex-wrap items-center justify-end gap-2">
         <span role="status" className="mr-auto text-xs text-ink-2">

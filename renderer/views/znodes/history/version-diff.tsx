@@ -123,11 +123,12 @@ function RevertButton(props: {
   const { dispatch, createZnode } = useOperations();
   const { path, content, current } = props;
   const isEdited = useSelect((state) => state.drafts.has(path));
+  const recreationHelp = current === null ? t('edit.deletedHelp') : undefined;
   return (
     <Button
       changes
       disabled={isEdited}
-      title={isEdited ? t('edit.draftExists') : undefined}
+      title={isEdited ? t('edit.draftExists') : recreationHelp}
       className="ml-auto"
       icon={<Undo2 size="0.875rem" aria-hidden />}
       onClick={() => {

@@ -1,5 +1,5 @@
 /** Compares a subtree with one on another connection, and can then copy that one here. */
-import { useCallback, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
@@ -8,7 +8,7 @@ import { useConnections } from '../../connections/use-connections.ts';
 import { useCommand } from '../../use-command.ts';
 import { ImportPreview } from '../transfer/import-dialog.tsx';
 import { PlannedChanges } from '../transfer/planned-changes.tsx';
-import { readValueAt } from '../transfer/tree-file.ts';
+import { useFileValue } from '../transfer/use-file-value.ts';
 import { type FetchedTree, SourcePicker } from './source-form.tsx';
 
 export function CompareDialog({ path, onClose }: { readonly path: string; readonly onClose: () => void }) {
@@ -48,21 +48,16 @@ function Comparison(props: {
 }) {
   const t = useTranslate();
   const { path } = props;
-  const { file, content } = props.source;
+  const { file, name, root } = props.source;
   const { state, send } = useCommand('tree.plan');
   // The plan of a replacement lists the differences in both directions.
   useEffect(() => {
     void send({ file, path, existing: 'replace', confirm: null, compare: true });
   }, [send, file, path]);
-  const contentOf = useCallback(
-    async (target: string) => readValueAt(content, path, target),
-    [content, path],
-  );
+  const contentOf = useFileValue(file, state.kind === 'done' ? state.value : null);
   return (
     <div className="flex flex-col gap-3">
-      <p className="text-ink-2">
-        {t('remoteTree.comparedWith', { name: content.name, path: content.root ?? '/' })}
-      </p>
+      <p className="text-ink-2">{t('remoteTree.comparedWith', { name, path: root })}</p>
       <CommandResultView state={state} waiting={t('bulk.comparing')}>
         {({ difference }) => <PlannedChanges difference={difference} contentOf={contentOf} isComparison />}
       </CommandResultView>

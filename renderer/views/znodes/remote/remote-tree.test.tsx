@@ -48,3 +48,18 @@ it('starts a rehearsal from a read-only connection and shows its error', async (
   });
   dialog.getByText(/Java is not installed/);
 });
+
+it("proposes the parent's ACL for a new znode and its missing parents", async () => {
+  const acl = [{ permissions: 31, scheme: 'sasl', id: 'app' }];
+  scripted.server.znodes.acls.set('/app', acl);
+  scripted.server.responses.set('identity.read', { session: '7', identities: acl });
+  const dialog = await openDialog('off', 'Create child');
+  fireEvent.change(dialog.getByLabelText('Name'), { target: { value: 'db/password' } });
+  await scripted.advance(0);
+  dialog.getByText('sasl:app:cdrwa');
+  fireEvent.click(dialog.getByRole('button', { name: 'Create' }));
+  await scripted.advance(0);
+  const created = scripted.server.commands.filter(({ name }) => name === 'znode.create');
+  expect(created.length).toBeGreaterThan(0);
+  for (const { input } of created) expect(input).toMatchObject({ acl });
+});

@@ -1,11 +1,14 @@
 /** Selects another connection and a path, opens that connection if necessary, and fetches the subtree. */
 import { useState } from 'react';
+import { needsPassword } from '../../../../cluster/api/connection-rules.ts';
 import type { Passphrases } from '../../../../cluster/api/connections.ts';
+import { chrootOf } from '../../../../cluster/base/connect-string.ts';
+import { absolutePath, isWithin, relativePath, rootPath } from '../../../../cluster/base/path.ts';
 import { ok, type Result } from '../../../../cluster/base/result.ts';
-import { readTransferFile } from '../../../bridge/transfer-operations.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
+import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { DialogButtons } from '../../../ui/dialog.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
@@ -15,15 +18,14 @@ import { PasswordField, usePassword } from '../../connections/password-field.tsx
 import type { SavedConnection } from '../../connections/use-connections.ts';
 import { useOperations } from '../../operations-context.tsx';
 import type { CommandState } from '../../use-command.ts';
-import { previewBytesMax, readTreeFile, type TreeFile } from '../transfer/tree-file.ts';
+import type { NamedFile } from '../transfer/import-dialog.tsx';
 import { ReadProgress } from './read-progress.tsx';
 import { useTreeRead } from './use-tree-read.ts';
 
-export interface FetchedTree {
-  /** The export file on the console's server. */
-  readonly file: string;
-  /** Named after the connection. */
-  readonly content: TreeFile;
+/** An export that is named after its connection. */
+export interface FetchedTree extends NamedFile {
+  /** The path on that connection. */
+  readonly root: string;
 }
 
 interface Props {
@@ -61,6 +63,13 @@ export function SourcePicker({
   );
 }
 
+/** The path of the same znode on a connection with another chroot. It stays as it is if that chroot excludes the znode. */
+function pathOnSource(path: string, servers: string, sourceServers: string): string {
+  const absolute = absolutePath(path, chrootOf(servers) || rootPath);
+  const sourceRoot = chrootOf(sourceServers) || rootPath;
+  return isWithin(absolute, sourceRoot) ? relativePath(absolute, sourceRoot) : path;
+}
+
 function SourceForm({ path, source, onFetched, onClose }: Props) {
   const t = useTranslate();
   const { sendCommand } = useOperations();
@@ -68,12 +77,13 @@ function SourceForm({ path, source, onFetched, onClose }: Props) {
   const { id, name, login, tls } = source;
   const password = usePassword(id);
   const [passphrases, setPassphrases] = useState<Passphrases>({});
-  const [input, setInput] = useState(path);
+  const servers = useSelect(({ remote }) => remote?.connection.servers ?? '');
+  const [input, setInput] = useState(pathOnSource(path, servers, source.servers));
   const [state, setState] = useState<CommandState<null>>({ kind: 'idle' });
   // Fixed at mount, so that a wrong password can be corrected after the connection has opened.
   const [opensItself] = useState(source.address === null);
   const fetchTree = async (): Promise<Result<FetchedTree, Failure>> => {
-    const secrets = { password: login === null ? null : password.value, ...(tls && { passphrases }) };
+    const secrets = { password: needsPassword(login) ? password.value : null, ...(tls && { passphrases }) };
     const opened = opensItself
       ? await sendCommand('connection.open', { id, ...secrets, anew: true })
       : ok(null);
@@ -81,18 +91,9 @@ function SourceForm({ path, source, onFetched, onClose }: Props) {
     const created = await sendCommand('tree.openFile', { name });
     if (!created.ok) return created;
     const { file } = created.value;
-    const fetched = await read({ kind: 'fetch', connection: id, path: normalizeZnodePath(input), file });
-    if (!fetched.ok) return fetched;
-    const { sizeBytes } = fetched.value;
-    const parts = await readTransferFile(sendCommand, {
-      file,
-      sizeBytes: sizeBytes > previewBytesMax ? 0 : sizeBytes,
-    });
-    if (!parts.ok) return parts;
-    return ok({
-      file,
-      content: { ...(await readTreeFile(new File(parts.value, name))), root: normalizeZnodePath(input) },
-    });
+    const root = normalizeZnodePath(input);
+    const fetched = await read({ kind: 'fetch', connection: id, path: root, file });
+    return fetched.ok ? ok({ file, name, root }) : fetched;
   };
   const submit = async () => {
     if (opensItself && !(await password.commit(source))) return;
@@ -120,7 +121,7 @@ function SourceForm({ path, source, onFetched, onClose }: Props) {
           />
         )}
       />
-      {opensItself && login !== null && (
+      {opensItself && login !== null && needsPassword(login) && (
         <PasswordField label={t('connections.passwordOf', { user: login.user })} password={password} />
       )}
       {opensItself && tls !== null && (

@@ -10,6 +10,7 @@ import { useCan } from '../../use-can.ts';
 import { useFormats } from '../../use-formats.ts';
 import { useQuery } from '../../use-query.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
+import { EncodingSelect } from '../value/value-encoding.tsx';
 
 const kinds = searchRequest.shape.kinds.element.options;
 const kindLabels = {
@@ -30,6 +31,7 @@ export function SearchOptions({ request, onChange }: Props) {
     Number(request.path !== '/') +
     Number(request.kinds.length > 0) +
     Number(request.owner !== null) +
+    Number((request.encoding ?? 'utf-8') !== 'utf-8') +
     Number(request.from.backup !== null);
   const [open, setOpen] = useState(filterCount > 0);
   return (
@@ -110,6 +112,12 @@ function AdvancedFilters({ request, onChange }: Props) {
             }}
             className="font-mono text-xs"
           />
+        )}
+      />
+      <Field
+        label={t('value.encoding')}
+        control={({ id }) => (
+          <EncodingSelect id={id} value={request.encoding} onChange={(encoding) => onChange({ encoding })} />
         )}
       />
       {hasHistory && <SourceField request={request} onChange={onChange} />}

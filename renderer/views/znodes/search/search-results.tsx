@@ -5,6 +5,7 @@ import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
 import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree-operations.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
+import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { emptyLogCriteria } from '../../../store/log-criteria.ts';
 import { entryRoutes, routeHash } from '../../../store/route.ts';
@@ -243,12 +244,12 @@ function HitText({ hit }: { readonly hit: SearchHit }) {
     <div className="min-w-0">
       <p className="truncate font-mono text-xs" title={path}>
         {inPath === null ? (
-          path
+          decodePercent(path)
         ) : (
           <>
-            {path.slice(0, inPath.from)}
-            <Highlight>{path.slice(inPath.from, inPath.to)}</Highlight>
-            {path.slice(inPath.to)}
+            {decodePercent(path.slice(0, inPath.from))}
+            <Highlight>{decodePercent(path.slice(inPath.from, inPath.to))}</Highlight>
+            {decodePercent(path.slice(inPath.to))}
           </>
         )}
       </p>

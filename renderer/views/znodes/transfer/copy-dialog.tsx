@@ -1,7 +1,7 @@
 /** Previews and starts a subtree copy or move. A move verifies the copy before deleting the source. */
 
 import { useCallback, useEffect, useState } from 'react';
-import type { ExistingRule, RestorePlan } from '../../../../cluster/api/backups.ts';
+import type { ExistingRule, NewAclRule, RestorePlan } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -12,6 +12,7 @@ import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
+import { NewAclField } from './new-acl-field.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
 const planDebounceMs = 400;
@@ -26,6 +27,7 @@ export function CopyDialog(props: {
   const { startTreeJob, navigate, sendCommand } = useOperations();
   const [input, setInput] = useState(mode === 'copy' ? `${from}-copy` : from);
   const [existing, setExisting] = useState<ExistingRule>('keep');
+  const [newAcl, setNewAcl] = useState<NewAclRule>('parent');
   const { state, send, clear } = useCommand('tree.planCopy');
   const move = mode === 'move';
   const to = normalizeZnodePath(input);
@@ -33,9 +35,9 @@ export function CopyDialog(props: {
   useEffect(() => {
     clear();
     if (!isValidTarget) return;
-    const timer = setTimeout(() => void send({ from, to, existing, move }), planDebounceMs);
+    const timer = setTimeout(() => void send({ from, to, existing, newAcl, move }), planDebounceMs);
     return () => clearTimeout(timer);
-  }, [from, to, existing, move, isValidTarget, send, clear]);
+  }, [from, to, existing, newAcl, move, isValidTarget, send, clear]);
   const plan = state.kind === 'done' ? state.value : null;
   const isReady = plan !== null;
   const contentOf = useCallback(
@@ -47,7 +49,7 @@ export function CopyDialog(props: {
   );
   const submit = () => {
     if (!isReady) return;
-    void startTreeJob({ kind: 'copy', from, to, existing, move, confirm: plan.id }).then(({ ok }) => {
+    void startTreeJob({ kind: 'copy', from, to, existing, newAcl, move, confirm: plan.id }).then(({ ok }) => {
       if (ok) navigate({ screen: 'znodes', path: to });
     });
     onClose();
@@ -82,6 +84,7 @@ export function CopyDialog(props: {
         />
         <ExistingRuleField value={existing} onChange={setExisting} />
         <PlanPreview state={state} contentOf={contentOf} />
+        <NewAclField state={state} value={newAcl} onChange={setNewAcl} />
         <Notes mode={mode} plan={plan} />
         <DialogButtons>
           <Button onClick={onClose}>{t('common.cancel')}</Button>

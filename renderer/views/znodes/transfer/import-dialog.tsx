@@ -1,8 +1,8 @@
 /** Import dialog: uploads a file, previews the changes and writes them after confirmation. */
 
 import { FileUp } from 'lucide-react';
-import { type DragEvent, useCallback, useEffect, useState } from 'react';
-import type { ExistingRule } from '../../../../cluster/api/backups.ts';
+import { type DragEvent, useEffect, useMemo, useState } from 'react';
+import type { ExistingRule, NewAclRule } from '../../../../cluster/api/backups.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
@@ -16,33 +16,26 @@ import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
+import { NewAclField } from './new-acl-field.tsx';
 import { PlanPreview } from './plan-preview.tsx';
-import { readTreeFile, readValueAt, type TreeFile } from './tree-file.ts';
+import { useFileValue } from './use-file-value.ts';
 
 const planDebounceMs = 400;
 
 type UploadState =
   | { readonly kind: 'none' }
   | { readonly kind: 'sending'; readonly name: string; readonly done: number }
-  | { readonly kind: 'failed'; readonly failure: Failure }
-  | { readonly kind: 'there'; readonly file: string; readonly content: TreeFile };
+  | { readonly kind: 'failed'; readonly failure: Failure };
+
+export interface NamedFile {
+  /** The file on the console's server, or the name of a backup. */
+  readonly file: string;
+  readonly name: string;
+}
 
 export function ImportDialog(props: { readonly path: string; readonly onClose: () => void }) {
   const t = useTranslate();
-  const { upload } = useOperations();
-  const [uploadState, setUploadState] = useState<UploadState>({ kind: 'none' });
-  const uploadFile = async (file: File | undefined) => {
-    if (file === undefined) return;
-    const { name } = file;
-    setUploadState({ kind: 'sending', name, done: 0 });
-    const uploaded = await upload(file, (done) => setUploadState({ kind: 'sending', name, done }));
-    const content = await readTreeFile(file);
-    setUploadState(
-      uploaded.ok
-        ? { kind: 'there', file: uploaded.value, content }
-        : { kind: 'failed', failure: uploaded.error },
-    );
-  };
+  const [uploaded, setUploaded] = useState<NamedFile | null>(null);
   return (
     <Dialog
       title={t('transfer.importTitle')}
@@ -51,27 +44,46 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
       size="wide"
       onClose={props.onClose}
     >
-      {uploadState.kind !== 'there' && <FileField onFile={(file) => void uploadFile(file)} />}
-      {uploadState.kind === 'sending' && (
-        <div className="mt-3 flex flex-col gap-1">
-          <p className="text-ink-2">{t('transfer.uploading', { name: uploadState.name })}</p>
-          <ProgressBar label={t('transfer.uploading', { name: uploadState.name })} done={uploadState.done} />
-        </div>
-      )}
-      {uploadState.kind === 'failed' && (
-        <div role="alert" className="mt-3 text-bad">
-          <FailureText failure={uploadState.failure} />
-        </div>
-      )}
-      {uploadState.kind === 'there' && (
+      {uploaded === null ? (
+        <UploadField onUploaded={setUploaded} />
+      ) : (
         <ImportPreview
-          initialPath={props.path === '/' ? (uploadState.content.root ?? '/') : props.path}
-          file={uploadState.file}
-          content={uploadState.content}
+          {...uploaded}
+          initialPath={props.path === '/' ? null : props.path}
           onClose={props.onClose}
         />
       )}
     </Dialog>
+  );
+}
+
+export function UploadField({ onUploaded }: { readonly onUploaded: (uploaded: NamedFile) => void }) {
+  const t = useTranslate();
+  const { upload } = useOperations();
+  const [state, setState] = useState<UploadState>({ kind: 'none' });
+  const uploadFile = async (file: File | undefined) => {
+    if (file === undefined) return;
+    const { name } = file;
+    setState({ kind: 'sending', name, done: 0 });
+    const uploaded = await upload(file, (done) => setState({ kind: 'sending', name, done }));
+    if (uploaded.ok) onUploaded({ file: uploaded.value, name });
+    else setState({ kind: 'failed', failure: uploaded.error });
+  };
+  return (
+    <>
+      <FileField onFile={(file) => void uploadFile(file)} />
+      {state.kind === 'sending' && (
+        <div className="mt-3 flex flex-col gap-1">
+          <p className="text-ink-2">{t('transfer.uploading', { name: state.name })}</p>
+          <ProgressBar label={t('transfer.uploading', { name: state.name })} done={state.done} />
+        </div>
+      )}
+      {state.kind === 'failed' && (
+        <div role="alert" className="mt-3 text-bad">
+          <FailureText failure={state.failure} />
+        </div>
+      )}
+    </>
   );
 }
 
@@ -105,79 +117,78 @@ function FileField({ onFile }: { readonly onFile: (file: File | undefined) => vo
   );
 }
 
-export function ImportPreview(props: {
-  readonly initialPath: string;
-  readonly file: string;
-  readonly content: TreeFile;
+interface PreviewProps extends NamedFile {
+  /** Null is the original place of the file's znodes. */
+  readonly initialPath: string | null;
+  /** Returns only this subtree to its original place. */
+  readonly subtree?: string;
   readonly onClose: () => void;
-}) {
+}
+
+export function ImportPreview({ file, name, initialPath, subtree, onClose }: PreviewProps) {
   const t = useTranslate();
-  const { file, content, onClose } = props;
   const { startTreeJob } = useOperations();
   const { state, send, clear } = useCommand('tree.plan');
-  const origin = content.root ?? '/';
-  const [input, setInput] = useState(props.initialPath);
+  const [input, setInput] = useState(initialPath ?? '');
   const isRemote = useIsRemote();
-  const [existing, setExisting] = useState<ExistingRule>('keep');
-  const path = normalizeZnodePath(input);
+  const [existing, setExisting] = useState<ExistingRule>(subtree === undefined ? 'keep' : 'replace');
+  const [newAcl, setNewAcl] = useState<NewAclRule>('parent');
+  const path = input.trim() === '' ? null : normalizeZnodePath(input);
+  const request = useMemo(
+    () => ({ file, path, subtree, existing, newAcl }),
+    [file, path, subtree, existing, newAcl],
+  );
   useEffect(() => {
     clear();
-    const timer = setTimeout(() => void send({ file, path, existing, confirm: null }), planDebounceMs);
+    const timer = setTimeout(() => void send({ ...request, confirm: null }), planDebounceMs);
     return () => clearTimeout(timer);
-  }, [file, path, existing, send, clear]);
-  const contentOf = useCallback(
-    async (target: string) => readValueAt(content, path, target),
-    [content, path],
-  );
+  }, [request, send, clear]);
   const plan = state.kind === 'done' ? state.value : null;
-  const writes = plan === null ? 0 : countWrites(plan.difference);
+  const contentOf = useFileValue(file, plan);
+  const { added = 0, changed = 0, removed = 0 } = plan?.difference ?? {};
+  const writes = added + changed + removed;
+  const losesData = changed + removed > 0;
   return (
     <form
       className="flex flex-col gap-3"
       onSubmit={(event) => {
         event.preventDefault();
         if (plan === null || writes === 0) return;
-        void startTreeJob({ kind: 'import', file, path, existing, confirm: plan.id });
+        void startTreeJob({ kind: 'import', ...request, confirm: plan.id });
         onClose();
       }}
     >
-      <p className="text-ink-2">{t('transfer.from', { name: content.name, path: origin })}</p>
-      <Field
-        label={t('transfer.into')}
-        control={(ids) => (
-          <TextInput
-            {...ids}
-            autoFocus
-            value={input}
-            onChange={({ target }) => setInput(target.value)}
-            className="font-mono"
-          />
-        )}
-      />
+      <p className="break-words text-ink-2">
+        {plan?.placement === undefined ? name : t('transfer.from', { name, path: plan.placement.from })}
+      </p>
+      {subtree === undefined && (
+        <Field
+          label={t('transfer.into')}
+          help={t('transfer.intoHelp')}
+          control={(ids) => (
+            <TextInput
+              {...ids}
+              autoFocus
+              value={input}
+              placeholder={plan?.placement?.to}
+              onChange={({ target }) => setInput(target.value)}
+              className="font-mono"
+            />
+          )}
+        />
+      )}
       <ExistingRuleField value={existing} onChange={setExisting} />
       <PlanPreview state={state} contentOf={contentOf} />
-      {plan?.destroys === true && (
+      <NewAclField state={state} value={newAcl} onChange={setNewAcl} />
+      {losesData && (
         <p className="text-bad">{t(isRemote ? 'remoteTree.noBackup' : 'transfer.backupFirst')}</p>
       )}
       <DialogButtons>
         <Button onClick={onClose}>{t('common.cancel')}</Button>
-        <Button
-          changes
-          type="submit"
-          tone={plan?.destroys === true ? 'danger' : 'primary'}
-          disabled={writes === 0}
-        >
+        <Button changes type="submit" tone={losesData ? 'danger' : 'primary'} disabled={writes === 0}>
           {writes === 0 ? t('transfer.nothingToDo') : t('transfer.write', { count: writes })}
         </Button>
       </DialogButtons>
     </form>
   );
-}
-
-function countWrites(difference: {
-  readonly added: number;
-  readonly changed: number;
-  readonly removed: number;
-}): number {
-  return difference.added + difference.changed + difference.removed;
 }

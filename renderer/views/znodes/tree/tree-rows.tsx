@@ -3,6 +3,7 @@ import { CheckSquare, Clock, Columns2, File, Folder, Hourglass, Package, Pencil,
 import { memo } from 'react';
 import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
+import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { sidePanePaths } from '../../../store/selection.ts';
@@ -135,7 +136,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           <Icon size="0.875rem" className={kind === 'ephemeral' ? 'text-warn' : 'text-ink-3'} aria-hidden />
         </span>
       )}
-      <span className="truncate">{row.name}</span>
+      <span className="truncate">{decodePercent(row.name)}</span>
       {title !== undefined && <span className="sr-only">{title}</span>}
       {isInOtherPane && (
         <Columns2

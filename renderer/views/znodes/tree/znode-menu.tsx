@@ -1,6 +1,7 @@
 /** Context menu for a znode in the tree. */
 
 import {
+  ArchiveRestore,
   ClipboardCopy,
   Columns2,
   CopyPlus,
@@ -27,6 +28,7 @@ import { useOperations } from '../../operations-context.tsx';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
+import { useHasBackups } from '../transfer/use-has-backups.ts';
 
 export interface MenuTarget {
   readonly path: string;
@@ -126,6 +128,7 @@ function TransferItems({ path, isReserved }: { readonly path: string; readonly i
   const t = useTranslate();
   const { startTask } = useTreeTasks();
   const isRemote = useIsRemote();
+  const hasBackups = useHasBackups();
   return (
     <>
       <MenuItem
@@ -154,6 +157,13 @@ function TransferItems({ path, isReserved }: { readonly path: string; readonly i
         label={t('tree.import')}
         onSelect={() => startTask({ kind: 'import', path })}
       />
+      {hasBackups && (
+        <MenuItem
+          icon={<ArchiveRestore {...icon} />}
+          label={t('tree.restore')}
+          onSelect={() => startTask({ kind: 'restore', path })}
+        />
+      )}
       {isRemote && (
         <>
           <MenuItem

@@ -6,6 +6,7 @@ import type { ChildRow } from '../../../../cluster/api/tree-listing.ts';
 import { type ChildTable, childrenOrderedMax, tableRowsMax } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { childPathOf } from '../../../../cluster/base/path.ts';
+import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectNow } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
@@ -148,7 +149,7 @@ function useColumns(
       // A contender's name starts with a UUID, which would hide its sequence number.
       cell: ({ name, contender }) => (
         <span title={name} className="font-mono text-xs">
-          {contender === null ? name : name.replace(/^(_c_)?[\da-f-]{32}.*(?=\d{10}$)/, '…')}
+          {contender === null ? decodePercent(name) : name.replace(/^(_c_)?[\da-f-]{32}.*(?=\d{10}$)/, '…')}
         </span>
       ),
     },

@@ -1,5 +1,6 @@
 /** Status line for a value: size, line count, line endings and compression. */
 import type { Compression } from '../../../../cluster/base/magic-bytes.ts';
+import { encodingNames } from '../../../../cluster/base/text-encodings.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useFormats } from '../../use-formats.ts';
@@ -26,6 +27,8 @@ export function ContentSummary(props: {
       content.text.endsWith('\n') ? t('content.endsWithNewline') : t('content.noTrailingNewline'),
     );
   }
+  if (content.kind === 'text' && content.encoding !== undefined)
+    details.push(encodingNames[content.encoding]);
   if (compression !== null)
     details.push(
       compressedBytes === null

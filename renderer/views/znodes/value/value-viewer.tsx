@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react';
 import { decodeActiveNameNode, electorZnodes } from '../../../../cluster/base/active-namenode.ts';
 import { detectBinaryFormat } from '../../../../cluster/base/magic-bytes.ts';
 import { nameOf } from '../../../../cluster/base/path.ts';
+import { encodingNames } from '../../../../cluster/base/text-encodings.ts';
 import { prettyJson } from '../../../format/json-text.ts';
 import { type Content, detectContent, textContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -21,14 +22,18 @@ import { TextDiagnostics, useSyntaxProblem } from './text-diagnostics.tsx';
 import { UploadButton } from './upload-button.tsx';
 import { useEditorPhrases } from './use-editor-phrases.ts';
 import { useHexLabels } from './use-hex-labels.ts';
+import { EncodingSelect, useEncoding } from './value-encoding.tsx';
 import { ViewPicker } from './view-picker.tsx';
 
 export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
   const t = useTranslate();
   const { dispatch } = useOperations();
   const { bytes, compression, value } = opened;
-  const text = useMemo(() => textContent(bytes), [bytes]);
-  const detectedView = useMemo(() => defaultValueView(detectContent(bytes)), [bytes]);
+  const { encodingOf, choose } = useEncoding();
+  const encoding = encodingOf(opened);
+  const text = useMemo(() => textContent(bytes, encoding), [bytes, encoding]);
+  const editable = useMemo(() => detectContent(bytes, encoding), [bytes, encoding]);
+  const detectedView = useMemo(() => defaultValueView(editable), [editable]);
   const [selected, setSelected] = useState<ValueView | null>(null);
   const view = text === null ? 'hex' : (selected ?? detectedView);
   const content: Content = view === 'hex' || text === null ? { kind: 'bytes', bytes } : text;
@@ -44,11 +49,21 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
         ) : (
           <ViewPicker view={view} isText={text !== null} onChoose={setSelected} />
         )}
+        {!isEmpty && (
+          <EncodingSelect
+            value={encoding}
+            onChange={(next) => choose({ path: value.path, encoding: next })}
+          />
+        )}
         <span className="ml-auto flex items-center gap-0.5">
           <CopyMenu opened={opened} content={text ?? content} />
           <UploadButton
             onBytes={(uploaded) =>
-              dispatch({ kind: 'edit.started', base: opened, content: detectContent(uploaded) })
+              dispatch({
+                kind: 'edit.started',
+                base: { ...opened, encoding },
+                content: detectContent(uploaded),
+              })
             }
           />
         </span>
@@ -58,7 +73,9 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
       )}
       {text === null && (
         <p className="text-xs text-ink-3">
-          {detectedFormat === null ? t('value.notText') : t('value.binaryFormat', { format: detectedFormat })}
+          {detectedFormat === null
+            ? t('value.notText', { encoding: encodingNames[encoding ?? 'utf-8'] })
+            : t('value.binaryFormat', { format: detectedFormat })}
         </p>
       )}
       {!isEmpty && content.kind === 'bytes' && (
@@ -73,7 +90,11 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
           sizeBytes={bytes.length}
           compression={compression}
           compressedBytes={value.data.length}
-          editing={content.kind === 'text' ? t('value.editableText') : t('value.editableBytes')}
+          editing={
+            content.kind === 'text' && editable.kind === 'text'
+              ? t('value.editableText')
+              : t('value.editableBytes')
+          }
         />
       )}
     </div>
