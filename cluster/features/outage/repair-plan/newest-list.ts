@@ -12,8 +12,8 @@ export interface ListHolder {
   readonly version: number;
   /** Its `currentEpoch`, or 0 if that is unknown. */
   readonly epoch: number;
-  /** It is the only leader, and this is the list of its process. */
-  readonly isLeader: boolean;
+  /** The only serving quorum runs with this list. */
+  readonly isInUse: boolean;
   /** It has writes that every server with a later epoch lacks. */
   readonly hasOwnWrites: boolean;
 }
@@ -59,11 +59,11 @@ export function findNewestList<Holder extends ListHolder>(holders: readonly Hold
   // ZooKeeper has committed the list with the higher version.
   const usesVersions = current.some(({ version }) => version > 0);
   const [newest = mostCommon] = holders.toSorted((a, b) => b.version - a.version);
-  const leader = current.find(({ isLeader }) => isLeader);
-  const isLeaderOutdated = usesVersions && leader !== undefined && leader.version < newest.version;
+  const serving = current.find(({ isInUse }) => isInUse);
+  const isQuorumOutdated = usesVersions && serving !== undefined && serving.version < newest.version;
   // A leader whose `zoo.cfg` a template has replaced does not show the version of the list that it runs with.
-  if (leader !== undefined && (!isLeaderOutdated || leader.version === 0))
-    return { holder: leader, rival: undefined };
+  if (serving !== undefined && (!isQuorumOutdated || serving.version === 0))
+    return { holder: serving, rival: undefined };
   if (usesVersions) return { holder: newest, rival: undefined };
 
   // Five servers were reduced to three. Servers 4 and 5 still list five, but have an older epoch. If a template has

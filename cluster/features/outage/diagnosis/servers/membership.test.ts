@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { opcodes } from '../../../../engine/store/wire/opcodes.ts';
-import { txn } from '../../../../zookeeper-files/format/testing/txn-bytes.ts';
+import { created, txn } from '../../../../zookeeper-files/format/testing/txn-bytes.ts';
 import { create, first, log, second, snapshot } from '../../copies/testing/small-files.ts';
 import { collected, epochs, outline, type Server } from '../testing/collected.ts';
 import { diagnoseFiles, type Files, writeEvidence } from '../testing/outages.ts';
@@ -71,6 +71,21 @@ describe('after five servers were reduced to three', () => {
     );
     expect(outline(await diagnoseFiles(files, { confirm: [plan?.confirm ?? ''] }))).toBe(
       'repair: stop1 writeServerList1 start1 verify',
+    );
+  });
+
+  it('takes the list of a follower’s process after a template has reached every file', async () => {
+    const files = evidence([stopped, follower, leader, retired, retired].map((it) => [it, five] as const));
+    const withFacts = (name: string, ...facts: string[]) => ({
+      [`${name}/result.txt`]: `${files[`${name}/result.txt`]}${['editedConfig=yes', ...facts].join('\n')}\n`,
+    });
+    const { plan } = await diagnoseFiles({
+      ...files,
+      ...withFacts('zk-2', `runningServers=${three.join('\t')}`),
+      ...withFacts('zk-3'),
+    });
+    expect(plan?.summary.join(' ')).toMatch(
+      /^The server list of server 1 .*omits server 4 \(zk-4\), server 5/,
     );
   });
 
@@ -162,7 +177,12 @@ describe('after `reconfig` has replaced server 1 with server 4', () => {
     };
     const files = {
       ...late,
-      ...log(create(second + 1, 2), txn(second + 2, opcodes.reconfig, body, { timeMs: second + 2 })),
+      ...log(
+        txn(second + 1, opcodes.create, created('/zookeeper/config', { childrenCreated: 2 }), {
+          timeMs: second + 1,
+        }),
+        txn(second + 2, opcodes.reconfig, body, { timeMs: second + 2 }),
+      ),
     };
     const template = ['reconfigEnabled=true', ...three];
     const { plan } = await diagnoseFiles(evidence([1, 2, 3, 4].map(() => [{ files }, template] as const)));

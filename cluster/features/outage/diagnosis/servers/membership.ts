@@ -51,8 +51,21 @@ function hasWritesOf(server: Participant, other: Participant): boolean {
   return writes === 0 && Number.isFinite(transactions);
 }
 
+/** The server whose list the only quorum runs with: its leader, or else a follower if all that show theirs agree. */
+function findAuthority(servers: readonly Participant[], usesNextLists: boolean): Participant | undefined {
+  const withMode = (mode: string) => servers.filter((server) => statusOf(server)?.mode === mode);
+  const [leader, rival] = withMode('leader');
+  if (leader === undefined || rival !== undefined) return undefined;
+  // A collection shows whether the files have changed since the start. A pasted configuration is taken as it is.
+  if (usesNextLists || leader.manifest === undefined || processLinesOf(leader) !== null) return leader;
+  const followers = withMode('follower').filter((server) => processLinesOf(server) !== null);
+  const lists = new Set(followers.map((server) => rolesIn(processLinesOf(server) ?? [])));
+  return lists.size === 1 && listVersionOf(leader) === 0 ? followers[0] : undefined;
+}
+
 function holdersIn({ servers }: Ensemble, usesNextLists: boolean): readonly (ListHolder & Candidate)[] {
   const leaders = servers.filter((server) => statusOf(server)?.mode === 'leader');
+  const authority = findAuthority(servers, usesNextLists);
   // Until the first write, a follower reports a zxid of the previous epoch.
   const followedEpoch = (server: Participant) =>
     epochOfServer(leaders.length === 1 && hasResponded(server) ? (leaders[0] ?? server) : server);
@@ -61,9 +74,6 @@ function holdersIn({ servers }: Ensemble, usesNextLists: boolean): readonly (Lis
     if (lines.length <= 1) return [];
     const epoch = followedEpoch(server);
     const later = servers.filter((other) => followedEpoch(other) > epoch && dataOf(other) !== null);
-    const isOnlyLeader = leaders.length === 1 && leaders[0] === server;
-    // A collection shows whether the files have changed since the start. A pasted configuration is taken as it is.
-    const isListInUse = usesNextLists || server.manifest === undefined || processLinesOf(server) !== null;
     return {
       lines,
       holder: server,
@@ -72,7 +82,7 @@ function holdersIn({ servers }: Ensemble, usesNextLists: boolean): readonly (Lis
       observers: observersIn(lines),
       version: listVersionOf(server),
       epoch,
-      isLeader: isOnlyLeader && isListInUse,
+      isInUse: server === authority,
       hasOwnWrites:
         dataOf(server) !== null && later.length > 0 && !later.some((other) => hasWritesOf(other, server)),
     };
@@ -113,15 +123,15 @@ function findMembership(
     return lines.length > 1 ? { lines, holder: undefined, rival: undefined, isDated: true } : null;
   }
   const { holder: newest, rival } = findNewestList(holders);
-  const isInUse = ensemble.servers.some((it) => rolesIn(processLinesOf(it) ?? []) === rolesIn(newest.lines));
-  const stored = newest.isLeader || isInUse ? null : overwrittenList(newest.lines, ensemble, evidence);
+  const isServed = ensemble.servers.some((it) => rolesIn(processLinesOf(it) ?? []) === rolesIn(newest.lines));
+  const stored = newest.isInUse || isServed ? null : overwrittenList(newest.lines, ensemble, evidence);
   const [first, second]: [Candidate, Candidate | undefined] =
     stored === null ? [newest, rival] : [{ lines: stored, holder: undefined }, newest];
   const chosen = confirm
     .flatMap((id) => [first, second].filter((it) => it && idOfList(it.lines) === id))
     .at(-1);
   const { lines, holder } = chosen ?? first;
-  const isDated = newest.isLeader || newest.epoch > 0 || newest.version > 0;
+  const isDated = newest.isInUse || newest.epoch > 0 || newest.version > 0;
   return { lines, holder, rival: chosen === undefined ? second?.lines : undefined, isDated };
 }
 

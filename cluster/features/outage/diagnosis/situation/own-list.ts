@@ -44,7 +44,9 @@ export function compareOwnList(
   const listed = membership?.lines.find((line) => line.id === id);
   if (!server?.listed || membership === null || listed === undefined) return isCurrent;
   const own = linesOf(server);
-  const inUse = processLinesOf(server) ?? own;
+  // The edited file of a serving member says nothing about its process, unless ZooKeeper has written that file.
+  const isFileInUse = !hasResponded(server) || listVersionOf(server) > 0;
+  const inUse = processLinesOf(server) ?? (isFileInUse ? own : membership.lines);
   const hasOtherVoters = (lines: typeof own) =>
     String(votersIn(lines)) !== String(votersIn(membership.lines));
   const otherVoters = hasOtherVoters(inUse) ? votersIn(inUse) : null;

@@ -40,7 +40,7 @@ export function participantOf(id: number, evidence: ServerEvidence): Participant
       { kind: 'status', mode: id === 3 ? 'leader' : 'follower', version },
       ...(evidence.data ? [{ kind: 'data', state: { kind: 'known' }, ...evidence.data }] : []),
     ],
-    history: { state: 'serving' },
+    history: { state: 'serving', recoveries: [] },
     observations: log.flatMap((line) =>
       signs
         .filter(({ keyword }) => line.includes(keyword))

@@ -8,15 +8,9 @@ import { createZkClient } from '../../../../client/client.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Examination } from '../../diagnosis/analysis/analyze.ts';
 import type { Participant } from '../../diagnosis/servers/ensemble.ts';
-import { hasResponded, statusOf } from '../../diagnosis/servers/queries.ts';
+import { hasResponded, recoveredAt, statusOf } from '../../diagnosis/servers/queries.ts';
 import { collected, isConfigurationEdited, runningList } from '../../diagnosis/servers/running-state.ts';
-import {
-  linesOf,
-  listVersionOf,
-  parseLines,
-  rolesIn,
-  usesReconfig,
-} from '../../diagnosis/servers/server-list.ts';
+import { listVersionOf, parseLines, rolesIn, usesReconfig } from '../../diagnosis/servers/server-list.ts';
 import type { Host } from '../../hosts/host.ts';
 import { type Credentials, withMemberClient } from '../../runner/member-client.ts';
 import { hostOf } from '../../runner/step-runner.ts';
@@ -36,21 +30,30 @@ export interface ReadList {
   readonly lines: readonly string[];
 }
 
-/** Servers that a person or a playbook starts together are this close. */
-const sameStartSeconds = 5;
+/** The start of a process is known to the second, and its log begins a little later. */
+const toleranceSeconds = 2;
+
+const startOf = (server: Participant) => Number(collected(server, 'startedAt'));
+
+/** In seconds. The time between two lines of one log does not depend on the host's time zone. */
+function electedAt(leader: Participant): number {
+  const run = leader.observations.at(-1)?.entry.run;
+  const firstAtMs = leader.observations.find(({ entry }) => entry.run === run)?.entry.at ?? Number.NaN;
+  const waitedMs = (recoveredAt(leader) ?? Number.NaN) - firstAtMs;
+  return startOf(leader) + (waitedMs > 0 ? waitedMs / 1000 : 0);
+}
 
 /**
  * Without dynamic reconfiguration, only a server that follows writes its list into that znode. If all servers were
- * stopped, edited and started, the leader still returns the old list from its snapshot. A follower that has run with
- * the new list for as long as the leader shows that this may be the case.
+ * stopped, edited and started, the leader still returns the old list from its snapshot. A follower that took part in
+ * its election with another list shows that this may be the case. One that was restarted later does not.
  */
 export function mayBeListOfSnapshot({ server, lines }: ReadList, all: readonly ReadList[]): boolean {
-  const next = rolesIn(linesOf(server));
-  const isNext = (read: readonly string[]) => rolesIn(parseLines(read)) === next;
-  if (statusOf(server)?.mode !== 'leader' || usesReconfig(server) || isNext(lines)) return false;
-  const startOf = (it: Participant) => Number(collected(it, 'startedAt'));
+  if (statusOf(server)?.mode !== 'leader' || usesReconfig(server)) return false;
+  const hasOtherList = (other: ReadList) =>
+    other.lines.length > 0 && rolesIn(parseLines(other.lines)) !== rolesIn(parseLines(lines));
   return all.some(
-    (other) => isNext(other.lines) && startOf(other.server) <= startOf(server) + sameStartSeconds,
+    (other) => hasOtherList(other) && startOf(other.server) <= electedAt(server) + toleranceSeconds,
   );
 }
 

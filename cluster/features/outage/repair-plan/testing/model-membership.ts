@@ -78,7 +78,7 @@ export class ModelMembership {
       observers: [],
       version: 0,
       epoch: situation.members[index]?.data.files?.epochs.current ?? 0,
-      isLeader: server === this.#ensemble.leader && situation.members[index]?.isLeader === true,
+      isInUse: server === this.#ensemble.leader && situation.members[index]?.isLeader === true,
       hasOwnWrites: false,
     }));
     const { holder, rival } = findNewestList(holders);
