@@ -19,7 +19,8 @@ import { useUnavailableReason } from '../use-capability.ts';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LinkLegend } from './link-legend.tsx';
-import { MemberTable } from './member-table.tsx';
+
+const MemberTable = lazy(async () => ({ default: (await import('./member-table.tsx')).MemberTable }));
 
 const ChangeProgress = lazy(async () => ({
   default: (await import('./change-progress.tsx')).ChangeProgress,
@@ -120,7 +121,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           <ChangeProgress change={ensemble.change} />
         </Suspense>
       )}
-      {showsDetails && <MemberTable ensemble={ensemble} />}
+      <Suspense>{showsDetails && <MemberTable ensemble={ensemble} />}</Suspense>
       {!hasDiagram && workload}
       {!isPast && showsDetails && hasApplication && (
         <Suspense>

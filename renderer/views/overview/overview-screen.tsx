@@ -8,12 +8,14 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
-import { EnsemblePlayback } from '../replay/ensemble-playback.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
 import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { useReplay } from '../replay/use-replay.ts';
 import { EnsembleDashboard } from './ensemble-dashboard.tsx';
 
+const EnsemblePlayback = lazy(async () => ({
+  default: (await import('../replay/ensemble-playback.tsx')).EnsemblePlayback,
+}));
 const StepsPanel = lazy(async () => ({ default: (await import('../replay/steps-panel.tsx')).StepsPanel }));
 
 /** Allowed error in the console's estimate of the server clock. */
@@ -48,7 +50,7 @@ function ReplayableOverview() {
   const { atMs, shownAtMs, seek } = replay;
   return (
     <div className="flex min-h-full flex-col">
-      {!hidesDetails && <EnsemblePlayback replay={replay} />}
+      <Suspense>{!hidesDetails && <EnsemblePlayback replay={replay} />}</Suspense>
       {hasOutage && atMs === null && (
         <div className="px-2.5 pt-2.5">
           <IncidentOffer />
