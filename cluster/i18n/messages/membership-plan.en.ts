@@ -12,7 +12,8 @@ export const membershipPlanMessages = defineMessages('membershipPlan', {
   undecided:
     'The evidence does not show which server list is the right one: servers {first}, or servers {second}.',
   chooseList: 'Give every member this list, and start no other server: {lines}.',
-  changed: 'The members were servers {before} when the repair began, and are now servers {after}.',
+  changed:
+    'The members were servers {before} when the repair began, but the server list now has {after}. If that is not intended, correct the list on each server.',
   obsoleteQuorum: 'The serving quorum has an outdated server list. The newest one has servers {roles}.',
   retired: {
     one: 'The newest server list omits {servers}, so Muster leaves that server as it is. Remove it from the sources, and disable its service if it is retired.',

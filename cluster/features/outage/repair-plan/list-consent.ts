@@ -54,8 +54,11 @@ function chooseBetween(first: NamedList, second: NamedList): ListQuestion {
 export function listQuestion(actions: readonly Action[], situation: Situation): ListQuestion | null {
   const { serverList, rivalList } = situation;
   if (serverList === null || isListConfirmed(situation)) return null;
-  if (rivalList !== null && actions.some(({ kind }) => kind === 'start'))
-    return chooseBetween(serverList, rivalList);
+  const startsServer = actions.some(({ kind }) => kind === 'start');
+  if (startsServer && rivalList !== null) return chooseBetween(serverList, rivalList);
+  // The previous plan has stopped three members, and their files list five.
+  const change = startsServer ? membershipChange(situation) : null;
+  if (change !== null) return { loss: { ...change, texts: [...change.texts, ...listEditTexts(actions)] } };
   const edits = listEditTexts(actions);
   return edits.length === 0 ? null : { loss: lossOf(serverList, [...edits, messages.editReason]) };
 }
@@ -64,7 +67,7 @@ export function listQuestion(actions: readonly Action[], situation: Situation): 
  * The first part of a repair, if it brings servers back without a change of any list. Servers 2 and 3 thus form their
  * quorum while nobody has yet answered the question about the list of server 1.
  */
-export function beforeListEdit(actions: readonly Action[], { rivalList }: Situation): readonly Action[] {
+export function beforeListEdit(actions: readonly Action[], situation: Situation): readonly Action[] {
   const edit = actions.findIndex(({ kind }) => kind === 'writeServerList');
   const end = actions.slice(0, Math.max(0, edit)).findLastIndex(({ kind }) => kind === 'wait');
   const part = actions.slice(0, end + 1);
@@ -74,5 +77,6 @@ export function beforeListEdit(actions: readonly Action[], { rivalList }: Situat
     (it) => it.kind === 'stop' && it.member.state === 'serving' && !isStartedAgain(it),
   );
   const startsServer = part.some(({ kind }) => kind === 'start');
-  return rivalList === null && startsServer && !leavesServingStopped ? part : [];
+  const isListSettled = situation.rivalList === null && membershipChange(situation) === null;
+  return isListSettled && startsServer && !leavesServingStopped ? part : [];
 }

@@ -113,6 +113,15 @@ describe('after five servers were reduced to three', () => {
     );
   });
 
+  it('starts no server of another list than that with which the repair began', async () => {
+    const files = evidence([stopped, stopped, stopped, retired, retired].map((it) => [it, five] as const));
+    const diagnosis = await diagnoseFiles(files, { approvedRoles: '1, 2, 3' });
+    expect([outline(diagnosis), diagnosis.plan?.confirm]).toEqual([
+      'blocked: diagnose',
+      expect.stringMatching(/^list-/),
+    ]);
+  });
+
   it('keeps a retired server in the plan if it has writes of its own', async () => {
     const ownWrite = {
       files: {
