@@ -217,9 +217,13 @@ export class RecoveryRun {
       return this.#giveUp(messages.restartFailed({ servers: memberNames(repeated) }), actions, context);
     if (this.#decisions.isRepeated(repair, context))
       return this.#giveUp(verdictMessages.repeated, [], context);
-    operator.show({ diagnosis, ...outline });
     const login = requestLogin(examined, this.#environment, this.#lastFailure !== null);
-    if (login.length > 0) return end('waiting', ...login);
+    if (login.length > 0) {
+      // The whole summary would also offer another history, as if that were a way around the login.
+      operator.show({ diagnosis, summary: repair.loss?.texts ?? [], phases: [] });
+      return end('waiting', ...login);
+    }
+    operator.show({ diagnosis, ...outline });
     if (repair.confirm !== null)
       return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
     return repair.kind === 'advice' && this.#unnamed(context).length === 0

@@ -193,6 +193,7 @@ it('asks again if the import has changed since it was confirmed', async () => {
 it('asks about the recovery before the stop, and not again after it', async () => {
   const stop = await confirmed(situationOf(['', [leader, follower, leader], twoHistories(['/both']), [3]]));
   expect(String(stop.loss?.texts)).toMatch(/stops the service.*`\/both`.*`\/gone`/);
+  expect(String(stop.reasons)).not.toContain('--survivor');
   const rest = { ...twoHistories(['/both']), confirmed: stop.loss?.covers ?? [] };
   expect(await chooseRepair(situationOf(['', [stopped, stopped, stopped], rest, [3]]))).toMatchObject({
     decision: 'recoverAll',

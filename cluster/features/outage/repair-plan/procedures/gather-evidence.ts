@@ -50,25 +50,19 @@ export function askForData(unknown: readonly Member[], situation: Situation): Re
 }
 
 /** Files that are still being written cannot be combined. */
-export const stopAll = ({ members, leaders, stopLoss, recovery }: Facts, reason: DisplayText): Repair => ({
-  kind: 'evidence',
-  reasons: [
-    reason,
-    messages.stopWriters,
-    ...(recovery?.branches ?? []).flatMap(({ history, paths }) =>
-      paths.changedInBoth.length > 0 ? messages.keepOtherHistory({ history }) : [],
-    ),
-  ],
-  loss: stopLoss,
-  actions: [
-    ...act(
-      'saveTree',
-      leaders.filter(({ isIntact }) => !isIntact),
-    ),
-    ...act('stop', leaderLast(members)),
-  ],
-  stopsAll: true,
-});
+export function stopAll({ members, leaders, stopLoss, recovery, confirmed }: Facts, reason: DisplayText): Repair {
+  const conflicting = (recovery?.branches ?? []).filter(({ paths }) => paths.changedInBoth.length > 0);
+  // The consent to the stop includes the choice of a history.
+  const alternatives = confirmed.includes(stopLoss.id) ? [] : conflicting;
+  const withoutFiles = leaders.filter(({ isIntact }) => !isIntact);
+  return {
+    kind: 'evidence',
+    reasons: [reason, messages.stopWriters, ...alternatives.map(({ history }) => messages.keepOtherHistory({ history }))],
+    loss: stopLoss,
+    actions: [...act('saveTree', withoutFiles), ...act('stop', leaderLast(members))],
+    stopsAll: true,
+  };
+}
 
 export function stopStrays(facts: Facts): Repair {
   const { strays } = facts;
