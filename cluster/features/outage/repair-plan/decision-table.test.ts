@@ -319,7 +319,7 @@ it.each<[string, Partial<Situation>]>([
   ['^Not verified', { unfinished: [{ ...unfinished, endIds: [] }] }],
 ])('gives the verdict %s after an unfinished repair (%#)', (expected, rest) => {
   const situation = situationOf(['', [leader, follower], { unfinished: [unfinished], ...rest }]);
-  expect(String(verdictText(situation))).toMatch(new RegExp(expected));
+  expect(String(verdictText(situation, { canRestart: true, texts: [] }))).toMatch(new RegExp(expected));
 });
 
 it('restores the service before it asks about an unfinished repair', async () => {
