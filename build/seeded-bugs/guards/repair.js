@@ -187,9 +187,9 @@ export const bugs = [
     breaks: 'a quorum that lost its logs proves nothing about a transaction',
     edits: [
       {
-        file: 'cluster/features/outage/copies/commit-evidence.ts',
-        original: '(isDamaged || hasOnlySnapshot)',
-        replacement: 'isDamaged',
+        file: 'cluster/features/outage/copies/find-uncommitted.ts',
+        original: 'if (doubtful.length === 0) return true;',
+        replacement: 'return true;',
       },
     ],
     tests: ['cluster/features/outage/diagnosis/worker/differences.test.ts'],
