@@ -53,8 +53,7 @@ describe('the console on Apache ZooKeeper', () => {
       '2, –, –, –, –, –, –, –, –, –',
     ]);
     const text = document.body.textContent;
-    for (const shown of ['zookeeper 3.9.6', 'zxid 0x30000001a', 'Looking'])
-      expect(text).toContain(shown);
+    for (const shown of ['zookeeper 3.9.6', 'zxid 0x30000001a', 'Looking']) expect(text).toContain(shown);
     expect(text).not.toMatch(/Raft|\bterm\b|Candidate/i);
   });
 

@@ -130,7 +130,9 @@ it('explains a failure from any source, steps through it and offers its repair',
   });
   await scripted.advance(0);
   within(screen.getByRole('region', { name: 'What happened' })).getByText('Clients waited 90 ms.');
-  fireEvent.click(within(screen.getByRole('region', { name: 'Repair it by hand' })).getByText('Start member 2'));
+  fireEvent.click(
+    within(screen.getByRole('region', { name: 'Repair it by hand' })).getByText('Start member 2'),
+  );
   await scripted.advance(0);
   expect(sent(/^member.start/)).toMatchObject([{ input: { member: 2 } }]);
   await click('Step through it');

@@ -58,9 +58,7 @@ async function recover({ members }: Life, { namesRetired }: LifeSettings, option
   // A real sshd would take a quarter of the time, and the other proofs use one.
   const command = `MUSTER_HOME=${workFolder}/home muster recover ${sourcesOf(named)} --json ${options}`;
   const { isSuccess, stdout, stderr } = await runLocally(command);
-  appendFileSync(transcript, `
-## ${command}
-${stderr}${stdout}`);
+  appendFileSync(transcript, `\n## ${command}\n${stderr}${stdout}`);
   const ending = printedEnding.safeParse(JSON.parse(stdout || 'null'));
   if (!ending.success) throw new Failure('stuck', `The command printed ${stdout}`);
   const { outcome, summary, messages } = ending.data;
