@@ -72,7 +72,16 @@ export async function finalVerdict(
   const verdict = verdictText(context, endState, { commits, ...(!isCompared && { heading: intact }) });
   if (!endState.canRestart)
     return { outcome: 'waiting', texts: [verdict, ...advice, messages.repeatCommand] };
-  if (repair !== null) return { outcome: 'waiting', texts: [verdict, ...advice] };
+  // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
+  // repair, such a fault is the only known reason for the incident, which therefore stays open.
+  const concernsOnlyClients = context.faults.every(
+    ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
+  );
+  if (repair !== null)
+    return {
+      outcome: hasChanges && concernsOnlyClients ? 'verified' : 'waiting',
+      texts: [verdict, ...advice],
+    };
   const foundNothing = !hasChanges && !isCompared;
   return { outcome: 'verified', texts: [verdict, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
 }

@@ -635,3 +635,33 @@ it('keeps a confirmed loss while it asks about a server list', async () => {
   const { text } = await run({}, planning({ confirm: 'list-a', confirmed: ['loss'] }));
   expect([text, incident.state.confirmed]).toEqual([expect.stringContaining('this server list'), ['loss']]);
 });
+
+it.each([
+  ['requests', oneDamaged, /^verified /],
+  ['peers', oneDamaged, /^waiting /],
+  ['requests', [...quorum, follower], /^waiting$/],
+] as const)(
+  'names a remaining fault of the %s, which ends only a completed repair',
+  async (affects, sketches, summary) => {
+    const { run, examining } = outage(sketches);
+    const faults = [
+      sampleFault({ affects, advice: [{ text: 'Raise the limit.', command: null, runOn: 'server' }] }),
+    ];
+    const advice = {
+      kind: 'advice',
+      decision: 'onlyAdvice',
+      reasons: [],
+      actions: [],
+      confirm: null,
+      givenUp: [],
+      confirmed: [],
+    } as const;
+    const withFault = examining(({ repair, context }) =>
+      repair ? {} : { repair: advice, context: { ...context, faults } },
+    );
+    expect(await run({}, withFault)).toEqual({
+      summary: expect.stringMatching(summary),
+      text: expect.stringContaining('Raise the limit.'),
+    });
+  },
+);
