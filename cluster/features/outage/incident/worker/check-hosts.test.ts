@@ -3,6 +3,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
 import { ok } from '../../../../base/result.ts';
+import { judgeEndState } from '../../diagnosis/next-start/end-state.ts';
 import { diagnoseAt, writeEvidence } from '../../diagnosis/testing/outages.ts';
 import { examinePaths } from '../../diagnosis/worker/diagnose.ts';
 import type { Host } from '../../hosts/host.ts';
@@ -70,6 +71,7 @@ async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) 
     ...result,
     verdicts: result.servers.map(({ safe }) => safe).join(' '),
     reasons,
+    endState: judgeEndState(checked.value.starts),
     extents,
     folder,
     saved: readLastCheck(home, sources),
@@ -184,7 +186,6 @@ it('agrees with the diagnosis of the same evidence', async () => {
 
 it.each<[RegExp, Change, string]>([
   [/^On server 1.*from 10 to 20.*rolling restart/, edit('initLimit=20'), ''],
-  [/^On server 1.*not safe(?!.*rolling restart)/, edit('initLimit=20', 'syncLimit=five'), ''],
   [/^On server 1.*700 ms, against 9 ms/, facts('fsyncMsMax=700'), '9'],
   [/^If clients/, facts('fsyncMsMax=700'), '600'],
   [/^If clients/, facts('fsyncMsMax=700'), ''],
@@ -201,4 +202,13 @@ it.each<[RegExp, Change, string]>([
   const examined = await examinePaths([folder], { relativeTo: folder });
   assert(examined.ok);
   expect(stepsWithoutFault(examined.value).join(' ')).toMatch(expected);
+});
+
+it.each<[string, Change, number[], boolean]>([
+  ['two of three, although neither can be spared', facts(), [1, 2], true],
+  ['one whose configuration is invalid', edit('syncLimit=five'), [1, 2, 3], false],
+  ['one of three, which is no quorum of its list', facts(), [1], false],
+])('judges the end state of %s', async (_, change, named, canRestart) => {
+  const { isSafe, endState } = await check(change, { named });
+  expect([isSafe, endState.canRestart]).toEqual([false, canRestart]);
 });
