@@ -146,6 +146,9 @@ describe.skipIf(!hasChromium)('an incident from files', () => {
     await button('Choose files…').waitFor();
     await drop(writeEvidence(collected([...serving(staleMajority[0]), { files: final[0] }])));
     await page.getByRole('tab', { name: 'Repair' }).click();
+    // This quorum has a lower epoch and refuses the earlier clients, so the restore is recommended.
+    await button('Stop and restore').waitFor();
+    await page.getByRole('radio', { name: 'Import them' }).click();
     await button('Import them').waitFor();
     await page.getByRole('radio', { name: 'Continue without them' }).click();
     expect([...(await clippedContent(page)), ...(await accessibilityViolations(page))]).toEqual([]);
