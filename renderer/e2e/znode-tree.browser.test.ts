@@ -93,16 +93,16 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
 
   it('restores one znode from a backup', async () => {
     await live.muster('backup', 'take');
-    await live.muster('set', '/services/svc2', 'wrong');
-    const page = await live.page('#/znodes/services/svc2');
-    await page.getByRole('treeitem', { name: /svc2/, selected: true }).click({ button: 'right' });
+    await live.muster('set', '/services/svc0', 'wrong');
+    const page = await live.page('#/znodes/services/svc0');
+    await page.getByRole('treeitem', { name: /svc0/ }).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Restore from a backup…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Restore /services/svc2 from a backup' });
+    const dialog = page.getByRole('dialog', { name: 'Restore /services/svc0 from a backup' });
     await dialog.getByText('Changed 1').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Write 1 znode' }).click();
     await page.getByText('Verified: the target matches the source.').waitFor();
-    expect(await live.muster('get', '/services/svc2')).toContain('8002');
+    expect(await live.muster('get', '/services/svc0')).toContain('8000');
   });
 
   it('autocompletes a path and scrolls the tree to it', async () => {
