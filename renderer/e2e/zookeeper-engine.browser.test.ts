@@ -52,7 +52,7 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)('the console on Apache ZooKe
     await button('data/version-2/currentEpoch').waitFor();
     await button(/^Healthy/).waitFor();
     await goTo(page, '#/connect/words');
-    await button(/^conf/).click();
+    await button(/^conf(?!\/)/).click();
     await page.getByRole('row', { name: 'syncLimit 17 10 10' }).waitFor();
     expect(await live.muster('get', '/orders')).toContain('kept');
   });
