@@ -1,8 +1,11 @@
 /** Asks the servers for a zxid that is not below that of any write which a client has seen acknowledged. */
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
+import { assert } from '../../../base/assert.ts';
+import { parseServers } from '../../../base/connect-string.ts';
 import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { createZkClient } from '../../../client/client.ts';
+import { sendFourLetterWord } from '../../../client/four-letter-word.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
 import type { Host } from '../../outage/hosts/host.ts';
 import { readEntry, valuesOf } from '../../outage/hosts/run-collection.ts';
@@ -92,9 +95,26 @@ async function commitSession({
   });
   try {
     const synced = await client.sync('/');
-    return synced.ok ? synced.zxid : null;
+    if (synced.ok) return synced.zxid;
+    // A server that requires a login rejects the request, but it applied the session before it granted it.
+    const isSessionCommitted = client.sessionId !== 0;
+    return isSessionCommitted ? await readZxid(relay.value.address) : null;
   } finally {
     await client.close();
     relay.value.close();
   }
+}
+
+/** Null unless the server is serving. */
+async function readZxid(address: string): Promise<number | null> {
+  const parsed = parseServers(address);
+  const [server] = parsed.ok ? parsed.value : [];
+  assert(server !== undefined, 'a relay has an address');
+  const response = await sendFourLetterWord(server, {
+    word: 'srvr',
+    tls: null,
+    deadlineMs: sessionTimeoutMs / 2,
+  });
+  const status = response.ok ? parseStatus(response.value.text) : null;
+  return isServingStatus(status) ? status.zxid : null;
 }
