@@ -121,6 +121,10 @@ export type PracticeStats = z.infer<typeof practiceStats>;
 export const drillSummary = practiceStats.extend({
   id: z.string(),
   title: localText,
+  /** What the drill teaches. It may name the cause, so it is absent until the drill has been played. */
+  lesson: localText.optional(),
+  /** From the time that an experienced operator needs to recover, to the time limit. */
+  duration: z.object({ parMs: z.number(), limitMs: z.number() }).optional(),
   level: z.number(),
   mode: z.enum(['active', 'passive']),
   /** `built-in`, or the path of the drill file. */

@@ -23,6 +23,7 @@ it.each(files)('%s is valid and has English and Chinese text', (name) => {
   expect(hints).toHaveLength(3);
   for (const field of [
     title,
+    result.value.lesson,
     briefing,
     symptoms,
     diagnosis.question,

@@ -125,6 +125,9 @@ const commonFields = z.strictObject({
     .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'use only letters, digits, - and _')
     .describe('Identifies the drill on the command line.'),
   title: localText.describe('The title shown in lists.'),
+  lesson: localText
+    .optional()
+    .describe('What the drill teaches. It may name the cause, so it is shown only after a run.'),
   level: z.number().int().min(1).max(5).default(1).describe('Difficulty, from 1 to 5.'),
   mode: z
     .enum(['active', 'passive'])

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D01
 title: { en: Checkout stalled briefly, zh: 结账服务短暂卡顿 }
+lesson:
+  en: A majority elects a new leader by itself, but tolerates no further failure until the member is back.
+  zh: 多数派会自行选出新领导者，但在故障成员恢复之前，集群无法再容忍故障。
 level: 1
 mode: manual
 tutorial: true

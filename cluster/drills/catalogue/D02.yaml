@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D02
 title: { en: One host offline, zh: 一台主机离线 }
+lesson:
+  en: A member that has lost writes catches up from the leader, because a majority still has them.
+  zh: 丢失写入的成员可以从领导者追平，因为多数派仍保有这些写入。
 level: 2
 mode: manual
 engines: [raft, paxos]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D03
 title: { en: Config change not yet in effect, zh: 配置变更尚未生效 }
+lesson:
+  en: Restart one member at a time, and the leader last.
+  zh: 每次只重启一个成员，最后重启领导者。
 level: 1
 mode: manual
 engines: [raft, paxos, zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D04
 title: { en: Connection errors at one site, zh: 单个机房连接报错 }
+lesson:
+  en: Only the majority side of a partition can commit. Repair the network and keep the membership.
+  zh: 分区后只有多数派一侧能够提交。应修复网络，不要改动成员关系。
 level: 2
 mode: manual
 engines: [raft, paxos, zookeeper]

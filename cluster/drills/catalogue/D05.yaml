@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D05
 title: { en: Deployments hanging, zh: 部署任务卡住 }
+lesson:
+  en: Without a quorum, writes stop but nothing is lost. Start the members instead of forcing a recovery.
+  zh: 失去法定人数后写入会停止，但数据不会丢失。应启动成员，而不是强制恢复。
 level: 2
 mode: manual
 engines: [raft, paxos, zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D06
 title: { en: Timestamps in the future, zh: 记录中出现未来时间戳 }
+lesson:
+  en: Consensus does not depend on clocks, but timestamps come from the leader's clock.
+  zh: 共识不依赖时钟，但时间戳取自领导者的时钟。
 level: 2
 mode: manual
 engines: [raft, paxos]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D07
 title: { en: 'Payments failing, reads OK', zh: 支付失败，查询正常 }
+lesson:
+  en: Full disks on a majority stop writes, while reads continue.
+  zh: 多数成员的磁盘写满后，写入会停止，读取仍可继续。
 level: 2
 mode: manual
 engines: [raft, paxos]

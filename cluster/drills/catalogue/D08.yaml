@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D08
 title: { en: Jobs delayed by high latency, zh: 延迟升高，作业积压 }
+lesson:
+  en: One slow member can delay every write while all health checks pass.
+  zh: 即使健康检查全部通过，一个缓慢的成员也可能拖慢所有写入。
 level: 3
 mode: manual
 engines: [raft, paxos, zookeeper]

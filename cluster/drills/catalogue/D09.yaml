@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D09
 title: { en: Repeated elections, zh: 反复发生选举 }
+lesson:
+  en: One broken link can cause repeated elections although every member is running.
+  zh: 即使所有成员都在运行，一条中断的链路也可能引发反复选举。
 level: 3
 mode: manual
 engines: [raft, paxos]

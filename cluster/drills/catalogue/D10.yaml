@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D10
 title: { en: Lock requests timing out, zh: 加锁请求超时 }
+lesson:
+  en: A paused leader does not know that it was replaced, so locks need fencing tokens.
+  zh: 暂停的领导者不知道自己已被取代，因此锁需要隔离令牌。
 level: 3
 mode: automatic
 engines: [raft, paxos, zookeeper]

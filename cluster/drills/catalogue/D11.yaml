@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D11
 title: { en: Devices going offline, zh: 设备掉线 }
+lesson:
+  en: Sessions can expire on a healthy ensemble. Check the clients' network too.
+  zh: 集群健康时会话也可能过期。还应检查客户端的网络。
 level: 3
 mode: manual
 engines: [raft, paxos, zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D12
 title: { en: 'Failover stuck, health checks pass', zh: 切换失败，健康检查正常 }
+lesson:
+  en: A member can pass health checks without applying entries. Compare the applied indexes.
+  zh: 成员可能通过健康检查却不再应用条目。应比较各成员已应用的索引。
 level: 3
 mode: manual
 engines: [raft, paxos]

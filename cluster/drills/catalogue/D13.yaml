@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D13
 title: { en: Member down after patching, zh: 打补丁后成员无法启动 }
+lesson:
+  en: Replace a member with a corrupt log once you know that the others are healthy.
+  zh: 确认其他成员健康后，再替换日志损坏的成员。
 level: 3
 mode: manual
 engines: [raft, paxos]

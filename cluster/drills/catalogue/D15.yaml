@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D15
 title: { en: Player logins timing out, zh: 玩家登录超时 }
+lesson:
+  en: Retries without backoff sustain an overload. Reduce the load at its source.
+  zh: 没有退避的重试会使过载持续。应从源头降低负载。
 level: 4
 mode: manual
 engines: [raft, paxos, zookeeper]

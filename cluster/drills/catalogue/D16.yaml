@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D16
 title: { en: Customers charged different prices, zh: 同一商品结算价格不同 }
+lesson:
+  en: Members with the same log can still hold different data. Compare their digests.
+  zh: 日志相同的成员，数据仍可能不同。应比较它们的摘要。
 level: 4
 mode: manual
 engines: [raft, paxos]

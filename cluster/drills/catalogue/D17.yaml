@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D17
 title: { en: Payments offline after server move, zh: 机房搬迁后支付未恢复 }
+lesson:
+  en: A voter that has lost its disk must rejoin as a new member.
+  zh: 丢失磁盘的投票成员必须以新成员的身份重新加入。
 level: 4
 mode: manual
 engines: [raft, paxos]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D18
 title: { en: All members unreachable, zh: 所有成员均无法访问 }
+lesson:
+  en: Force quorum recovery only when the other data directories are lost for good.
+  zh: 只有在其他数据目录永久丢失时，才强制恢复法定人数。
 level: 4
 mode: manual
 engines: [raft, paxos]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D19
 title: { en: Device reporting down fleet-wide, zh: 所有设备无法上报 }
+lesson:
+  en: Recover from the survivor with the newest log, even if another one is already running.
+  zh: 应从日志最新的幸存成员恢复，即使另一个成员已在运行。
 level: 4
 mode: manual
 engines: [raft, paxos]

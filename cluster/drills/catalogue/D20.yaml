@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D20
 title: { en: Some clients slow to connect, zh: 部分客户端连接缓慢 }
+lesson:
+  en: A removed member can still attract clients. Stop it and update their server list.
+  zh: 已移除的成员仍可能吸引客户端连接。应停止它并更新客户端的服务器列表。
 level: 4
 mode: manual
 engines: [raft, paxos]

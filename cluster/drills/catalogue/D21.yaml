@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D21
 title: { en: Services failing at startup, zh: 服务启动即失败 }
+lesson:
+  en: Replication also copies a deletion. Restore only the affected subtree.
+  zh: 删除操作同样会被复制。只恢复受影响的子树。
 level: 4
 mode: manual
 engines: [raft, paxos, zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D22
 title: { en: Ledger offline after power outage, zh: 断电后账务服务未恢复 }
+lesson:
+  en: If disks ignore fsync, the order in which members start decides which writes survive.
+  zh: 如果磁盘忽略 fsync，成员的启动顺序将决定哪些写入得以保留。
 level: 5
 mode: manual
 engines: [raft, paxos]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D23
 title: { en: Robot fleet halted, zh: 机器人全部停止运行 }
+lesson:
+  en: Rebuild every member from the same backup, with a new epoch.
+  zh: 应使用新的纪元，从同一份备份重建所有成员。
 level: 5
 mode: manual
 engines: [raft, paxos]

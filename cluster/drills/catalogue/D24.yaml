@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D24
 title: { en: Registry down after regional outage, zh: 区域停电后注册中心不可用 }
+lesson:
+  en: Check damaged files before you move them. An older snapshot and the log may be enough.
+  zh: 移动损坏的文件之前先检查。较早的快照加上日志可能已经足够。
 level: 5
 mode: manual
 engines: [raft, paxos]

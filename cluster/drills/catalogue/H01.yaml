@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: H01
 title: { en: HDFS writes hanging, zh: HDFS 写入卡住 }
+lesson:
+  en: A healthy ensemble cannot fail HDFS over unless the standby's failover controller is running.
+  zh: 备用节点的故障转移控制器未运行时，即使集群健康，HDFS 也无法切换。
 level: 3
 mode: manual
 engines: [raft, paxos, zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: K01
 title: { en: Kafka administration hanging, zh: Kafka 管理操作卡住 }
+lesson:
+  en: Kafka's administration needs a quorum. Restore it and leave the brokers running.
+  zh: Kafka 的管理操作需要法定人数。应恢复法定人数，并保持 broker 运行。
 level: 3
 mode: manual
 engines: [raft, paxos, zookeeper]

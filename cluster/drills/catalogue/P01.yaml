@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: P01
 title: { en: Writes stopped after a network change, zh: 网络变更后写入停止 }
+lesson:
+  en: Proposers preempt each other if a round trip outlasts the election timeout.
+  zh: 往返时间超过选举超时后，提议者会相互抢占。
 level: 3
 mode: manual
 engines: [paxos]

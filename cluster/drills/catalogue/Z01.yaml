@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z01
 title: { en: Server down after a host reboot, zh: 主机重启后服务器未恢复 }
+lesson:
+  en: Check that the quorum has every transaction before you move a corrupt database aside.
+  zh: 移走损坏的数据库之前，先确认法定多数拥有全部事务。
 level: 1
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z02
 title: { en: Server down after a disk cleanup, zh: 磁盘清理后服务器未恢复 }
+lesson:
+  en: A server with logs but no snapshot refuses to start. Let it synchronize from the leader.
+  zh: 只有日志而没有快照的服务器会拒绝启动。应让它从领导者同步。
 level: 2
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z03
 title: { en: Server down after a power failure, zh: 断电后服务器未恢复 }
+lesson:
+  en: A server does not start if its accepted epoch is below its current epoch.
+  zh: 已接受的纪元低于当前纪元时，服务器无法启动。
 level: 2
 mode: manual
 engines: [zookeeper]

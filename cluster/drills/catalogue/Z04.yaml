@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z04
 title: { en: Server down after reprovisioning, zh: 重新部署后服务器未恢复 }
+lesson:
+  en: A server with the wrong myid needs only that file corrected.
+  zh: myid 错误的服务器只需更正该文件。
 level: 2
 mode: manual
 engines: [zookeeper]

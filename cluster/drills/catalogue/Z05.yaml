@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z05
 title: { en: Server stuck in leader election, zh: 服务器一直处于选举状态 }
+lesson:
+  en: Servers with different server lists disagree about the quorum. Compare their zoo.cfg files.
+  zh: 服务器列表不同，对法定人数的判断也不同。应比较各自的 zoo.cfg。
 level: 3
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z06
 title: { en: Relocated server does not rejoin, zh: 迁移后的服务器无法重新加入 }
+lesson:
+  en: initLimit must allow enough time to connect to the leader and synchronize.
+  zh: initLimit 必须留出足够的时间来连接领导者并完成同步。
 level: 3
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z07
 title: { en: Server down after a JVM update, zh: JVM 更新后服务器未恢复 }
+lesson:
+  en: Every server needs the same jute.maxbuffer. A read error does not prove that a file is corrupt.
+  zh: 所有服务器的 jute.maxbuffer 必须一致。读取错误并不能证明文件已损坏。
 level: 3
 mode: manual
 engines: [zookeeper]

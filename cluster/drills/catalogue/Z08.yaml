@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z08
 title: { en: Connections to one server are closed, zh: 到某台服务器的连接被关闭 }
+lesson:
+  en: maxClientCnxns applies to each address, so clients behind one address share the limit.
+  zh: maxClientCnxns 按地址计数，因此共用一个地址的客户端共享该上限。
 level: 2
 mode: manual
 engines: [zookeeper]

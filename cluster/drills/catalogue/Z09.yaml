@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z09
 title: { en: All servers down after a power failure, zh: 断电后所有服务器停止 }
+lesson:
+  en: Two empty servers can form a quorum and erase the data. Start the server with the data first.
+  zh: 两台空服务器可能组成法定多数并清除数据。应先启动有数据的服务器。
 level: 4
 mode: manual
 engines: [zookeeper]

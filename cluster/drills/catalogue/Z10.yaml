@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z10
 title: { en: Clients cannot connect to a healthy ensemble, zh: 集群健康但客户端无法连接 }
+lesson:
+  en: After a restore, servers refuse clients that have seen a higher zxid. Raise the epoch.
+  zh: 从备份恢复后，服务器会拒绝见过更大 zxid 的客户端。应提高纪元。
 level: 5
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z11
 title: { en: Server does not rejoin after a rollout, zh: 配置发布后服务器未重新加入 }
+lesson:
+  en: A server cannot join if it cannot resolve the names of its peers.
+  zh: 服务器无法解析其他服务器的主机名时，就无法加入集群。
 level: 2
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z12
 title: { en: Server down after a cancelled change, zh: 变更取消后服务器未恢复 }
+lesson:
+  en: A server must be listed in its own zoo.cfg.
+  zh: 服务器必须列在自己的 zoo.cfg 中。
 level: 1
 mode: manual
 engines: [zookeeper]

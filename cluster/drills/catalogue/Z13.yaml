@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z13
 title: { en: Server down after a disk alert, zh: 磁盘告警后服务器未恢复 }
+lesson:
+  en: A full disk can leave a log without a header, which prevents the next start.
+  zh: 磁盘写满可能留下没有文件头的日志，导致下次无法启动。
 level: 2
 mode: manual
 engines: [zookeeper]

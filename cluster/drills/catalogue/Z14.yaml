@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z14
 title: { en: One application keeps losing its connection, zh: 某个应用不断丢失连接 }
+lesson:
+  en: A request above jute.maxbuffer closes the connection, and the client sees only a connection loss.
+  zh: 超过 jute.maxbuffer 的请求会导致连接关闭，而客户端只会看到连接丢失。
 level: 3
 mode: manual
 engines: [zookeeper]

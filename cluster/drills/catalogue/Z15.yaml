@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z15
 title: { en: Server exits during a batch job, zh: 服务器在批处理作业期间退出 }
+lesson:
+  en: The whole tree must fit in the heap. Stop its growth as well as raising the limit.
+  zh: 整棵树必须能放入堆内存。除了提高上限，还要阻止它继续增长。
 level: 3
 mode: manual
 engines: [zookeeper]

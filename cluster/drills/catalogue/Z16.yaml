@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z16
 title: { en: Server down after a security change, zh: 安全变更后服务器未恢复 }
+lesson:
+  en: Read the error before you move data. A permission problem needs no change to the files.
+  zh: 移动数据之前先阅读错误信息。权限问题无需改动文件内容。
 level: 1
 mode: manual
 engines: [zookeeper]

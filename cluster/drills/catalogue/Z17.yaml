@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z17
 title: { en: Scale-down left half finished, zh: 缩容只完成了一半 }
+lesson:
+  en: Different server lists can produce two leaders. Save the writes of both sides before you merge them.
+  zh: 不同的服务器列表可能产生两个领导者。合并之前先保存两侧的写入。
 level: 5
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z18
 title: { en: Server down after a storage incident, zh: 存储故障后服务器停止 }
+lesson:
+  en: A serving quorum may have stale data. Compare the files before another server joins it.
+  zh: 正在服务的法定多数可能持有过期数据。让其他服务器加入之前先比较文件。
 level: 5
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z19
 title: { en: Spare server does not start, zh: 备用服务器无法启动 }
+lesson:
+  en: Elections compare epochs first, so an epoch that is too high lets stale data win.
+  zh: 选举首先比较纪元，因此过高的纪元会让过期数据胜出。
 level: 4
 mode: manual
 engines: [zookeeper]

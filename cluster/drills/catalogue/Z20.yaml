@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z20
 title: { en: No server starts after a firmware update, zh: 固件升级后所有服务器都无法启动 }
+lesson:
+  en: Logs that are corrupt in different places can be combined without loss.
+  zh: 损坏位置不同的日志可以无损合并。
 level: 4
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z21
 title: { en: Backup much smaller than usual, zh: 备份比平时小得多 }
+lesson:
+  en: Running servers still hold the tree in memory. Export it before any restart.
+  zh: 运行中的服务器在内存中仍保有整棵树。重启之前先导出。
 level: 4
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z22
 title: { en: No server starts after a rollout, zh: 配置发布后所有服务器无法启动 }
+lesson:
+  en: If no server starts after a rollout, check the configuration before you touch the data.
+  zh: 变更后所有服务器都无法启动时，先检查配置，不要改动数据。
 level: 3
 mode: manual
 engines: [zookeeper]

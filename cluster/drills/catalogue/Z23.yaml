@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z23
 title: { en: All servers down after a hypervisor failure, zh: 宿主机故障后所有服务器停止 }
+lesson:
+  en: Servers restored from old images can form a quorum. Start the one with the newest data first.
+  zh: 从旧镜像恢复的服务器可能组成法定多数。应先启动数据最新的服务器。
 level: 4
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z24
 title: { en: Failed server has transactions that the others lack, zh: 故障服务器拥有其他服务器缺少的事务 }
+lesson:
+  en: Transactions that only a failed leader logged were never committed. Keep a copy, but do not replay them.
+  zh: 只有故障领导者记录的事务从未提交。应保留副本，但不要重放。
 level: 4
 mode: manual
 engines: [zookeeper]

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: Z25
 title: { en: Routine restart for a Java update, zh: 因 Java 更新而例行重启 }
+lesson:
+  en: A running server may be unable to start again. Check its files before you restart it.
+  zh: 运行中的服务器未必能再次启动。重启之前先检查它的文件。
 level: 3
 mode: manual
 engines: [zookeeper]

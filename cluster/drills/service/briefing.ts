@@ -44,16 +44,20 @@ function summarizeDrill(
   const ownRuns = runs.filter((run) => run.drill === drill.id && engineOf(run) === engine);
   const statsIn = (unassisted: boolean) =>
     practiceStatsOf(ownRuns.filter((run) => run.unassisted === unassisted));
-  const unavailable = unavailableReason(drillOnEngine(drill, engine), process.platform);
+  const onEngine = drillOnEngine(drill, engine);
+  const unavailable = unavailableReason(onEngine, process.platform);
+  const wasPlayed = runs.some((run) => run.drill === drill.id && run.result !== 'aborted');
   return {
     id: drill.id,
     title: drill.title,
+    ...(wasPlayed && drill.lesson !== undefined ? { lesson: drill.lesson } : {}),
+    duration: { parMs: durationMs(onEngine.par.recover), limitMs: durationMs(onEngine.limit) },
     level: drill.level,
     mode: drill.mode,
     origin,
     grounding: [...drill.grounding],
     members: drill.ensemble.size,
-    skill: skillOf(drillOnEngine(drill, engine).diagnosis.answer.cause),
+    skill: skillOf(onEngine.diagnosis.answer.cause),
     hasApplication: isApplication(drill.workload.profile),
     ...statsIn(false),
     unassisted: statsIn(true),
