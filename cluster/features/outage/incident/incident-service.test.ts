@@ -320,7 +320,7 @@ it('keeps both of two added files with the same name', async () => {
 });
 
 it('replaces existing messages about options, also within others', () => {
-  const params = { id: '', ids: '', servers: '', history: '', text: '', step: '', days: 2 };
+  const params = { id: '', ids: '', servers: '', history: '', text: '', step: '', days: '2' };
   expect(
     [...consoleWording.keys()].filter((it) => inChinese(new LocalizedMessage(it, params, '')) === ''),
   ).toEqual([]);

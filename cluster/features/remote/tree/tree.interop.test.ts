@@ -159,7 +159,9 @@ describe.skipIf(!findApache().ok)('tree operations on Apache ZooKeeper', () => {
     expect(readFileSync(file, 'utf8')).toContain('{"path":"/secret","unreadable":true}');
     const request = { from: await read(file), to: '/target', existing: 'replace' } as const;
     const plan = unwrap(await planTransfer(targetOf(client), request, reporter()));
-    expect(plan.difference).toMatchObject({ added: 1, changed: 1, removed: 1, kept: 1, unreadable });
+    expect(plan.difference).toMatchObject({ added: 1, changed: 1, removed: 1, kept: 1 });
+    // The file may be imported below any chroot, so it names the znode by its absolute path.
+    expect(plan.difference.unreadable?.listed).toEqual([{ path: '/app/mixed/secret', why: 'noAuth' }]);
     expect(await runTransfer(targetOf(client), { ...request, confirm: null }, reporter())).toMatchObject({
       error: { facts: { reason: 'notConfirmed' } },
     });
