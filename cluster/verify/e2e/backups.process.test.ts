@@ -10,6 +10,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
+import { openEnsembleTree } from '../../features/tree-files/worker/open-source.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 const clients: ZkClient[] = [];
@@ -165,6 +166,22 @@ it('restores the full tree after confirmation and backs up the previous state', 
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
   rmSync(join(supervisor.dataFolder, 'members/2/data'), { recursive: true });
   expect(await unwrap(backups.take({ why: 'beforeRecovery' }))).toMatchObject({ znodes: 5 });
+});
+
+it('reads the current tree although the members have taken snapshots after the commit point was read', async () => {
+  const { supervisor, client } = await startWithFrequentCompaction(1);
+  const { czxid } = (await expectSuccess(client.createWithStat({ path: '/busy' }))).stat;
+  const live = await supervisor.backups.sources.current();
+  for (let round = 0; round < 8; round += 1) {
+    await Promise.all(
+      Array.from({ length: 50 }, () => expectSuccess(client.setData({ path: '/busy', data: null }))),
+    );
+    // A member can delete a file while it is being read.
+    await expect.poll(() => openEnsembleTree(live)).toMatchObject({ ok: true });
+  }
+  const { zxid, tree } = await unwrap(openEnsembleTree(live));
+  expect(zxid).toBeGreaterThan(czxid);
+  expect(tree.get('/busy')?.version).toBe(zxid - czxid);
 });
 
 it('marks every result as incomplete if the remaining files lack a write', {

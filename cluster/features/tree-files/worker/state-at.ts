@@ -124,21 +124,29 @@ function* inspectDirectories(
 /** A log without the commit point lacks committed entries and may hold uncommitted ones. */
 function checkCommitPoint(inspection: Inspection, settled: LogPoint | null): DisplayText | null {
   if (settled === null || termAt(inspection, settled.index) === settled.term) return null;
+  // One leader wrote both entries, so the compacted part holds the commit point.
+  const { base } = inspection;
+  const isCompactedInSameTerm = base.index > settled.index && base.term === settled.term;
+  if (isCompactedInSameTerm) return null;
   return backupMessages.commitPointMissing({ index: settled.index, term: settled.term });
 }
 
 function fromDirectory(inspection: Inspection, target: ReplayTarget): Result<StoreState, DisplayText> {
   const { base, snapshots } = inspection;
-  const start = snapshots
-    .list()
-    .find(
-      ({ index, zxid }) =>
-        index >= base.index &&
-        (target.settled === null || index <= target.settled.index) &&
-        (target.upTo === null || zxid <= target.upTo),
-    );
-  if (start === undefined && base.index !== 0)
-    return fail(backupMessages.logCompacted({ index: base.index }));
+  const continued = snapshots.list().filter(({ index }) => index >= base.index);
+  const start = continued.find(
+    ({ index, zxid }) =>
+      (target.settled === null || index <= target.settled.index) &&
+      (target.upTo === null || zxid <= target.upTo),
+  );
+  if (start === undefined && base.index !== 0) {
+    // The commit point was entry 95, and a busy member has since replaced its snapshot with one of entry 101. That
+    // holds only committed entries, so it serves as the current state.
+    const later = target.upTo === null ? continued.at(-1) : undefined;
+    return later === undefined
+      ? fail(backupMessages.logCompacted({ index: base.index }))
+      : loadSnapshot(inspection, later);
+  }
   const loaded = start === undefined ? ok(createInitialState()) : loadSnapshot(inspection, start);
   if (!loaded.ok) return loaded;
   const replayed = replayTo(loaded.value, [inspection], target);
