@@ -115,6 +115,16 @@ describe('the next drill', () => {
     expect(nextDrill(progressOf(...runs))).toMatchObject(expected);
   });
 
+  it.each([
+    ['stays at level 2 after guided passes', 5, false, 2],
+    ['rises above level 2 after unassisted passes', 5, true, 5],
+    ['keeps a level that guided passes earned under an earlier formula', 4, false, 4],
+  ])('%s', (_name, formula, unassisted, level) => {
+    const runs = [{}, { drill: 'D07' }, { drill: 'D07' }, { drill: 'D14' }, { drill: 'Z09' }];
+    const progress = progressOf(...runs.map((run) => ({ ...run, formula, unassisted })), { formula: 5 });
+    expect(nextDrill(progress)).toMatchObject({ level, unassisted: true });
+  });
+
   it('is unassisted once every drill has been passed with guidance', () => {
     expect(next('process', {})).toMatchObject({ drill: 'D01', unassisted: true, reason: 'guidedOnly' });
     expect(next('process', { unassisted: true })?.reason).toBe('leastRecent');

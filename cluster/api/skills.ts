@@ -47,12 +47,14 @@ export interface SkillProgress {
 }
 
 const recentRunsMax = 5;
-/** A run with a skipped precaution cannot reach this score. */
+/** A run with lasting harm or a skipped precaution cannot reach this score. */
 const cleanScoreMin = 85;
 const levelMax = 5;
+/** A guided pass leads no higher, unless it was scored with a formula that preceded this rule. */
+const guidedLimit = { level: 2, sinceFormula: 5 };
 /** The highest level by the number of kinds of failure that were passed safely. */
 const levelsByBreadth = [1, 2, 3, 4, 4];
-/** From this level, drills are recommended unassisted and on Apache ZooKeeper. */
+/** From this level, drills are recommended on Apache ZooKeeper. */
 const advancedLevel = 3;
 /** A drill or a kind of failure is due again after this many days. */
 export const freshDaysMax = 30;
@@ -137,9 +139,12 @@ function reachedLevel(runs: readonly PastRun[], drills: readonly Drill[]): numbe
     const played = drills.find(({ id }) => id === run.drill)?.level;
     if (played === undefined || headlineOf(run) === 'recoveredUnsafely') continue;
     if (run.result === 'passed') {
-      balance = played > level ? 0 : Math.max(0, balance);
-      level = Math.max(level, played);
-      if (played === level && isCleanPass(run)) balance += run.unassisted ? 2 : 1;
+      const isLimited = !run.unassisted && run.formula >= guidedLimit.sinceFormula;
+      const reachable = isLimited ? guidedLimit.level : levelMax;
+      const raised = Math.max(level, Math.min(played, reachable));
+      balance = raised > level ? 0 : Math.max(0, balance);
+      level = raised;
+      if (played === level && level < reachable && isCleanPass(run)) balance += run.unassisted ? 2 : 1;
     } else if (played <= level) balance = Math.min(0, balance) - 1;
     if (Math.abs(balance) < 2) continue;
     level = Math.min(levelMax, Math.max(1, level + Math.sign(balance)));
@@ -182,7 +187,8 @@ function rateDrill(drill: Drill, latestOfSkill: PastRun | undefined, operator: O
   const preferred = isAdvanced && retried === undefined ? 'zookeeper' : engineOf(retried ?? runs[0] ?? {});
   const engine = drill.engines.includes(preferred) ? preferred : (drill.engines[0] ?? preferred);
   const unassisted =
-    retried?.unassisted ?? (isAdvanced || reason === 'guidedOnly' || runs[0]?.unassisted === true);
+    retried?.unassisted ??
+    (level >= guidedLimit.level || reason === 'guidedOnly' || runs[0]?.unassisted === true);
   const cost =
     costs.byReason[reason] +
     Math.abs(drill.level - level) * (drill.level > level ? costs.perLevelAbove : costs.perLevelBelow) +
