@@ -14,6 +14,7 @@ export interface CompletedStep {
   readonly planned: PlannedStep;
   /** On the run clock. */
   readonly atMs: number;
+  readonly endedAtMs: number;
   /** The command's result, such as a fault record. */
   readonly result: unknown;
 }
@@ -135,7 +136,7 @@ class StepQueue {
     }
     this.#next += 1;
     this.#attempts = new CommandAttempts();
-    return { planned, atMs, isAccepted };
+    return { planned, atMs, endedAtMs: nowMs, isAccepted };
   }
 
   isDue(elapsedMs: number): boolean {

@@ -24,3 +24,32 @@ it.each([
   );
   expect(collector.items).toMatchObject([{ excerpt }]);
 });
+
+it.each([
+  ['the last line of the step that injected the fault', [-900, -500, -400], '[2] port -400'],
+  ['the first line after that step', [-500, 700, 900], '[2] port 700'],
+])('quotes %s', async (_title, offsetsMs, excerpt) => {
+  const harness = new RunHarness({ evidence: [{ log: { contains: 'port' }, text: 'A port.' }] }, 'person');
+  harness.observe('healthy', 5_000);
+  const { injection } = harness.run;
+  injection.completed.push(
+    ...injection.completed.splice(0).map((step) => ({ ...step, atMs: 2_000, endedAtMs: 3_000 })),
+  );
+  const entries = offsetsMs.map((ms) => ({ at: 3_000 + ms, member: 2, text: `port ${ms}` }));
+  const collector = new EvidenceCollector(harness.run);
+  // The last entry appears only after the first read.
+  for (const [nowMs, count] of [
+    [3_100, 1],
+    [4_200, 3],
+  ] as const) {
+    const readLog = async (_name: string, { since, direction }: { since: number; direction: string }) => {
+      const found = entries.slice(0, count).filter(({ at }) => at >= since);
+      return ok({ entries: direction === 'newer' ? found.slice(0, 1) : found.slice(-1) });
+    };
+    await collector.collect(
+      { ...observationAt('healthy', nowMs), injectedAtMs: 2_000 },
+      readLog as InvokeCommand,
+    );
+  }
+  expect(collector.items).toMatchObject([{ excerpt }]);
+});

@@ -10,6 +10,7 @@ import type { Evidence } from '../evidence.ts';
 import { memberOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { injectionWallMs } from '../probes/time-ranges.ts';
+import type { CompletedStep } from '../run/injection.ts';
 import { injectedStep } from '../run/record.ts';
 import type { DrillRun } from '../run/run.ts';
 import { resolveLocal, resolveText } from '../variables.ts';
@@ -17,10 +18,14 @@ import { resolveLocal, resolveText } from '../variables.ts';
 /** Logs and four-letter words are read less often than the status. */
 const readIntervalMs = 1_000;
 const excerptLengthMax = 400;
+/** For this long after a step of the injection, a later line can replace one that was logged during the step. */
+const settleMs = 5_000;
 
 interface Match {
   readonly wallMs: number;
   readonly excerpt: string | null;
+  /** A better match may still appear. */
+  readonly isProvisional?: boolean;
 }
 
 export class EvidenceCollector {
@@ -63,6 +68,7 @@ export class EvidenceCollector {
         if (match !== null && (isInjected || this.#wasAbsent.has(item))) {
           const atMs = Math.max(0, Math.min(match.wallMs, observation.wallMs) - injectionWallMs(observation));
           this.#found.set(item, { atMs, excerpt: match.excerpt?.slice(0, excerptLengthMax) ?? null });
+          if (match.isProvisional) this.#nextReadMs.set(item, nowMs + readIntervalMs);
         } else if (!('files' in item))
           this.#nextReadMs.set(item, 'check' in item ? 0 : nowMs + readIntervalMs);
       }),
@@ -90,7 +96,7 @@ export class EvidenceCollector {
 
   /** A survey starts a process, so files are read only once: when the injection has left the member down. */
   #isReadable(item: Evidence, { ensemble }: Observation): boolean {
-    // Log entries have their own times, and `#causeWallMs` needs all steps.
+    // Log entries have their own times, and `#causeOf` needs all steps.
     if ('log' in item) return this.#run.injection.completedAtMs !== null;
     if (!('files' in item)) return true;
     const state = memberOf(ensemble, this.#memberId(item.files.member))?.process.kind;
@@ -128,26 +134,32 @@ export class EvidenceCollector {
       return excerpt === undefined ? null : { wallMs, excerpt };
     }
     const { member } = item.log;
-    const page = await send('processLog.read', {
-      ...(member === undefined ? {} : { members: [this.#memberId(member)] }),
-      search: text,
-      since: this.#causeWallMs(member, observation),
-      direction: 'newer',
-      limit: 1,
-    });
-    const entry = page.ok ? page.value.entries[0] : undefined;
+    const { fromMs, toMs } = this.#causeOf(member, observation);
+    const findEntry = async (since: number, direction: 'newer' | 'older') => {
+      const members = member === undefined ? {} : { members: [this.#memberId(member)] };
+      const page = await send('processLog.read', { ...members, search: text, since, direction, limit: 1 });
+      return page.ok ? page.value.entries[0] : undefined;
+    };
+    // A step can start a member and then restart it with the fault, so only its last line shows the fault.
+    const entry = (await findEntry(toMs, 'newer')) ?? (await findEntry(fromMs, 'older'));
     if (entry === undefined) return null;
-    return { wallMs: entry.at, excerpt: `[${entry.member}] ${matchingLine(entry.text) ?? entry.text}` };
+    return {
+      wallMs: entry.at,
+      excerpt: `[${entry.member}] ${matchingLine(entry.text) ?? entry.text}`,
+      isProvisional: entry.at < toMs && wallMs < toMs + settleMs,
+    };
   }
 
-  /** When the injection first affected the member. A matching entry before that has another cause. */
-  #causeWallMs(member: string | undefined, observation: Observation): number {
-    const cause = this.#run.injection.completed
-      .map((step) => injectedStep(step, this.#run, observation))
-      .find(
-        ({ decoy, members }) => !decoy && member !== undefined && members.includes(this.#memberId(member)),
-      );
-    return injectionWallMs({ ...observation, injectedAtMs: cause?.atMs ?? observation.injectedAtMs });
+  /** The wall times of the step that first affected the member. A matching entry before it has another cause. */
+  #causeOf(member: string | undefined, observation: Observation) {
+    const steps = this.#run.injection.completed.filter(({ planned }) => !planned.decoy);
+    const affectsMember = (step: CompletedStep) =>
+      member !== undefined &&
+      injectedStep(step, this.#run, observation).members.includes(this.#memberId(member));
+    const cause = steps.find(affectsMember) ?? steps[0];
+    const wallMsAt = (atMs = observation.injectedAtMs) =>
+      injectionWallMs({ ...observation, injectedAtMs: atMs });
+    return { fromMs: wallMsAt(cause?.atMs), toMs: wallMsAt(cause?.endedAtMs) };
   }
 
   #memberId(name: string): number {
