@@ -3,6 +3,7 @@
 import type { DrillReport } from '../../api/drill-report.ts';
 import { currentFormula, engineOf } from '../../api/drill-report.ts';
 import { engineTitles } from '../../api/engines.ts';
+import { incidentSeconds } from '../scoring/milestones.ts';
 import { responseTimes } from '../scoring/response-times.ts';
 import type { ReportLabels } from './labels.ts';
 
@@ -65,9 +66,10 @@ export function reportKeyFigures(report: DrillReport, labels: ReportLabels): rea
 /** The seconds with a failed probe between the injection and the recovery. The score counts only the avoidable ones. */
 function downtimeSeconds({ seconds, injectedAtMs, moments }: DrillReport): number {
   if (injectedAtMs === null) return 0;
-  const endMs = injectedAtMs + (moments.recoveredMs ?? Number.POSITIVE_INFINITY);
-  return seconds.filter(({ probe, atMs }) => probe === 'bad' && atMs + 1_000 > injectedAtMs && atMs < endMs)
-    .length;
+  const untilAtMs = injectedAtMs + (moments.recoveredMs ?? Number.POSITIVE_INFINITY);
+  return incidentSeconds({ seconds, startedWallMs: 0, injectedAtMs }, untilAtMs).filter(
+    ({ probe }) => probe === 'bad',
+  ).length;
 }
 
 function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {

@@ -1,6 +1,6 @@
 /** Divides the time to recover by what the operator was doing. */
 import type { DrillReport } from '../../api/drill-report.ts';
-import { firstSymptomMs } from '../scoring/response-times.ts';
+import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
 
 export type RecoveryPhase = 'detection' | 'diagnosis' | 'beforeRepair' | 'repair' | 'afterRepair';
 
@@ -31,5 +31,14 @@ export function longestPhase({
     fromMs += durationMs;
     return { phase, durationMs };
   });
-  return phases.reduce((longest, next) => (next.durationMs > longest.durationMs ? next : longest));
+  const { phase, durationMs } = phases.reduce((longest, next) =>
+    next.durationMs > longest.durationMs ? next : longest,
+  );
+  // The key figures also state these two times, and a debrief must not give them two values.
+  const { detectMs, locateMs } = responseTimes(moments, score.formula);
+  const statedMs: Partial<Record<RecoveryPhase, number | null>> = {
+    detection: detectMs,
+    diagnosis: locateMs,
+  };
+  return { phase, durationMs: statedMs[phase] ?? durationMs };
 }
