@@ -1,4 +1,4 @@
-/** Describes a success check, with its variables resolved, in plain language. */
+/** Describes a success check, with its variables resolved, in plain language: exactly, or without its repair. */
 
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';
@@ -40,6 +40,33 @@ const descriptions: Readonly<Record<string, DisplayText | ((params: Params) => D
   'applicationReady = true': applicationMessages.allReady,
   'subtree = same': conditionMessages.subtreeRestored,
 };
+
+/** What the service is like once a check passes, for the probes whose arguments would name the repair or the cause. */
+const outcomes: Readonly<Record<string, DisplayText>> = {
+  znode: conditionMessages.dataCorrect,
+  subtree: conditionMessages.dataCorrect,
+  incarnation: conditionMessages.dataDurable,
+  transactionLogs: conditionMessages.dataDurable,
+  works: conditionMessages.membersWork,
+  process: conditionMessages.membersWork,
+  applies: conditionMessages.membersWork,
+  disk: conditionMessages.membersWork,
+  silentLinks: conditionMessages.causeRepaired,
+  faults: conditionMessages.causeRepaired,
+  reasons: conditionMessages.causeRepaired,
+  clockOffset: conditionMessages.causeRepaired,
+  setting: conditionMessages.causeRepaired,
+  voters: conditionMessages.membershipIntended,
+  standing: conditionMessages.membershipIntended,
+  serverList: conditionMessages.clientsConnect,
+  sessions: conditionMessages.clientsConnect,
+  restarted: conditionMessages.restartsComplete,
+};
+
+/** For the operator of a run, who must not be told the repair. */
+export function describeOutcome(check: Check): DisplayText {
+  return outcomes[check.probe] ?? describeCondition(check);
+}
 
 /** Falls back to the syntax of drill files. */
 export function describeCondition(check: Check): DisplayText {

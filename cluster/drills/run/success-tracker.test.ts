@@ -63,3 +63,20 @@ it.each([
     expect([tracker.heldSinceMs, tracker.recoveredAtMs]).toEqual([untilMs, expected]);
   },
 );
+
+it('describes the service to the operator, and keeps the exact checks for the debrief', () => {
+  const success = ['/features/eager', '/features/audit'].map((path) => ({
+    probe: 'znode',
+    with: { path },
+    tolerance: 'off',
+  }));
+  const drill = drillFile.parse({ ...minimalDrillFile, success });
+  const request = { run: 'T01-1', drill, seed: '1', operator: 'person', autopilot: false, holdMs: null };
+  const tracker = new SuccessTracker({ request, holdMs: 1_000 });
+  const znodes = new Map([['/features/eager', 'off']]);
+  tracker.update(observationWith({ znodes }), { variables: new Map(), injectionEndMs: 0 });
+  expect(tracker.conditions.map(({ text, isMet }) => [String(text), isMet])).toEqual([
+    ['The data that applications depend on is correct', false],
+  ]);
+  expect(tracker.unmetChecks).toEqual([success[1]]);
+});

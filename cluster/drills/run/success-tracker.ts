@@ -2,14 +2,14 @@
 
 import type { SuccessCondition } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
-import type { DisplayText } from '../../i18n/message.ts';
+import { type DisplayText, uniqueTexts } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Check } from '../drill-steps.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
 import type { Observation } from '../observation.ts';
 import type { Variables } from '../variables.ts';
 import { resolveVariables } from '../variables.ts';
-import { describeCondition } from './describe-condition.ts';
+import { describeCondition, describeOutcome } from './describe-condition.ts';
 import type { RunPlan } from './plan.ts';
 
 /** Checks may still pass just after the injection. They count only after one has failed, or after this delay. */
@@ -26,6 +26,7 @@ export class SuccessTracker {
   readonly #checks: readonly Check[];
   readonly #holdMs: number;
   #conditions: readonly SuccessCondition[] = [];
+  #unmetChecks: readonly Check[] = [];
   #failure: DisplayText | null = null;
   #hasFailed = false;
   #heldSinceMs: number | null = null;
@@ -40,8 +41,14 @@ export class SuccessTracker {
     this.#holdMs = holdMs;
   }
 
+  /** They describe the service, so several checks can share one. */
   get conditions(): readonly SuccessCondition[] {
     return this.#conditions;
+  }
+
+  /** With their variables resolved. */
+  get unmetChecks(): readonly Check[] {
+    return this.#unmetChecks;
   }
 
   /** Set once a check can never pass again. The run then ends when the other checks hold, and fails. */
@@ -73,9 +80,11 @@ export class SuccessTracker {
       (check) => !isAboutRemovedMember(check, observation),
     );
     const unmet = failedChecks(checks, observation, variables);
-    this.#conditions = checks.map((check) => ({
-      text: describeCondition(check),
-      isMet: !unmet.some((failure) => failure.check === check),
+    this.#unmetChecks = unmet.map(({ check }) => check);
+    const unmetTexts = this.#unmetChecks.map((check) => String(describeOutcome(check)));
+    this.#conditions = uniqueTexts(checks.map(describeOutcome)).map((text) => ({
+      text,
+      isMet: !unmetTexts.includes(String(text)),
     }));
     const irreversible = unmet.find(isIrreversible);
     if (irreversible !== undefined)

@@ -28,4 +28,10 @@ export const conditionMessages = defineMessages('condition', {
   znodeValue: '{path} has the value {value}',
   restarted: 'Member {member} has been restarted',
   subtreeRestored: '{path} is as it was before the incident',
+  dataCorrect: 'The data that applications depend on is correct',
+  dataDurable: 'Every member has a sound copy of the data on its disk',
+  membersWork: 'Every member does its part of the service',
+  membershipIntended: 'The ensemble has the intended members',
+  clientsConnect: 'Every client can connect at its first attempt',
+  restartsComplete: 'The required restarts are complete',
 });

@@ -29,4 +29,10 @@ export const condition: Translation<typeof conditionMessages> = {
   znodeValue: '{path} 的值为 {value}',
   restarted: '成员 {member} 已重启',
   subtreeRestored: '{path} 与故障前一致',
+  dataCorrect: '应用所依赖的数据正确',
+  dataDurable: '每个成员的磁盘上都有完好的数据副本',
+  membersWork: '每个成员都在正常参与服务',
+  membershipIntended: '集群的成员符合预期',
+  clientsConnect: '每个客户端都能一次连接成功',
+  restartsComplete: '所需的重启均已完成',
 };
