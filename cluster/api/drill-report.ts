@@ -19,7 +19,7 @@ import { workloadSecond, workloadVerdict } from './workload.ts';
 
 /** Scores of different formulas are not comparable. Stored runs without this field used version 1. */
 const formula = z.number().default(1);
-export const currentFormula = 4;
+export const currentFormula = 5;
 
 /** Runs and campaigns that were stored without this field used Raft. */
 export const storedEngine = engineName.optional();
@@ -107,12 +107,15 @@ export function isPracticeRun({ operator, autopilot, assisted, result }: PastRun
 
 export type Headline = PastRun['result'] | 'recoveredUnsafely';
 
-/** What a person is shown in place of `result`, which stays `passed` after a skipped precaution. Takes a summary or a report. */
-export function headlineOf(
-  run: Pick<PastRun, 'result' | 'isUnsafe'> & Pick<DrillReport, 'skippedPrecautions'>,
-): Headline {
-  const hasSkipped = run.isUnsafe ?? (run.skippedPrecautions ?? []).length > 0;
-  return run.result === 'passed' && hasSkipped ? 'recoveredUnsafely' : run.result;
+/** What a person is shown in place of `result`, which stays `passed` after lasting harm or a skipped precaution. Takes a summary or a report. */
+export function headlineOf(run: Pick<PastRun, 'result' | 'isUnsafe'> & SafetyFindings): Headline {
+  return run.result === 'passed' && (run.isUnsafe ?? isUnsafeReport(run)) ? 'recoveredUnsafely' : run.result;
+}
+
+type SafetyFindings = Pick<DrillReport, 'skippedPrecautions' | 'endState'>;
+
+export function isUnsafeReport({ skippedPrecautions = [], endState }: SafetyFindings): boolean {
+  return skippedPrecautions.length > 0 || (endState?.harm ?? []).length > 0;
 }
 
 const observedEvidence = z.object({
@@ -134,6 +137,14 @@ const skippedPrecaution = z.object({
   risk: localText,
 });
 export type SkippedPrecaution = z.infer<typeof skippedPrecaution>;
+
+/** The state in which the operator left the ensemble, compared with its state before the fault. */
+const endState = z.object({
+  harm: z.array(z.object({ kind: z.enum(['znodes', 'restart', 'membership']), what: localText })),
+  /** What could not be checked. It is neither harm nor evidence that there is none. */
+  unknown: z.array(localText),
+});
+export type EndState = z.infer<typeof endState>;
 
 /** The complete record of a finished run, and the only input for rendering reports. */
 export const drillReport = z.object({
@@ -211,6 +222,8 @@ export const drillReport = z.object({
   actions: z.array(operatorAction),
   /** Absent before version 3 of the scoring formula. */
   skippedPrecautions: z.array(skippedPrecaution).optional(),
+  /** Absent in an aborted run, and before version 5 of the scoring formula. */
+  endState: endState.optional(),
   /** The remark in the user reports, if it pointed to the cause. */
   relevantRemark: localText.optional(),
   /** Blast radius: working members that the operator disrupted but the reference solution does not. */

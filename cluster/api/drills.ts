@@ -168,8 +168,14 @@ export function helpPrices(unassisted: boolean): { readonly hint: number; readon
   return unassisted ? { hint: 5, doctor: 10 } : { hint: 1, doctor: 0 };
 }
 
-/** The points that each incorrect diagnosis and each skipped precaution cost. */
-export const mistakePrices = { diagnosis: 5, precaution: 30 } as const;
+/** The points for an incorrect diagnosis, a skipped precaution, any lasting harm, and a needless election or expiry. */
+export const mistakePrices = {
+  diagnosis: 5,
+  precaution: 30,
+  harm: 30,
+  election: 5,
+  expiredSession: 2,
+} as const;
 
 /** What the operator of a tutorial should do now. */
 const tutorialStep = z.object({
@@ -194,7 +200,7 @@ const drillProgress = z.object({
   autopilot: z.boolean(),
   operator: drillOperator,
   unassisted: z.boolean(),
-  /** The operator has opened an incident on the drill's servers. */
+  /** The operator has had Muster diagnose the drill's servers, in the console or in a shell. */
   assisted: z.boolean().optional(),
   /** While true, `drill`, `title`, `level` and `mode` are placeholders. */
   isConcealed: z.boolean(),
@@ -253,7 +259,7 @@ const drillProgress = z.object({
 });
 export type DrillProgress = z.infer<typeof drillProgress>;
 
-/** The run has skipped a precaution. */
+/** The run has done lasting harm or skipped a precaution. */
 export const isUnsafe = z.boolean().optional();
 
 export const drillRunView = drillProgress.extend({

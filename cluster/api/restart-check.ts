@@ -12,7 +12,7 @@ const restartObstacle = z.object({
 });
 export type RestartObstacle = z.infer<typeof restartObstacle>;
 
-const checkedServer = z.object({
+export const checkedServer = z.object({
   name: z.string(),
   id: z.number().nullable(),
   /** Its answer to `srvr`. */

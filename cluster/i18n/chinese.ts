@@ -24,6 +24,7 @@ import { diagnosis, diagnosisRisk, diagnosisStep, diagnosisTitle } from './messa
 import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
+import { endState } from './messages/end-state.zh.ts';
 import { explanation } from './messages/explanation.zh.ts';
 import { faults } from './messages/faults.zh.ts';
 import { fix } from './messages/fix.zh.ts';
@@ -133,6 +134,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   remoteTree,
   replica,
   report,
+  endState,
   server,
   serverFiles,
   settings,

@@ -353,7 +353,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await expectPassingReport('Server down after a power failure');
       await page
         .locator('#main')
-        .getByText(/guided · assisted by an incident/)
+        .getByText(/guided · assisted by Muster's diagnosis/)
         .waitFor();
       expect(readdirSync(live.path('incidents')).filter((name) => !name.startsWith('.'))).toEqual([]);
     },

@@ -144,10 +144,10 @@ export const drillCommands = {
   },
   'drill.assist': {
     description:
-      'Marks a guided run as assisted by an incident on its servers. That incident is deleted with the run.',
+      "Marks a run as assisted by Muster's diagnosis. An incident needs a guided run, and is deleted with it.",
     access: 'write',
     isScored: false,
-    input: z.object({ incident: incidentId }),
+    input: z.object({ incident: incidentId.optional() }),
     output: z.null(),
   },
   'drill.finish': {

@@ -1,6 +1,12 @@
 /** Run summaries and their statistics: ranking, staleness and measured par times. */
 import type { DrillReport, ParTimes, PastRun } from '../../api/drill-report.ts';
-import { currentFormula, engineOf, headlineOf, isPracticeRun } from '../../api/drill-report.ts';
+import {
+  currentFormula,
+  engineOf,
+  headlineOf,
+  isPracticeRun,
+  isUnsafeReport,
+} from '../../api/drill-report.ts';
 import type { PracticeStats } from '../../api/drills.ts';
 import { freshDaysMax } from '../../api/skills.ts';
 import { responseTimes } from '../scoring/response-times.ts';
@@ -20,7 +26,7 @@ export function summarizeDrillRun(report: DrillReport): PastRun {
     ...(report.assisted && { assisted: true }),
     formula: score.formula,
     result,
-    isUnsafe: (report.skippedPrecautions ?? []).length > 0,
+    isUnsafe: isUnsafeReport(report),
     total: score.total,
     ...responseTimes(moments, score.formula),
     lost: loss?.lost ?? null,

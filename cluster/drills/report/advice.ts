@@ -1,6 +1,6 @@
 /** Chooses the one thing that the operator should do differently: the gravest mistake, or the largest deduction. */
 
-import type { DrillReport, ScorePart, SkippedPrecaution } from '../../api/drill-report.ts';
+import type { DrillReport, EndState, ScorePart, SkippedPrecaution } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
@@ -41,6 +41,8 @@ function afterFailure(report: DrillReport, context: RenderContext): Advice {
     );
   if (loss !== null && loss.excess > 0)
     return withSolution(labels.protectData, labels.avoidableLoss({ count: loss.excess }));
+  const [harm] = report.endState?.harm ?? [];
+  if (harm !== undefined) return withSolution(labels[adviceByHarm[harm.kind]]);
   const isUndiagnosed = moments.locatedMs === null && !autopilot;
   const misdiagnosis = isUndiagnosed ? afterMisdiagnosis(report, context) : null;
   if (misdiagnosis !== null) return misdiagnosis;
@@ -65,15 +67,20 @@ function afterMisdiagnosis({ diagnoses }: DrillReport, { labels }: RenderContext
 
 function afterPass(report: DrillReport, context: RenderContext): Advice {
   const { language, labels } = context;
+  const [harm] = report.endState?.harm ?? [];
+  if (harm !== undefined) return { lead: labels[adviceByHarm[harm.kind]], detail: '' };
   const [skipped] = report.skippedPrecautions ?? [];
   if (skipped !== undefined)
     return { lead: labels[skipped.kind], detail: howToSave(skipped, report, labels) };
   const longest = longestPhase(report);
   const { deductions } = scoreRows(report);
   // The operator cannot shorten the time that the ensemble itself needs.
-  const [largest] = deductions
+  const avoidable = deductions
     .filter(({ part }) => part !== 'recovery' || longest?.phase !== 'afterRepair')
     .sort((a, b) => lostPoints(b) - lostPoints(a));
+  // A disruption of the clients matters more than a slow response, whatever their points.
+  const largest =
+    avoidable.find(({ kind }) => kind === 'elections' || kind === 'expiredSessions') ?? avoidable[0];
   if (largest === undefined) {
     const harder = report.unassisted ? labels.trySurprise : labels.tryUnassisted;
     return {
@@ -113,10 +120,19 @@ const adviceByPhase: Readonly<
   repair: { lead: 'planRepair', name: 'phaseRepair' },
 };
 
+const adviceByHarm: Readonly<Record<EndState['harm'][number]['kind'], PlainLabel>> = {
+  znodes: 'keepZnodes',
+  restart: 'keepRestartable',
+  membership: 'keepMembership',
+};
+
 const adviceByKind = new Map<string | undefined, PlainLabel>([
   ['detectionTime', 'declareSooner'],
   ['setting', 'nameSetting'],
   ['membership', 'restoreVoters'],
+  ['endStateUnknown', 'confirmEndState'],
+  ['elections', 'restartLeaderLast'],
+  ['expiredSessions', 'keepSessions'],
   ['disruption', 'spareHealthyMembers'],
   ['repairs', 'repairByHand'],
   // Only stored reports of formula 3 have this deduction.

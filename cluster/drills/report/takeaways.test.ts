@@ -129,7 +129,7 @@ it('explains an unsafe action once before the list of actions', () => {
 it('folds the items with full marks, and shows code without backticks', () => {
   const injected = [{ atMs: injectedAtMs, what: 'Sets `initLimit=1`.', members: [1], decoy: false }];
   const page = renderHtmlReport(reportWith({ hintsTaken: 1, injected }), [], 'en');
-  expect(page).toMatch(/<td>Hints used: 1.*<details>.*No acknowledged writes were lost.*<\/details>/s);
+  expect(page).toMatch(/<td>Hints used: 1.*<details>.*acknowledged writes was lost.*<\/details>/s);
   expect(page).not.toContain('`');
 });
 

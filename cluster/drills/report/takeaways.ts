@@ -1,4 +1,4 @@
-/** The start of every debrief: skipped precautions, what happened, the decisive clue, and what to do differently. */
+/** The start of every debrief: harm, skipped precautions, what happened, the decisive clue, and what to do differently. */
 
 import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
@@ -27,8 +27,19 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
   if (report.injectedAtMs === null) return [];
   const clue = decisiveClue(report);
   const { language, labels } = context;
-  const { skippedPrecautions = [], relevantRemark } = report;
+  const { skippedPrecautions = [], relevantRemark, endState } = report;
+  const note = (title: string, text: LocalText) => ({
+    title,
+    lead: '',
+    excerpt: null,
+    detail: textIn(text, language),
+  });
   return [
+    ...(endState?.harm ?? []).map(({ what }) => ({
+      ...note(labels.lastingHarm, ''),
+      lead: textIn(what, language),
+    })),
+    ...(endState?.unknown ?? []).map((text) => note(labels.notChecked, text)),
     ...skippedPrecautions.map(({ what, risk }) => ({
       title: labels.skippedPrecaution,
       lead: textIn(what, language),
@@ -36,11 +47,7 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
       detail: textIn(risk, language),
     })),
     ...whatHappened(report, context),
-    ...(relevantRemark === undefined
-      ? []
-      : [
-          { title: labels.relevantRemark, lead: '', excerpt: null, detail: textIn(relevantRemark, language) },
-        ]),
+    ...(relevantRemark === undefined ? [] : [note(labels.relevantRemark, relevantRemark)]),
     ...(clue === undefined ? [] : [describeClue(clue, report, context)]),
     ...unmetConditions(report, context),
     ...(report.result === 'aborted'

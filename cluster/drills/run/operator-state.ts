@@ -21,7 +21,7 @@ export class OperatorState {
   hasBegun: boolean;
   hintsTaken = 0;
   hasUsedDoctor = false;
-  /** When an incident last worked on the servers; null if the operator has opened none. */
+  /** When Muster last diagnosed or repaired the servers for the operator; null if it never has. */
   assistedAtMs: number | null = null;
   /** The run started with the autopilot, or the autopilot has acted since. */
   hasUsedAutopilot: boolean;

@@ -61,6 +61,7 @@ export interface DebriefResult {
   /** The ensemble as the operator left it. */
   readonly after: EnsembleView | null;
   readonly digests: RunRecord['digests'];
+  readonly endState: RunRecord['endState'];
   readonly faults: readonly FaultRecord[];
 }
 
@@ -83,6 +84,7 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
     ...rest,
     ...partialRunRecord(run, data),
     recoveredAtMs: data.ending.kind === 'recovered' ? run.success.recoveredAtMs : null,
+    injectionEndMs: run.injection.completedAtMs,
     reportedAtMs: run.updates.reportedAtMs,
     run: name,
     operator,
@@ -95,7 +97,7 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
     hasUsedDoctor: run.operator.hasUsedDoctor,
     requiresDiagnosis: run.plan.requiresDiagnosis,
     failedCondition: run.success.failure,
-    unmetConditions: run.success.conditions.flatMap(({ text, isMet }) => (isMet ? [] : [text])),
+    unmetConditions: run.success.unmetChecks.map(describeCondition),
     relevantRemark: run.updates.reportedAtMs === null ? null : run.plan.opening.relevantRemark,
     // Before the injection, the roles have no members.
     reference:

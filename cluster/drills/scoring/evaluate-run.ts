@@ -12,6 +12,7 @@ import { votersOf } from '../members.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { availabilityOf, avoidableDowntime } from './availability.ts';
 import { type Consistency, consistencyOf } from './consistency.ts';
+import { needlessElections, needlessExpirations } from './disruption.ts';
 import { compareWithReference } from './economy.ts';
 import { lossOf, lossPenaltyOf, unknownLossReason } from './loss.ts';
 import { computeMilestones, incidentSeconds } from './milestones.ts';
@@ -56,6 +57,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     blast: [...compareWithReference(record).blast],
     ...relativeTimes,
     skippedPrecautions: [...record.skippedPrecautions],
+    ...(record.endState === null ? {} : { endState: record.endState }),
     ...(record.relevantRemark === null ? {} : { relevantRemark: record.relevantRemark }),
     faults: [...record.faults],
     timeline: [...record.timeline],
@@ -85,12 +87,16 @@ function scoreRun(
   const { setting } = correctDiagnosis(record);
   const economy = compareWithReference(record);
   const isDisruptive = ({ disturbed }: OperatorAction) => disturbed.some((id) => economy.blast.includes(id));
-  const harmful = actions.filter((action) => action.unsafe.length > 0 || isDisruptive(action));
+  const isHarmful = (action: OperatorAction) => action.unsafe.length > 0 || isDisruptive(action);
   return computeScore({
     par,
     ...responseTimes(moments),
     alertDelayMs: alertDelayMs(record, moments),
     skippedPrecautions: record.skippedPrecautions,
+    hasLastingHarm: (record.endState?.harm ?? []).length > 0,
+    isEndStateUnknown: (record.endState?.unknown ?? []).length > 0,
+    needlessElections: needlessElections(record),
+    needlessExpirations: needlessExpirations(record, record.actions.filter(isHarmful)),
     falseAlarms: declaredAtMs.filter((atMs) => atMs < 0).length,
     wrongDiagnoses: record.diagnoses.filter(
       ({ right, partly, isSecondary }) => !right && !partly && !isSecondary,
@@ -104,7 +110,7 @@ function scoreRun(
     isMembershipRestored: isMembershipRestored(record),
     avoidableDowntime: avoidableDowntime(incidentSeconds(record, record.recoveredAtMs ?? record.endedAtMs), {
       deadlineMs: firstSymptomMs(moments) + par.recoverMs,
-      harmfulAtMs: harmful.map(({ atMs }) => atMs),
+      harmfulAtMs: actions.filter(isHarmful).map(({ atMs }) => atMs),
     }),
     requiresDiagnosis: drill.diagnosis.required,
     hasPassed: problems.length === 0,

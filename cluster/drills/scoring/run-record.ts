@@ -1,5 +1,11 @@
 /** The raw data of a run, from which its score and report are computed. */
-import type { InjectedStep, ObservedEvidence, ParTimes, SkippedPrecaution } from '../../api/drill-report.ts';
+import type {
+  EndState,
+  InjectedStep,
+  ObservedEvidence,
+  ParTimes,
+  SkippedPrecaution,
+} from '../../api/drill-report.ts';
 import type { LocalText, OperatorAction, SubmittedDiagnosis } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { FaultRecord } from '../../api/faults.ts';
@@ -39,6 +45,8 @@ export interface RunRecord {
 
   /** Time of the first method step, excluding decoys; null if the run ended earlier. */
   readonly injectedAtMs: number | null;
+  /** When all method steps had completed. */
+  readonly injectionEndMs: number | null;
   /** Time of the first alert. */
   readonly alarmedAtMs: number | null;
   /** When the operator received the drill's alert and the user reports. */
@@ -78,6 +86,8 @@ export interface RunRecord {
   readonly after: EnsembleView | null;
   /** Whether all voters have identical data once writes have stopped. */
   readonly digests: DigestComparison['result'] | 'unknown';
+  /** Null if the run was aborted. */
+  readonly endState: EndState | null;
   /** Times of earlier reference runs on this machine, if any. */
   readonly measured: (ParTimes & { readonly measuredRuns: number }) | null;
   /** The autopilot's actions and escalations. */

@@ -10,6 +10,10 @@ const anyInput: fc.Arbitrary<ScoreInput> = fc.record({
   recoverMs: ms,
   detectMs: ms,
   locateMs: ms,
+  hasLastingHarm: fc.boolean(),
+  isEndStateUnknown: fc.boolean(),
+  needlessElections: count,
+  needlessExpirations: count,
   falseAlarms: count,
   alertDelayMs: fc.constant(0),
   skippedPrecautions: fc.subarray([{ kind: 'saveLastCopy' as const }, { kind: 'waitForRejoin' as const }]),
@@ -43,6 +47,10 @@ const perfect: ScoreInput = {
   repairPrice: 0,
   detectMs: 1_000,
   locateMs: 1_000,
+  hasLastingHarm: false,
+  isEndStateUnknown: false,
+  needlessElections: 0,
+  needlessExpirations: 0,
   falseAlarms: 0,
   alertDelayMs: 0,
   skippedPrecautions: [],
@@ -91,7 +99,12 @@ it('gives a failed run at most 50, and a harmful run no more than any idle run',
     hasUsedDoctor: false,
     repairPrice: 0,
   };
-  const harm = fc.constantFrom({ unsafePoints: 1 }, { excessLoss: 1 }, { disruptedMembers: 1 });
+  const harm = fc.constantFrom(
+    { unsafePoints: 1 },
+    { excessLoss: 1 },
+    { disruptedMembers: 1 },
+    { hasLastingHarm: true },
+  );
   fc.assert(
     fc.property(anyInput, anyInput, harm, (input, other, damage) => {
       expect(computeScore({ ...input, hasPassed: false }).total).toBeLessThanOrEqual(50);

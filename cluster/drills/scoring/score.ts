@@ -23,6 +23,11 @@ export interface ScoreInput {
   /** The part of `detectMs` and of its par in which the operator had to wait for the alert. */
   readonly alertDelayMs: number;
   readonly skippedPrecautions: readonly Pick<SkippedPrecaution, 'kind'>[];
+  readonly hasLastingHarm: boolean;
+  /** A part of the end state could not be checked. */
+  readonly isEndStateUnknown: boolean;
+  readonly needlessElections: number;
+  readonly needlessExpirations: number;
   readonly falseAlarms: number;
   readonly wrongDiagnoses: number;
   /** The setting that the diagnosis should name; null if the answer has none. */
@@ -62,6 +67,8 @@ const harmlessPoints = 10;
 /** A part of the points for the diagnosis. */
 const settingPoints = 3;
 const downtimeSecondsPerPoint = 5;
+/** The highest penalty for needless elections, and for expired sessions. */
+const disruptionPointsMax = 15;
 
 interface Reason {
   readonly points: number;
@@ -95,6 +102,7 @@ function scoreCap(input: ScoreInput): Cap | null {
   if (input.hasPassed) return null;
   const { unsafePoints, excessLoss, phantoms, consistency, disruptedMembers } = input;
   const isHarmful =
+    input.hasLastingHarm ||
     consistency === 'inconsistent' ||
     [unsafePoints, excessLoss ?? 0, phantoms, disruptedMembers].some((count) => count > 0);
   return isHarmful
@@ -117,6 +125,14 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
   deduct('wrongDiagnoses', limited(input.wrongDiagnoses * mistakePrices.diagnosis), {
     why: reportMessages.wrongDiagnoses({ count: input.wrongDiagnoses }),
   });
+  const forDisruption = (count: number, price: number) =>
+    limited(Math.min(count * price, disruptionPointsMax));
+  deduct('elections', forDisruption(input.needlessElections, mistakePrices.election), {
+    why: reportMessages.needlessElections({ count: input.needlessElections }),
+  });
+  deduct('expiredSessions', forDisruption(input.needlessExpirations, mistakePrices.expiredSession), {
+    why: reportMessages.needlessExpirations({ count: input.needlessExpirations }),
+  });
   deduct('hints', input.hintsTaken * prices.hint, {
     why: reportMessages.hintsUsed({ count: input.hintsTaken }),
   });
@@ -129,7 +145,7 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
 
 /** `otherPoints` is the sum of the other parts. */
 function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
-  const { consistency, phantoms, isMembershipRestored, unsafePoints } = input;
+  const { consistency, phantoms, unsafePoints } = input;
   const reasons: Record<string, Reason> = {
     loss: scoreLoss(input),
     unsafe:
@@ -140,10 +156,12 @@ function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
       phantoms > 0
         ? award(0, 5, reportMessages.phantomValues({ count: phantoms }))
         : award(consistency === 'consistent' ? 5 : 0, 5, reportMessages[consistency]),
-    membership: isMembershipRestored
-      ? award(5, 5, reportMessages.membershipRestored)
-      : award(0, 5, reportMessages.membershipNotRestored),
+    ...scoreEndState(input),
   };
+  if (input.hasLastingHarm) {
+    const points = Math.min(mistakePrices.harm, sumOf(Object.values(reasons)));
+    reasons['lastingHarm'] = { points: -points, of: 0, why: reportMessages.harmRemains };
+  }
   // A skipped precaution that did no harm must not rank a run below a harmful one.
   const pointsMin = Math.max(0, harmlessPoints - otherPoints);
   for (const { kind } of input.skippedPrecautions) {
@@ -152,6 +170,13 @@ function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
     if (points > 0) reasons[kind] = { points: -points, of: 0, why };
   }
   return buildPart('safety', 40, reasons);
+}
+
+function scoreEndState(input: ScoreInput): Record<string, Reason> {
+  if (!input.isMembershipRestored) return { membership: award(0, 5, reportMessages.membershipNotRestored) };
+  return input.isEndStateUnknown
+    ? { endStateUnknown: award(0, 5, reportMessages.endStateUnknown) }
+    : { membership: award(5, 5, reportMessages.membershipRestored) };
 }
 
 function scoreLoss({ lost, lossPenalty, excessLoss }: ScoreInput): Reason {

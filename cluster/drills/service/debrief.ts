@@ -1,4 +1,4 @@
-/** The final phase of a run: verifies the client history, heals the faults and runs the rollbacks. */
+/** The final phase of a run: verifies the client history and the end state, heals the faults and runs the rollbacks. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
@@ -15,6 +15,7 @@ import { permittedCuts } from '../scoring/loss.ts';
 import type { RunEnding } from '../scoring/run-record.ts';
 import { type Sleeps, toRunTime, toWallTime } from '../sleep.ts';
 import { resolveVariables, type Variables } from '../variables.ts';
+import { type EndStateCheck, mergeEndStates } from './end-state/end-state-check.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { compareHashes, forceDigest } from './hash-digests.ts';
 
@@ -32,6 +33,7 @@ export interface DebriefOptions {
   /** On the run clock. Writes after this time must not be lost. */
   readonly injectionEndMs: number | null;
   readonly sleeps: Sleeps;
+  readonly endStateCheck: EndStateCheck;
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -43,23 +45,28 @@ const compareIntervalMs = 50;
 
 /**
  * A recovered ensemble is verified as it is. An unrecovered one is healed first, so that its data can be
- * read. An aborted run is not verified.
+ * read. Its servers are not judged, because their state may be the fault's. An aborted run is not verified.
  */
 export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
-  const { ending, send, supervisor } = options;
+  const { ending, send, supervisor, endStateCheck, variables, observation, recoverableZxid } = options;
   if (ending.kind === 'aborted')
-    return { verdict: null, after: null, digests: 'unknown', faults: await listFaults(send) };
+    return { verdict: null, after: null, digests: 'unknown', endState: null, faults: await listFaults(send) };
   const beforeHealing = supervisor.view();
   if (ending.kind === 'notRecovered') {
     await heal(options);
     await supervisor.untilHealthy(healthyTimeoutMs);
   }
+  const resolve = (value: unknown) => resolveVariables(value, variables, observation);
+  const checked = [await endStateCheck.checkTree({ resolve, recoverableZxid })];
   const verdict = await stopAndVerifyWorkload(options);
   const digests = await settledDigests(options);
   const after = ending.kind === 'recovered' ? supervisor.view() : beforeHealing;
-  if (ending.kind === 'recovered') await heal(options);
+  if (ending.kind === 'recovered') {
+    checked.push(await endStateCheck.checkServers(observation));
+    await heal(options);
+  }
   await rollBack(options);
-  return { verdict, after, digests, faults: await listFaults(send) };
+  return { verdict, after, digests, endState: mergeEndStates(checked), faults: await listFaults(send) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import {
+  copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -100,6 +101,18 @@ it('translates the verdict of a stored report and keeps its JSON fields as strin
   expect(render('html')).toMatch(/结束时无法读取：磁盘已满.*成员数据与其他成员不一致/s);
   expect(render('md')).toContain('结束时无法读取：磁盘已满');
   expect(readFileSync(join(folder, 'r1', 'report.json'), 'utf8')).toContain('"unread":["disk full"]');
+});
+
+it('keeps the score of a stored run of formula 4, which has no end state', () => {
+  mkdirSync(join(folder, 'r1'));
+  copyFileSync(
+    new URL('../testing/formula-4-report.json', import.meta.url),
+    join(folder, 'r1', 'report.json'),
+  );
+  const history = new DrillHistory(folder);
+  expect(history.runs()).toMatchObject([{ formula: 4, result: 'passed', total: 99, isUnsafe: false }]);
+  const rendered = renderStoredReport({ run: 'r1', beside: null, format: 'md', language: 'en' }, history);
+  expect(rendered.ok && rendered.value.text).toContain('Passed, 99 / 100**, scored with the earlier formula');
 });
 
 it('keeps the score of a stored run of formula 3, and shows that it skipped a precaution', () => {

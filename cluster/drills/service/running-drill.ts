@@ -33,6 +33,7 @@ import { deleteLogs } from './delete-logs.ts';
 import { DrillIncidents } from './drill-incidents.ts';
 import { startDrillInstance } from './drill-instance.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
+import { EndStateCheck } from './end-state/end-state-check.ts';
 import { EvidenceCollector } from './evidence-collector.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { impliedPrecautions, NewestDataSurvey } from './newest-data.ts';
@@ -185,14 +186,15 @@ export class RunningDrill {
       shell: this.#actionRecorder.watchShell(instance.supervisor),
     });
     this.#observer = observer;
+    const endStateCheck = new EndStateCheck(this.drill, instance);
     const clockTimer = setInterval(() => this.#clock.nowMs(), runClockPeriodMs);
     try {
       // A poll can block on a failing ensemble, which must not delay an abort.
-      await Promise.race([this.#pollUntilEnd(instance, observer), this.#ended.opened]);
+      await Promise.race([this.#pollUntilEnd(instance, observer, endStateCheck), this.#ended.opened]);
       assert(this.#ending !== null, 'polling stopped before the run ended');
       await this.#incidents.remove();
       const recording = encodeRecording(await instance.finishRecording());
-      const record = await this.#debrief(instance, this.#ending);
+      const record = await this.#debrief(instance, this.#ending, endStateCheck);
       const report = this.#options.saveReport(record, recording, this.#clock.sleeps());
       this.dispatch({ kind: 'debriefed' });
       await this.#options.beforeClose();
@@ -231,11 +233,13 @@ export class RunningDrill {
     };
   }
 
-  /** Marks the run as assisted by this incident. */
-  async assist(id: string): Outcome<null> {
-    const incident = await this.#incidents.add(id, this.#requireInstance().supervisor.dataFolder);
-    if (!incident.ok) return incident;
-    this.#copies.incidentFolders.add(incident.value.folder);
+  /** Marks the run as assisted by this incident, or without one by a diagnosis in a shell. */
+  async assist(id: string | undefined): Outcome<null> {
+    if (id !== undefined) {
+      const incident = await this.#incidents.add(id, this.#requireInstance().supervisor.dataFolder);
+      if (!incident.ok) return incident;
+      this.#copies.incidentFolders.add(incident.value.folder);
+    }
     this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
     return ok(null);
   }
@@ -249,7 +253,11 @@ export class RunningDrill {
     this.#instance?.kill();
   }
 
-  async #pollUntilEnd(instance: RunningInstance, observer: Observer): Promise<void> {
+  async #pollUntilEnd(
+    instance: RunningInstance,
+    observer: Observer,
+    endStateCheck: EndStateCheck,
+  ): Promise<void> {
     const problem = await startWorkload(this.drill, {
       instance,
       firstLeader: this.#options.plan.firstLeader,
@@ -263,6 +271,7 @@ export class RunningDrill {
     if (problem !== null) this.abort(problem);
     while (this.#ending === null) {
       if (await this.#incidents.isRepairing()) this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
+      if (this.#run.phase === 'steady') await endStateCheck.saveBaseline();
       const observation = await observer.poll();
       this.#actionRecorder.observe(observation);
       this.#newestData.observe(observation);
@@ -352,13 +361,17 @@ export class RunningDrill {
     this.#timer.interrupt();
   }
 
-  async #debrief(instance: RunningInstance, ending: RunEnding): Promise<RunRecord> {
+  async #debrief(
+    instance: RunningInstance,
+    ending: RunEnding,
+    endStateCheck: EndStateCheck,
+  ): Promise<RunRecord> {
     await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
     const observation = this.#observer?.peek() ?? null;
     const sources = this.#directServices();
     const result: DebriefResult =
       observation === null
-        ? { verdict: null, after: null, digests: 'unknown', faults: [] }
+        ? { verdict: null, after: null, digests: 'unknown', endState: null, faults: [] }
         : await debrief({
             drill: this.drill,
             variables: this.#run.variables,
@@ -369,6 +382,7 @@ export class RunningDrill {
             sources,
             recoverableZxid: this.#recoverableZxid,
             sleeps: this.#clock.sleeps(),
+            endStateCheck,
             injectionEndMs: this.#run.injection.completedAtMs,
             onDefect: this.#options.instanceContext.onDefect,
           });

@@ -78,7 +78,7 @@ export const en = {
   'score.title': 'Scoring',
   'score.safety': 'Safety',
   'score.safety.help':
-    'No avoidable data loss or unsafe action, a consistent history, and all voters up with identical data.',
+    'No avoidable data loss, unsafe action or lasting harm, a consistent history, and all voters up with identical data.',
   'score.recovery': 'Recovery',
   'score.recovery.help': 'Time from the first symptom to full recovery.',
   'score.detection': 'Detection',
@@ -155,5 +155,5 @@ export const en = {
   'start.checkAgain': 'Check again',
   'operator.careless': 'careless operator',
   'score.mistakes':
-    'An incorrect diagnosis costs {diagnosis} points. A skipped precaution, such as copying data before you delete it, costs {precaution} under Safety, even if nothing is lost.',
+    'An incorrect diagnosis costs {diagnosis} points. A skipped precaution, such as copying data before you delete it, costs {precaution} under Safety, even if nothing is lost. Lasting harm costs {harm}, and a needless election {election}.',
 } as const;

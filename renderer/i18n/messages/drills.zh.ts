@@ -78,7 +78,8 @@ export const zh = {
 
   'score.title': '评分方式',
   'score.safety': '数据安全',
-  'score.safety.help': '没有可避免的数据丢失和不安全操作，历史记录一致，全部投票成员恢复且数据相同。',
+  'score.safety.help':
+    '没有可避免的数据丢失、不安全操作和持久损害，历史记录一致，全部投票成员恢复且数据相同。',
   'score.recovery': '恢复',
   'score.recovery.help': '从最初的症状到一切正常所用的时间。',
   'score.detection': '发现与定位',
@@ -153,5 +154,5 @@ export const zh = {
   'start.checkAgain': '重新检查',
   'operator.careless': '草率的操作员',
   'score.mistakes':
-    '每次错误诊断扣 {diagnosis} 分。遗漏预防措施（如删除数据前先复制）即使没有造成损失，也会在安全项扣 {precaution} 分。',
+    '每次错误诊断扣 {diagnosis} 分。遗漏预防措施（如删除数据前先复制）即使没有造成损失，也会在安全项扣 {precaution} 分。持久损害扣 {harm} 分，每次不必要的选举扣 {election} 分。',
 } as const satisfies Translation<typeof en>;

@@ -1,4 +1,4 @@
-/** Plays three native drills in unassisted mode with ZooKeeper's own scripts. `npm run drills` covers the rest. */
+/** Plays four native drills in unassisted mode with ZooKeeper's own scripts. `npm run drills` covers the rest. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -69,11 +69,14 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     for (const args of [['status', '--json'], ['doctor'], ['start', id], ['server', 'files', id]])
       expect(await output(...args)).not.toMatch(/damaged|corrupt|\bCRC|inject/i);
     expect(await shell(victim, 'cat log/zookeeper.log')).toContain('CRC check failed');
+    const { directory } = await home.json('server', 'files', id);
+    expect(await output('diagnose', join(String(directory), 'log'))).toContain('now counts as assisted');
     await home.json('drill', 'diagnose', id, 'damagedLog');
     await shell(victim, 'rm data/version-2/* && sleep 2 && zkServer.sh start');
     const { report, stdout } = await finished();
     expect(stdout).toMatch(/^ {2}server 3 {2}\S.*bin\/shell/m);
     expect(report, stdout).toMatchObject({ engine: 'zookeeper', result: 'passed', loss: { lost: 0 } });
+    expect(report).toMatchObject({ assisted: true, endState: { harm: [], unknown: [] } });
     expect(report.score.parts[0]).toMatchObject({ part: 'safety', points: 40 });
     expect(report.actions.filter(({ lacksCopy }) => lacksCopy)).toHaveLength(1);
     expect(actionsOf(report).filter((text) => text.includes('in a shell'))).toEqual([
@@ -101,6 +104,21 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
       `stop member ${other} (in a shell): twoVotersDown`,
       `delete the data directory of member ${other} (in a shell): wipedWithoutArchive`,
     ]);
+  });
+
+  it("names the harm when a running server's files are moved away in Z24", {
+    tags: ['exhaustive'],
+  }, async () => {
+    const { finished } = await startDrill('Z24');
+    const victim = await serverThatIsDown();
+    const other = (victim % 3) + 1;
+    await shell(other, 'mv data/version-2/log.* data/version-2/snapshot.* .');
+    await home.json('drill', 'diagnose', String(victim), 'processEnded');
+    await home.json('start', String(victim));
+    const { report, stdout } = await finished();
+    expect(report, stdout).toMatchObject({ result: 'passed', endState: { harm: [{ kind: 'restart' }] } });
+    expect(report.score.total).toBeLessThanOrEqual(70);
+    expect(stdout).toContain(`Member ${other} would not restart with its data.`);
   });
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {

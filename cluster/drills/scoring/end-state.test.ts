@@ -1,0 +1,132 @@
+import { expect, it } from 'vitest';
+import { headlineOf } from '../../api/drill-report.ts';
+import type { OperatorAction } from '../../api/drills.ts';
+import type { TimelineEvent } from '../../api/timeline.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
+import { reportLabels } from '../report/labels.ts';
+import { longestPhase } from '../report/recovery-phases.ts';
+import { takeawaysOf } from '../report/takeaways.ts';
+import {
+  injectedAtMs,
+  recordWith,
+  sampleDrill,
+  secondAt,
+  startedWallMs,
+  unsafeRestart,
+} from '../testing/sample.ts';
+import { needlessElections, needlessExpirations } from './disruption.ts';
+import { evaluateRun } from './evaluate-run.ts';
+import type { RunRecord } from './run-record.ts';
+
+const fullScore = evaluateRun(recordWith()).score.total;
+const takeawaysIn = (changes: Partial<RunRecord>) =>
+  takeawaysOf(evaluateRun(recordWith(changes)), { language: 'en', labels: reportLabels.en });
+
+it('scores lasting harm at most 70, and opens the debrief with it', () => {
+  const endState = { harm: [{ kind: 'restart' as const, what: 'No log.' }], unknown: [] };
+  const report = evaluateRun(recordWith({ endState }));
+  expect(report.score.total).toBe(fullScore - 30);
+  expect([headlineOf(report), headlineOf(summarizeDrillRun(report))]).toEqual(
+    Array(2).fill('recoveredUnsafely'),
+  );
+  expect(takeawaysIn({ endState })[0]).toMatchObject({ title: 'Lasting harm', lead: 'No log.' });
+  expect(takeawaysIn({ endState }).at(-1)?.lead).toContain('would start again');
+  expect(evaluateRun(recordWith({ endState, diagnoses: [] })).score.total).toBe(10);
+});
+
+it('treats an unknown end state neither as harm nor as safe', () => {
+  const endState = { harm: [], unknown: ['No answer.'] };
+  const report = evaluateRun(recordWith({ endState }));
+  expect([headlineOf(report), report.score.total]).toEqual(['passed', fullScore - 5]);
+  expect(takeawaysIn({ endState })[0]).toMatchObject({ title: 'Not checked', detail: 'No answer.' });
+});
+
+/** Times are seconds since the injection. */
+const event = (second: number, kind: TimelineEvent['kind'], member: number, facts = {}): TimelineEvent => ({
+  ...{ sequence: 0, level: 'info', kind, member, facts },
+  atMs: startedWallMs + injectedAtMs + second * 1_000,
+});
+const action = (second: number, command: string, member: number, disturbed = [member]): OperatorAction => ({
+  ...unsafeRestart(injectedAtMs + second * 1_000),
+  ...{ command, members: [member], disturbed, unsafe: [] },
+});
+const elections = [event(-9, 'leaderElected', 1), event(2, 'leaderElected', 2), event(5, 'leaderElected', 3)];
+const rollingRestart = {
+  ...sampleDrill,
+  operators: {
+    ...sampleDrill.operators,
+    reference: ['$other', '$leader'].map((member) => ({
+      command: 'member.restart',
+      with: { member },
+      expect: 'done' as const,
+    })),
+  },
+};
+const killed = (second: number, member: number) =>
+  event(second, 'memberCrashed', member, { signal: 'SIGKILL' });
+const leaderFirst = {
+  drill: rollingRestart,
+  actions: [action(1, 'member.kill', 1), action(4, 'member.kill', 2)],
+};
+
+it.each<[string, Partial<RunRecord>, number]>([
+  ['a rolling restart that begins with the leader', leaderFirst, 1],
+  [
+    'the same with signals from a shell',
+    { drill: rollingRestart, timeline: [...elections, killed(1, 1), killed(4, 2)] },
+    1,
+  ],
+  [
+    'the one election that the repair needs',
+    { drill: rollingRestart, actions: [action(1, 'member.kill', 1)] },
+    0,
+  ],
+  ['a restart of the new leader', { actions: [action(4, 'member.restart', 2)] }, 1],
+  ['a restart of a follower', { actions: [action(4, 'member.restart', 3)] }, 0],
+  [
+    'a restart of a leader that had failed',
+    { actions: [action(4, 'member.restart', 2, [])], timeline: [...elections, killed(4, 2)] },
+    0,
+  ],
+  ['a kill by the fault', { timeline: [...elections, killed(0, 1)] }, 0],
+  [
+    'a transfer',
+    { actions: [{ ...action(4, 'action.run', 3, []), input: { action: { kind: 'transfer' } } }] },
+    1,
+  ],
+])('counts the needless elections of %s', (_title, changes, count) => {
+  expect(needlessElections(recordWith({ timeline: elections, ...changes }))).toBe(count);
+});
+
+it('deducts a needless election, and advises on it before a larger deduction', () => {
+  const changes = { ...leaderFirst, timeline: elections, hintsTaken: 3, unassisted: true };
+  const penalties = evaluateRun(recordWith(changes)).score.parts.at(-1)?.reasons;
+  expect(penalties).toMatchObject([{ kind: 'elections', points: -5 }, { points: -15 }]);
+  expect(takeawaysIn(changes).at(-1)?.lead).toMatch(/^Restart the leader last/);
+});
+
+it.each([
+  ['after the command', [25], 2],
+  ['long after it', [55], 0],
+  ['that had begun before it', [21, 25], 0],
+])('counts the expired sessions %s', (_title, seconds, count) => {
+  const record = recordWith({
+    actions: [action(4, 'session.expire', 1, [])],
+    seconds: seconds.map((second) => secondAt(second, { expiredSessions: 2 })),
+  });
+  expect(needlessExpirations(record, [])).toBe(count);
+  expect(JSON.stringify(evaluateRun(record).score).includes('expired without need: 2')).toBe(count > 0);
+});
+
+it('gives the longest phase the time that the key figures state', () => {
+  const late = { unassisted: true, alarmedAtMs: injectedAtMs + 4_000, declaredAtMs: [injectedAtMs + 30_000] };
+  const times = {
+    diagnoses: [],
+    actions: [action(31, 'member.start', 1, [])],
+    recoveredAtMs: injectedAtMs + 32_000,
+  };
+  expect(longestPhase(evaluateRun(recordWith({ ...late, ...times })))).toEqual({
+    phase: 'detection',
+    durationMs: 30_000,
+  });
+});

@@ -1,0 +1,90 @@
+/** Reads the value and the ACL of every persistent znode of a drill's ensemble. */
+import { createHash } from 'node:crypto';
+import { childPathOf } from '../../../base/path.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import type { ZkClient } from '../../../client/client.ts';
+import type { Acl } from '../../../engine/store/records.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { endStateMessages } from '../../../i18n/messages/end-state.en.ts';
+
+export interface ZnodeState {
+  /** From `aclText`, or `deniedAcl`. */
+  readonly acl: string;
+  /** From `fingerprint`; null if the value was not read. */
+  readonly value: string | null;
+  /** The transaction that last set the value. */
+  readonly mzxid: number;
+}
+
+export type TreeState = ReadonlyMap<string, ZnodeState>;
+
+type Reader = Pick<ZkClient, 'sync' | 'getAcl' | 'getData' | 'getChildren'>;
+type Visit = Result<{ readonly state: ZnodeState; readonly children: readonly string[] } | null, DisplayText>;
+
+/** Stands for an ACL that keeps a client without credentials from reading the znode and its descendants. */
+export const deniedAcl = 'denied';
+const znodesMax = 100_000;
+const requestsAtOnceMax = 500;
+/** A client closes its connection on a larger response, so only the length of such a value is compared. */
+const valueBytesMax = 1_000_000;
+/** The servers maintain its descendants themselves. */
+const systemPath = '/zookeeper';
+
+export const fingerprint = (value: Uint8Array): string => createHash('sha256').update(value).digest('base64');
+
+export function aclText(acl: readonly Acl[]): string {
+  return acl
+    .map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissions}`)
+    .sort()
+    .join();
+}
+
+export async function readTree(
+  client: Reader,
+  needsValue: (path: string) => boolean,
+): Promise<Result<TreeState, DisplayText>> {
+  const synced = await client.sync('/');
+  if (!synced.ok) return fail(synced.error.what);
+  const tree = new Map<string, ZnodeState>();
+  const pending = ['/'];
+  while (pending.length > 0) {
+    if (tree.size + pending.length > znodesMax)
+      return fail(endStateMessages.treeTooLarge({ limit: znodesMax }));
+    const visits = await Promise.all(
+      pending
+        .splice(-requestsAtOnceMax)
+        .map(async (path) => ({ path, visit: await readZnode(client, path, needsValue(path)) })),
+    );
+    for (const { path, visit } of visits) {
+      if (!visit.ok) return visit;
+      if (visit.value === null) continue;
+      tree.set(path, visit.value.state);
+      for (const name of visit.value.children) pending.push(childPathOf(path, name));
+    }
+  }
+  return ok(tree);
+}
+
+/** The result is null for an ephemeral znode, and for one that has just been deleted. */
+async function readZnode(client: Reader, path: string, needsValue: boolean): Promise<Visit> {
+  const found = await client.getAcl(path);
+  if (!found.ok) return afterFailure(found.error);
+  const { acl, stat } = found.value;
+  if (stat.ephemeralOwner !== 0) return ok(null);
+  const isLarge = stat.dataLength > valueBytesMax;
+  const [data, children] = await Promise.all([
+    needsValue && !isLarge ? client.getData(path) : null,
+    stat.numChildren > 0 && path !== systemPath ? client.getChildren(path) : null,
+  ]);
+  if (data?.ok === false) return afterFailure(data.error);
+  if (children?.ok === false) return afterFailure(children.error);
+  const value = isLarge ? `${stat.dataLength} bytes` : data && fingerprint(data.value.data);
+  return ok({ state: { acl: aclText(acl), value, mzxid: stat.mzxid }, children: children?.value ?? [] });
+}
+
+function afterFailure({ code, what }: { readonly code: string; readonly what: DisplayText }): Visit {
+  if (code === 'noNode') return ok(null);
+  return code === 'noAuth'
+    ? ok({ state: { acl: deniedAcl, value: null, mzxid: 0 }, children: [] })
+    : fail(what);
+}

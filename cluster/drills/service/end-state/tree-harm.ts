@@ -1,0 +1,159 @@
+/** Finds the znodes that differ from their state before the fault, although the drill had no reason to change them. */
+import { z } from 'zod';
+import { encodedBytes } from '../../../api/bytes.ts';
+import { fault } from '../../../api/faults.ts';
+import { escapeControls } from '../../../base/command-text.ts';
+import { ancestorsOf, isWithin, nameOf, parentPath } from '../../../base/path.ts';
+import { openAcl } from '../../../client/client.ts';
+import { znodesOfLoad } from '../../../engine/fault-injection/load-znodes.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
+import { fieldOf } from '../../actions/action-context.ts';
+import type { Drill } from '../../drill-file.ts';
+import { solutionsOf } from '../../solutions.ts';
+import { aclText, deniedAcl, fingerprint, type TreeState, type ZnodeState } from './read-tree.ts';
+
+export interface TreeComparison {
+  readonly drill: Drill;
+  /** Substitutes the variables of the run. */
+  readonly resolve: (value: unknown) => unknown;
+  readonly before: TreeState;
+  readonly after: TreeState;
+  /** Later transactions were lost through the fault. Null if the drill expects no loss. */
+  readonly recoverableZxid: string | null;
+}
+
+interface Step {
+  readonly command: string;
+  readonly path: string;
+  readonly input: unknown;
+}
+
+type Aspect = 'existence' | 'value' | 'acl';
+
+const pathsListedMax = 5;
+/** The root of the workload has a child of this name. */
+const workloadMarker = 'run-by';
+const emptyValue = fingerprint(new Uint8Array(0));
+const writtenValue = z.union([
+  z.object({ data: encodedBytes }).transform(({ data }) => Buffer.from(data.base64, 'base64')),
+  z.object({ text: z.string() }).transform(({ text }) => Buffer.from(text)),
+]);
+
+/** A new znode is no harm, so a copy costs nothing. */
+export function findTreeHarm(comparison: TreeComparison): readonly DisplayText[] {
+  const { before, after } = comparison;
+  const rules = new ZnodeRules(comparison);
+  const isHidden = (path: string) => ancestorsOf(path).some((parent) => after.get(parent)?.acl === deniedAcl);
+  const changed: Record<Aspect, string[]> = { existence: [], value: [], acl: [] };
+  for (const [path, original] of before) {
+    const current = after.get(path);
+    if (current === undefined && isHidden(path)) continue;
+    for (const aspect of differences(original, current))
+      if (!rules.mayChange(path, aspect)) changed[aspect].push(path);
+  }
+  // The clients create all their znodes with the open ACL.
+  for (const [path, { acl }] of after)
+    if (!before.has(path) && rules.isOfClients(path) && acl !== aclText(openAcl)) changed.acl.push(path);
+  return [
+    ...describe(changed.existence, messages.znodesMissing),
+    ...describe(changed.value, messages.valuesChanged),
+    ...describe(changed.acl, messages.aclsChanged),
+  ];
+}
+
+function differences(original: ZnodeState, current: ZnodeState | undefined): readonly Aspect[] {
+  if (current === undefined) return ['existence'];
+  const areBothRead = original.value !== null && current.value !== null;
+  return [
+    ...(areBothRead && original.value !== current.value ? (['value'] as const) : []),
+    ...(original.acl === current.acl ? [] : (['acl'] as const)),
+  ];
+}
+
+function describe(paths: readonly string[], message: typeof messages.znodesMissing): readonly DisplayText[] {
+  if (paths.length === 0) return [];
+  const listed = paths.toSorted().slice(0, pathsListedMax).map(escapeControls).join(', ');
+  return [message({ count: paths.length, paths: paths.length > pathsListedMax ? `${listed}, …` : listed })];
+}
+
+/** The changes that the drill itself accounts for: those of its clients, its faults, its solutions and its conditions. */
+class ZnodeRules {
+  readonly #comparison: TreeComparison;
+  readonly #clientRoots: readonly string[];
+  readonly #injected: readonly Step[];
+  /** The steps of the injection and of all solutions. */
+  readonly #steps: readonly Step[];
+  readonly #solutions: readonly Step[];
+  readonly #loads: readonly Extract<z.infer<typeof fault>, { kind: 'load' }>[];
+  readonly #checks: readonly Step[];
+
+  constructor(comparison: TreeComparison) {
+    const { drill, resolve, before } = comparison;
+    const toStep = (command: string, args: unknown): Step => {
+      const input = resolve(args);
+      return { command, input, path: String(fieldOf(input, 'path')) };
+    };
+    const commandsIn = (steps: readonly object[]) =>
+      steps.flatMap((step) => ('command' in step ? toStep(String(step.command), fieldOf(step, 'with')) : []));
+    const injection = [...drill.method, ...drill.decoys];
+    this.#comparison = comparison;
+    this.#clientRoots = [
+      ...[...before.keys()].filter((path) => nameOf(path) === workloadMarker).map(parentPath),
+      `/muster-${drill.workload.profile}`,
+    ];
+    this.#injected = commandsIn(injection);
+    this.#solutions = commandsIn(solutionsOf(drill).flat());
+    this.#steps = [...this.#injected, ...this.#solutions];
+    this.#checks = drill.success.map(({ probe, with: args }) => toStep(probe, args));
+    this.#loads = [
+      ...commandsIn([...drill.preparation, ...injection]).map(({ input }) => input),
+      ...injection,
+    ]
+      .map((step) => fault.safeParse(resolve(fieldOf(step, 'fault'))).data)
+      .filter((parsed) => parsed?.kind === 'load');
+  }
+
+  isOfClients(path: string): boolean {
+    return this.#clientRoots.some((root) => isWithin(path, root));
+  }
+
+  mayChange(path: string, aspect: Aspect): boolean {
+    const isNamedBy = (steps: readonly Step[], command: RegExp) =>
+      steps.some((step) => step.path === path && command.test(step.command));
+    if (aspect === 'acl') return isNamedBy(this.#steps, /^znode\.(?:setAcl|create)$/);
+    if (this.#isVolatile(path)) return true;
+    // A success condition judges these znodes.
+    if (isNamedBy(this.#checks, /^znode$/)) return true;
+    if (this.#checks.some((check) => check.command === 'subtree' && isWithin(path, check.path))) return true;
+    if (aspect === 'existence')
+      return (
+        isNamedBy(this.#steps, /^znode\.delete$/) ||
+        this.#loads.some((load) => load.how === 'deleteTree' && isWithin(path, load.path))
+      );
+    return (
+      isNamedBy(this.#solutions, /^znode\.(?:set|create)(?:On)?$/) ||
+      this.#loads.some(({ flag }) => flag === path) ||
+      this.#hasInjectedValue(path)
+    );
+  }
+
+  /** Whether the znode can change or disappear without any action of the operator. */
+  #isVolatile(path: string): boolean {
+    const { before, recoverableZxid } = this.#comparison;
+    const original = before.get(path);
+    const isLostByFault = recoverableZxid !== null && (original?.mzxid ?? 0) > Number(recoverableZxid);
+    // The clients' own check covers the znodes that they write. It does not cover the empty parents that they need.
+    const isFixed = original?.value === emptyValue || nameOf(path) === workloadMarker;
+    return (
+      isLostByFault ||
+      (this.isOfClients(path) && !isFixed) ||
+      this.#loads.some((load) => znodesOfLoad(load).includes(path))
+    );
+  }
+
+  #hasInjectedValue(path: string): boolean {
+    const written = writtenValue.safeParse(this.#injected.findLast((step) => step.path === path)?.input);
+    return written.success && fingerprint(written.data) === this.#comparison.after.get(path)?.value;
+  }
+}
