@@ -49,7 +49,8 @@ export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
   return {
     ...handlers,
     'autopilot.set': refuse,
-    'drill.assist': refuse,
+    // A diagnosis of files in a shell cannot be prevented, so it is recorded.
+    'drill.assist': (input) => (input.incident === undefined ? handlers['drill.assist'](input) : refuse()),
     'drill.source': refuse,
     'drill.show': (input) =>
       input.spoilers ? refuse() : handlers['drill.show']({ ...input, unassisted: true }),

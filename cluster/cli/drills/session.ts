@@ -34,7 +34,9 @@ Recover:
   member replace 3      replace a member whose data is lost or corrupt
   recover               force quorum recovery after losing a majority`,
   zookeeper: `Inspect (does not affect the score):
-  status   doctor   logs 2   server files 2   server cat 2 conf/zoo.cfg   ls PATH
+  status   logs 2   server files 2   server cat 2 conf/zoo.cfg   ls PATH
+Have the cause named (marks the run as assisted):
+  doctor
 Recover:
   server shell 2        print the command for a shell with zkServer.sh and zkCli.sh
   start 2   stop 2   restart 2   repair …

@@ -21,6 +21,7 @@ import { durationText } from '../../base/duration-text.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { asTitle } from '../../i18n/message.ts';
+import { markAssisted, reportAssistance } from '../shared/drill-assistance.ts';
 import { type TargetOptions, withTarget } from '../shared/instance-connection.ts';
 import type { CliFailure } from '../shared/outcome.ts';
 import { exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
@@ -39,8 +40,9 @@ const withheld: CliFailure = {
 };
 
 export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confirm'>): Promise<void> {
-  return withTarget(options, async ({ send, connection }) => {
+  return withTarget(options, async ({ instance, send, connection }) => {
     if (connection !== null) {
+      await reportAssistance([]);
       const status = await send('remote.read', {});
       if (!status.ok) return status;
       const result = remoteFindings(status.value);
@@ -61,6 +63,8 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
       level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
     const findings = reasons.map((finding) => findingJson(finding, ensemble));
     const evidence = ensemble.engine === 'zookeeper' ? await import('./doctor-evidence.ts') : null;
+    const marked = evidence === null ? ok(null) : await markAssisted({ instance, send });
+    if (!marked.ok) return marked;
     const diagnosis = await evidence?.diagnoseServers(ensemble, options.confirm);
     if (diagnosis?.ok === false) return diagnosis;
     const causes = diagnosis?.value.causes;

@@ -6,6 +6,7 @@ import { deploymentNames, supervisorNames } from '../../api/repair-plan.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { unexplainedLines } from '../../features/outage/diagnosis/report/labels.ts';
 import { isHostSource } from '../../features/outage/hosts/sources.ts';
+import { reportAssistance } from '../shared/drill-assistance.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { integerParser } from '../shared/option-values.ts';
 import type { CliFailure } from '../shared/outcome.ts';
@@ -195,6 +196,7 @@ async function checkServers(
         'Add it, or name the servers, as in `muster doctor ssh://zk-1`.',
       ),
     );
+  await reportAssistance(named);
   const sources = named.length > 0 ? ok(named) : await savedHosts(options.connection);
   return sources.ok ? (await import('./doctor-hosts.ts')).printRestartCheck(sources.value, options) : sources;
 }
@@ -278,6 +280,7 @@ async function printDiagnosis(
 ): Promise<Result<null, CliFailure>> {
   const { saveReport } = await import('./doctor-evidence.ts');
   const { diagnosisText } = await import('./diagnosis-text.ts');
+  await reportAssistance(paths);
   const result = await diagnoseInput(paths, remote, options);
   if (!result.ok) return result;
   const { diagnosis, collection } = result.value;

@@ -21,6 +21,7 @@ import { surveyServers } from '../../features/recovery/worker/server-survey.ts';
 import { surveyFolder } from '../../features/recovery/worker/survey.ts';
 import { recoveryErrors } from '../../i18n/messages/recovery.en.ts';
 import { parseMember } from '../member/members.ts';
+import { reportAssistance } from '../shared/drill-assistance.ts';
 import { requireOption, withPointInTimeOptions } from '../shared/file-options.ts';
 import { type InstanceClient, withInstance } from '../shared/instance-client.ts';
 import {
@@ -98,6 +99,7 @@ export function addRecoverCommand(program: Command): void {
             ),
             formatOf(options),
           );
+        await reportAssistance(servers);
         return (await import('./recover-hosts.ts')).recoverHosts(servers, options);
       }
       requireOption(

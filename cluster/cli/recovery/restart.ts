@@ -1,6 +1,7 @@
 /** `restart`: one member of the local ensemble, or a rolling restart of real servers. */
 import type { Command } from 'commander';
 import { controlMember, parseTarget } from '../member/members.ts';
+import { reportAssistance } from '../shared/drill-assistance.ts';
 import { type TargetOptions, withTargetOptions } from '../shared/instance-connection.ts';
 import { integerParser } from '../shared/option-values.ts';
 import { formatOf, reportFailure, usageFailure } from '../shared/outcome.ts';
@@ -41,8 +42,10 @@ export function addRestartCommand(program: Command): void {
     .option('--new', 'with servers: also restart those that an unfinished run has restarted')
     .addHelpText('after', help)
     .action(async (words: readonly string[], options: TargetOptions & HostsOptions) => {
-      if (words.every(isSource) && (words.length > 0 || options.connection !== undefined))
+      if (words.every(isSource) && (words.length > 0 || options.connection !== undefined)) {
+        await reportAssistance(words);
         return (await import('./restart-hosts.ts')).restartHosts(words, options);
+      }
       const [member, other] = words;
       const hasServerOption = Object.keys(options).some((name) => name !== 'json' && name !== 'data');
       if (member !== undefined && other === undefined && !hasServerOption)
