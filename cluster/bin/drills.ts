@@ -94,8 +94,9 @@ async function main({
   // Scripted runs stay out of the user's history. Their reports are kept only on failure.
   const folder = makeRunFolder(runsFolder, `check-${process.pid}`);
   const history = new DrillHistory(folder.dataFolder);
+  const context = instanceContext(software);
   const service = new DrillService({
-    instanceContext: instanceContext(software),
+    instanceContext: context,
     catalogue,
     history,
     runsFolder,
@@ -110,6 +111,7 @@ async function main({
   console.log(heading);
   const results = await runJobs(jobs, {
     service,
+    instanceContext: context,
     concurrency,
     holdMs: hold * 1_000,
     watchMs: watch * 1_000,

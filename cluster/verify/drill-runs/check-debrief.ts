@@ -7,10 +7,9 @@ import { incidentCause } from '../../api/incident-causes.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { renderMarkdownReport } from '../../drills/report/markdown-report.ts';
-import type { Job } from './jobs.ts';
 
 export const carelessScoreMax = 70;
-const carefulScoreMin = 90;
+export const carefulScoreMin = 90;
 
 const identifiers = [...Object.keys(commands), ...incidentCause.options, ...unsafeKind.options].filter(
   (name) => /[.A-Z]/.test(name),
@@ -46,8 +45,8 @@ export function findDebriefProblems(drill: Drill, report: DrillReport): readonly
 }
 
 export function findScoreProblems(
-  { kind, drill }: Job,
-  { score, skippedPrecautions = [] }: DrillReport,
+  { kind, drill }: { readonly kind: string; readonly drill: Drill },
+  { score, skippedPrecautions = [], endState }: DrillReport,
 ): readonly string[] {
   if (kind === 'wrong') return [];
   const skipped = skippedPrecautions
@@ -58,7 +57,13 @@ export function findScoreProblems(
     kind === 'careless'
       ? [...new Set(drill.precautions.map((precaution) => precaution.kind))].sort().join(', ')
       : '';
+  const isDisruptive = score.parts.some(({ reasons }) =>
+    reasons.some((reason) => reason.kind === 'elections' || reason.kind === 'expiredSessions'),
+  );
   return [
+    ...(endState?.harm ?? []).map(({ what }) => `Lasting harm: ${textIn(what, 'en')}`),
+    ...(endState?.unknown ?? []).map((text) => `Not checked: ${textIn(text, 'en')}`),
+    ...(isDisruptive ? ['A safe repair was charged for an election or an expired session.'] : []),
     ...(skipped === expected ? [] : [`The skipped precautions are [${skipped}], but must be [${expected}].`]),
     ...(kind === 'careless' && score.total > carelessScoreMax
       ? [`The run must score at most ${carelessScoreMax}.`]

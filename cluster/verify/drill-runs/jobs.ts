@@ -3,12 +3,14 @@ import type { Drill } from '../../drills/drill-file.ts';
 import type { ScriptStep } from '../../drills/drill-steps.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { variantsOf } from '../../drills/variation.ts';
+import { withBystanderZnodes } from './generated/generated-run.ts';
 
 /**
  * `slow` delays the reference solution. `varied` runs it in a surprise, once per variant and with the most members.
  * `idle` does nothing in unassisted mode and checks the evidence and the symptoms. A drill with precautions also
  * gets `careless`, and `careful`, which is the reference solution at the speed of a person. `wiping` guesses and
  * deletes the data of the affected member. `incident` leaves a ZooKeeper drill to "Diagnose this outage".
+ * `generated` inserts one seeded action into the reference solution.
  */
 export const jobKinds = [
   'reference',
@@ -22,6 +24,7 @@ export const jobKinds = [
   'careful',
   'wiping',
   'incident',
+  'generated',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 
@@ -47,6 +50,7 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
   const { variation } = drill;
   if (kind === 'slow') return [withDelayedReference(drill)];
   if (kind === 'careful') return [atHumanSpeed(drill)];
+  if (kind === 'generated') return [withBystanderZnodes(drill)];
   if (variation === undefined) return kind === 'varied' ? [] : [drill];
   const variants = ['reference', 'autopilot', 'wiping', 'incident'].includes(kind) ? [] : variantsOf(drill);
   return [drill, ...variants].map((variant) => {
@@ -81,6 +85,7 @@ function operatorsOf(
     case 'idle':
       return ['none'];
     case 'wiping':
+    case 'generated':
       return ['person'];
     case 'incident':
       return engines[0] === 'zookeeper' ? ['person'] : [];

@@ -1,10 +1,13 @@
 /** Runs scripted drills concurrently and compares each outcome with the drill's expectations. */
+import { randomInt } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { findOutcomeDeviations } from '../../drills/run/outcome.ts';
+import type { InstanceContext } from '../../drills/service/drill-options.ts';
 import type { DrillService } from '../../drills/service/drill-service.ts';
 import { findDebriefProblems, findScoreProblems } from './check-debrief.ts';
+import { playGeneratedRun } from './generated/generated-run.ts';
 import { checkIdleRun } from './idle-run.ts';
 import { playIncidentRun } from './incident-run.ts';
 import type { Job } from './jobs.ts';
@@ -22,6 +25,7 @@ export interface JobResult {
 
 export interface RunJobsOptions {
   readonly service: DrillService;
+  readonly instanceContext: InstanceContext;
   readonly concurrency: number;
   readonly holdMs: number;
   /** How long the symptoms of an idle run must last. */
@@ -53,7 +57,9 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
   return results;
 }
 
-async function runJob(job: Job, { service, holdMs, watchMs, seed }: RunJobsOptions): Promise<JobResult> {
+async function runJob(job: Job, options: RunJobsOptions): Promise<JobResult> {
+  const { service, instanceContext, holdMs, watchMs } = options;
+  const seed = options.seed ?? String(randomInt(2 ** 32));
   const startedMs = performance.now();
   const toResult = (report: DrillReport | null, found: readonly string[]): JobResult => ({
     job,
@@ -81,10 +87,9 @@ async function runJob(job: Job, { service, holdMs, watchMs, seed }: RunJobsOptio
       const deviations = await checkIdleRun(run.drill, started.value, watchMs);
       return toResult(await report, [...deviations, ...findDebriefProblems(run.drill, await report)]);
     }
-    if (kind === 'wiping' || kind === 'incident') {
-      const { deviations, notes } = await (kind === 'wiping' ? playWipingRun : playIncidentRun)(
-        started.value,
-      );
+    if (kind === 'wiping' || kind === 'incident' || kind === 'generated') {
+      const players = { wiping: playWipingRun, incident: playIncidentRun, generated: playGeneratedRun };
+      const { deviations, notes } = await players[kind](started.value, seed, instanceContext);
       return {
         ...toResult(await report, [...deviations, ...findDebriefProblems(run.drill, await report)]),
         notes,
