@@ -26,5 +26,7 @@ export const endStateMessages = defineMessages('endState', {
   treeTooLarge: 'The tree has more than {limit} znodes.',
   restartsUnknown: 'It is unknown whether the members would restart with their data. {reason}',
   restartUnknown: 'It is unknown whether member {member} would restart, because it did not respond.',
+  untriedJvmOptions:
+    'It is unknown whether member {member} would restart, because its `java.env` has changed.',
   needsShell: 'The check of their configuration needs a POSIX shell.',
 });

@@ -17,5 +17,6 @@ export const endState: Translation<typeof endStateMessages> = {
   treeTooLarge: '树中的节点超过 {limit} 个。',
   restartsUnknown: '无法确定各成员能否带着自己的数据重启。{reason}',
   restartUnknown: '成员 {member} 没有响应，因此无法确定它能否重启。',
+  untriedJvmOptions: '成员 {member} 的 `java.env` 已更改，因此无法确定它能否重启。',
   needsShell: '检查其配置需要 POSIX shell。',
 };

@@ -13,7 +13,12 @@ import { endStateMessages as messages } from '../../../i18n/messages/end-state.e
 import type { Drill } from '../../drill-file.ts';
 import type { Observation } from '../../observation.ts';
 import { readTree, type TreeState } from './read-tree.ts';
-import { findDataProblem, findMembershipHarm, hasChangedServerList } from './server-harm.ts';
+import {
+  findDataProblem,
+  findMembershipHarm,
+  hasChangedServerList,
+  hasUntriedJvmOptions,
+} from './server-harm.ts';
 import { findTreeHarm, type TreeComparison } from './tree-harm.ts';
 
 type Harm = EndState['harm'][number];
@@ -35,6 +40,7 @@ export class EndStateCheck {
   /** The settings of each ZooKeeper server before the drill has changed them. Empty on an embedded engine. */
   readonly #originals: ReadonlyMap<ServerDirectory, ReadonlyMap<string, string>>;
   #baseline: Result<TreeState, DisplayText> | null = null;
+  #baselineAttempts = 0;
 
   /** Create it before the drill's first command. */
   constructor(drill: Drill, instance: Pick<RunningInstance, 'supervisor' | 'console'>) {
@@ -49,19 +55,21 @@ export class EndStateCheck {
     );
   }
 
-  /** Reads the tree once. Call it when the preparation has ended. */
+  /** Call it at every poll between the preparation and the fault. It keeps the first tree that it can read. */
   async saveBaseline(): Promise<void> {
-    this.#baseline ??= await this.#readTree(() => true);
+    if (this.#baseline?.ok === true || this.#baselineAttempts === readAttemptsMax) return;
+    this.#baselineAttempts += 1;
+    this.#baseline = await this.#readTree(() => true);
   }
 
   /** Call it before the workload stops, because the workload then deletes its znodes. */
   async checkTree(run: Pick<TreeComparison, 'resolve' | 'recoverableZxid'>): Promise<EndState> {
     const before = this.#baseline;
     if (before === null) return unknownBecause(messages.noBaseline);
-    const after = before.ok ? await this.#readTree((path) => before.value.has(path)) : before;
+    if (!before.ok) return unknownBecause(messages.treeUnknown({ reason: before.error }));
+    const after = await this.#readTree((path) => before.value.has(path));
     if (!after.ok) return unknownBecause(messages.treeUnknown({ reason: after.error }));
-    const trees = { before: before.ok ? before.value : after.value, after: after.value };
-    const harm = findTreeHarm({ ...run, ...trees, drill: this.#drill });
+    const harm = findTreeHarm({ ...run, before: before.value, after: after.value, drill: this.#drill });
     return { harm: harm.map((what) => harmOf('znodes', what)), unknown: [] };
   }
 
@@ -75,7 +83,10 @@ export class EndStateCheck {
       return isChanged ? messages.serverListChanged({ member: directory.id }) : [];
     });
     const harm = [...(membership ? [membership] : []), ...listHarm].map((what) => harmOf('membership', what));
-    return mergeEndStates([await this.#checkRestarts(last), { harm, unknown: [] }]);
+    const unknown = [...this.#originals.keys()]
+      .filter(hasUntriedJvmOptions)
+      .map(({ id }) => bilingual(messages.untriedJvmOptions({ member: id })));
+    return mergeEndStates([await this.#checkRestarts(last), { harm, unknown }]);
   }
 
   async #checkRestarts({ ensemble }: Pick<Observation, 'ensemble'>): Promise<EndState> {

@@ -106,6 +106,12 @@ it.each<[string, object, Znode | null, boolean]>([
     null,
     false,
   ],
+  [
+    'a container',
+    { preparation: [{ command: 'znode.create', with: { path, mode: 'container' } }] },
+    null,
+    false,
+  ],
   ['a znode that the fault deletes', load('deleteTree'), null, false],
   ['a znode beside those of a load', load('retryStorm'), null, true],
 ])('judges %s', async (_title, fields, znode, isHarm) => {

@@ -81,6 +81,8 @@ function describe(paths: readonly string[], message: typeof messages.znodesMissi
 class ZnodeRules {
   readonly #comparison: TreeComparison;
   readonly #clientRoots: readonly string[];
+  /** Containers and znodes with a TTL, which the servers delete themselves. */
+  readonly #expiring: readonly string[];
   readonly #injected: readonly Step[];
   /** The steps of the injection and of all solutions. */
   readonly #steps: readonly Step[];
@@ -102,6 +104,9 @@ class ZnodeRules {
       ...[...before.keys()].filter((path) => nameOf(path) === workloadMarker).map(parentPath),
       `/muster-${drill.workload.profile}`,
     ];
+    this.#expiring = commandsIn(drill.preparation)
+      .filter(({ command, input }) => command === 'znode.create' && fieldOf(input, 'mode') !== 'persistent')
+      .map(({ path }) => path);
     this.#injected = commandsIn(injection);
     this.#solutions = commandsIn(solutionsOf(drill).flat());
     this.#steps = [...this.#injected, ...this.#solutions];
@@ -147,6 +152,7 @@ class ZnodeRules {
     const isFixed = original?.value === emptyValue || nameOf(path) === workloadMarker;
     return (
       isLostByFault ||
+      this.#expiring.includes(path) ||
       (this.isOfClients(path) && !isFixed) ||
       this.#loads.some((load) => znodesOfLoad(load).includes(path))
     );
