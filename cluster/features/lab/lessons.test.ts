@@ -33,6 +33,19 @@ function play(name: LessonName, number: number) {
   };
 }
 
+describe('electing a leader', () => {
+  it('makes member 1 leader with two votes, and commits A', () => {
+    expect(play('election', 2).inFlight).toEqual(['1>2 RequestVote(1)', '1>3 RequestVote(1)']);
+    expect(play('election', 3).members()).toEqual(['leader 1 no-op@1', 'follower 1', 'follower 0']);
+    expect(play('election', 4).members()[0]).toBe('leader 1 no-op@1! A@1!');
+  });
+
+  it('keeps A under the next leader, from which member 1 catches up', () => {
+    expect(play('election', 5).members()[1]).toBe('leader 2 no-op@1! A@1! no-op@2!');
+    expect(play('election', 6).members()[0]).toBe('follower 2 no-op@1! A@1! no-op@2!');
+  });
+});
+
 describe('choosing one value', () => {
   it('makes member 1 leader of ballot 11 with two promises', () => {
     expect(play('one-value', 2).inFlight).toEqual(['1>2 Prepare(11)', '1>3 Prepare(11)']);

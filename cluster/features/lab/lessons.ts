@@ -15,12 +15,13 @@ const paxos: Setup = { algorithm: 'paxos', size: 3 };
 
 /** In teaching order. The names appear in URLs. */
 export const lessons = {
-  'one-value': { title: text.oneValue, setup: paxos, play: playOneValue },
-  adoption: { title: text.adoption, setup: paxos, play: playAdoption },
-  duel: { title: text.duel, setup: paxos, play: playDuel },
+  election: { title: text.election, setup: { algorithm: 'raft', size: 3 }, play: playElection },
   'split-vote': { title: text.splitVote, setup: { algorithm: 'raft', size: 5 }, play: playSplitVote },
   // Starting in term 1 gives the leaders the same terms as in the paper.
   'figure-8': { title: text.figure8, setup: { algorithm: 'raft', size: 5, term: 1 }, play: playFigure8 },
+  'one-value': { title: text.oneValue, setup: paxos, play: playOneValue },
+  adoption: { title: text.adoption, setup: paxos, play: playAdoption },
+  duel: { title: text.duel, setup: paxos, play: playDuel },
   'leader-crash': { title: text.leaderCrash, setup: { algorithm: 'raft', size: 3 }, play: playLeaderCrash },
 } as const satisfies Readonly<Record<string, Lesson>>;
 
@@ -31,6 +32,15 @@ export function stepsOf(name: LessonName): readonly LessonStep[] {
   const script = new Script(lessons[name].setup);
   lessons[name].play(script);
   return script.steps;
+}
+
+function playElection(script: Script): void {
+  script.explain(text.electionStart);
+  script.timeout(1).explain(text.electionCandidate);
+  script.exchange(1, 2).explain(text.electionMajority);
+  script.deliverAll().propose(1).deliverAll().explain(text.electionWrite);
+  script.crash(1).timeout(2).deliverAll().explain(text.electionCrash);
+  script.restart(1).act({ kind: 'heartbeatTimeout', member: 2 }).deliverAll().explain(text.electionEnd);
 }
 
 function playOneValue(script: Script): void {

@@ -3,6 +3,20 @@
 import { defineMessages } from '../../../i18n/message.ts';
 
 export const lessonText = defineMessages('lessons', {
+  election: 'Raft: electing a leader',
+  electionStart:
+    'Three members keep copies of one log. One of them, the leader, decides the order of all writes. They start as followers, and each waits for a leader until its election timeout expires.',
+  electionCandidate:
+    'Member 1 times out first and becomes a candidate. It starts term 1, votes for itself and asks the others for their votes. A term is a numbered period with at most one leader.',
+  electionMajority:
+    'Member 2 votes for it. Two of the three votes are a majority, also called a quorum, so member 1 becomes leader without waiting for member 3. Each member votes once in a term, so no other member can win term 1.',
+  electionWrite:
+    'The leader first replicates a no-op, an entry that changes nothing, and then the write A. An entry is committed once a majority has stored it. Only then does the client get a reply.',
+  electionCrash:
+    'The leader crashes, and its heartbeats stop. Member 2 times out and wins term 2 with the vote of member 3. Two members are still a majority, so writes continue and A is kept. One more failure would stop them.',
+  electionEnd:
+    'Member 1 restarts as a follower. It learns of term 2 from a heartbeat and receives the entry that it missed. The ensemble can again lose one member.',
+
   oneValue: 'Paxos: choosing one value',
   oneValueStart:
     'Three members must agree on one value for each slot of a log, although messages can be lost and members can crash. A value is chosen once a majority, two of the three, has accepted it in the same ballot. Every member is an acceptor, and any member can become a proposer.',

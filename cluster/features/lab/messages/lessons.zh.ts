@@ -4,6 +4,20 @@ import type { Translation } from '../../../i18n/template.ts';
 import type { lessonText } from './lessons.en.ts';
 
 export const lessons: Translation<typeof lessonText> = {
+  election: 'Raft：选举领导者',
+  electionStart:
+    '三个成员各自保存同一份日志的副本，其中的领导者决定所有写入的顺序。它们启动时都是跟随者，各自等待领导者出现，直到选举超时。',
+  electionCandidate:
+    '成员 1 最先超时，成为候选者。它开始任期 1，投票给自己，并请求其他成员投票。任期是带编号的一段时间，其中最多只有一个领导者。',
+  electionMajority:
+    '成员 2 投票给它。三票中的两票即为多数派，也称法定人数，因此成员 1 无需等待成员 3 就成为领导者。每个成员在一个任期内只投一票，所以其他成员不可能赢得任期 1。',
+  electionWrite:
+    '领导者先复制一个 no-op（不改变任何内容的条目），再复制写入 A。多数派存储某个条目后，该条目即被提交，此时客户端才会收到回复。',
+  electionCrash:
+    '领导者崩溃，心跳随之停止。成员 2 超时，凭借成员 3 的投票赢得任期 2。两个成员仍是多数派，因此写入可以继续，A 也得以保留。再有一个成员故障，写入就会停止。',
+  electionEnd:
+    '成员 1 以跟随者身份重启。它从心跳得知任期 2，并收到错过的条目。集群又可以容忍一个成员故障了。',
+
   oneValue: 'Paxos：选定一个值',
   oneValueStart:
     '消息可能丢失，成员可能崩溃，而三个成员必须就日志每个槽位（slot）的值达成一致。多数派（三个中的两个）在同一提案编号（ballot）下接受某个值后，该值即被选定。每个成员都是接受者，任何成员都可以成为提议者。',
