@@ -20,6 +20,9 @@ it.each([
   ['1 extra server.4 and server.5 lines', [1], 'wrongConfiguration'],
   ['an app is writing a value bigger than jute.maxbuffer', [], 'requestTooLarge'],
   ['the switch cut it off from the others', [], 'partition'],
+  ['the leader 3 crashed with uncommitted proposals in its log', [3], 'processEnded'],
+  ['followers 1 and 2 are down', [1, 2], 'processEnded'],
+  ['成员1、3的磁盘已满', [1, 3], 'diskFull'],
   ['2 崩溃', [2], 'processEnded'],
   ['dataDir and dataLogDir are swapped', [], 'wrongConfiguration'],
 ])('reads "%s"', (sentence, members, cause) => {

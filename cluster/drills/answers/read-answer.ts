@@ -76,9 +76,12 @@ const narrows: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>
   wrongMembership: ['wrongConfiguration'],
 };
 
-const idList = String.raw`\d+(?:(?:\s*,\s*|\s+and\s+|\s+)\d+)*\b`;
+const idList = String.raw`\d+(?:(?:\s*[,，、和与&]\s*|\s+and\s+|\s+)\d+)*\b`;
 const leadingMembers = new RegExp(String.raw`^(?:none\b|${idList})`, 'i');
-const namedMembers = new RegExp(String.raw`\b(?:members?|servers?|nodes?|on)\s+${idList}`, 'gi');
+const memberNoun = String.raw`\b(?:members?|servers?|nodes?|on)\s+#?|(?:成员|服务器|节点)\s*`;
+/** A role may be a part of the cause, as in "second leader 3", so it stays in the text. */
+const afterRole = String.raw`(?<=\b(?:leaders?|followers?|voters?|replicas?|hosts?)\s+\(?|(?:领导者|跟随者)\s*)`;
+const namedMembers = new RegExp(String.raw`(?:${memberNoun}|${afterRole})${idList}|${idList}\s*号`, 'gi');
 
 /** More matching causes are not offered as choices. */
 export const choicesMax = 6;
@@ -100,9 +103,7 @@ export function readAnswer(
   sentence: string,
   offered: readonly IncidentCause[] = incidentCause.options,
 ): Answer {
-  const ids = leadingMembers.exec(sentence)?.[0] ?? sentence.match(namedMembers)?.join() ?? '';
-  const members = [...new Set(ids.match(/\d+/g)?.map(Number))];
-  const text = sentence.replace(leadingMembers, '').replace(namedMembers, '').trim();
+  const { members, text } = splitMembers(sentence);
   const exact = findCause(text);
   if (exact !== undefined) return { members, causes: [exact], isVague: false, isLiteral: true };
   const words = text.split(/[\s,]+/);
@@ -133,6 +134,15 @@ export function readAnswer(
         ` ${causeLabels[cause].en}`.includes(` ${word.toLowerCase().slice(0, 6)}`),
     );
   return { members, causes: offered.filter(resembles), isVague: true, isLiteral: false };
+}
+
+/** The members that a sentence names, and the rest of it. */
+export function splitMembers(sentence: string): { readonly members: number[]; readonly text: string } {
+  const ids = leadingMembers.exec(sentence)?.[0] ?? sentence.match(namedMembers)?.join() ?? '';
+  return {
+    members: [...new Set(ids.match(/\d+/g)?.map(Number))],
+    text: sentence.replace(leadingMembers, '').replace(namedMembers, '').trim(),
+  };
 }
 
 /** Null unless the answer has exactly one cause. */

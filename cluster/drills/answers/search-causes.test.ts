@@ -1,0 +1,78 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { causeLabels } from '../../api/cause-labels.ts';
+import { textIn } from '../../api/drills.ts';
+import { equivalentCauses, incidentCause, isPlannedWork } from '../../api/incident-causes.ts';
+import { readDrill } from '../validation/read-drill.ts';
+import { searchCauses } from './search-causes.ts';
+
+const search = (text: string) => searchCauses(text, incidentCause.options);
+
+it.each([
+  ['4 listens on the wrong peer port', 'wrongConfiguration'],
+  ['the leader 3 crashed with uncommitted proposals in its log', 'processEnded'],
+  ['2 crashed because it ran out of space', 'diskFull'],
+  ['2 hung, not crashed', 'processPaused'],
+  ['long GC on the leader', 'processPaused'],
+  ["1 can't reach the others", 'partition'],
+  ['flaky cable', 'unreliableLinks'],
+  ['somebody ran rmr on /config', 'deletedByClient'],
+  ['thundering herd', 'overload'],
+  ['heap too small', 'outOfMemory'],
+  ['initLimit is too low', 'wrongConfiguration'],
+  ['processTerminated', 'processEnded'],
+  ['enosp', 'diskFull'],
+  ['进程崩溃', 'processEnded'],
+  ['3号机器宕机了', 'processEnded'],
+  ['leader挂了', 'processEnded'],
+  ['硬盘满了导致崩溃', 'diskFull'],
+  ['磁盘很慢', 'diskSlow'],
+  ['网络延迟很高', 'slowLinks'],
+  ['端口配错了', 'wrongConfiguration'],
+  ['内存溢出', 'outOfMemory'],
+  ['事务日志坏了', 'damagedLog'],
+  ['有人误删了节点', 'deletedByClient'],
+  ['时间不对', 'clockWrong'],
+  ['连接太多', 'tooManyConnections'],
+  ['DNS有问题', 'unresolvableHost'],
+])('puts the cause of "%s" first', (text, cause) => {
+  expect(search(text)[0]).toBe(cause);
+});
+
+it('puts each cause first for its label, and lists it while the label is typed', () => {
+  for (const cause of incidentCause.options)
+    for (const label of Object.values(causeLabels[cause])) {
+      expect(search(label)[0], label).toBe(cause);
+      expect(search(label.slice(0, 4)), label).toContain(cause);
+    }
+});
+
+it('lists only offered causes, and none for unknown words', () => {
+  expect(searchCauses('slow disk', ['slowLinks', 'overload'])).toEqual(['slowLinks']);
+  expect(['gremlins', '2', '(*', ''].flatMap(search)).toEqual([]);
+});
+
+it('lists an accepted cause among the first three for the description of each drill', {
+  tags: ['slow'],
+}, () => {
+  const folder = join(import.meta.dirname, '../catalogue');
+  const misses = readdirSync(folder).flatMap((name) => {
+    const read = readDrill(readFileSync(join(folder, name), 'utf8'), name);
+    if (!read.ok) return [`${name} is invalid`];
+    const { method, diagnosis } = read.value;
+    const { cause } = diagnosis.answer;
+    if (isPlannedWork(diagnosis.answer)) return [];
+    const accepted = [cause, ...(equivalentCauses[cause] ?? []), ...diagnosis.alsoRight];
+    return (['en', 'zh'] as const).flatMap((language) => {
+      const steps = method.map((step) => textIn(step.name ?? '', language).replaceAll(/\$\w+/g, '2'));
+      const isFound = steps.some((text) =>
+        search(text)
+          .slice(0, 3)
+          .some((found) => accepted.includes(found)),
+      );
+      return isFound ? [] : [`${name} ${cause}: ${steps.join(' ')}`];
+    });
+  });
+  expect(misses).toEqual([]);
+});
