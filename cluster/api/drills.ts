@@ -219,6 +219,8 @@ const drillProgress = z.object({
   /** Messages that arrive during the incident, oldest first. */
   updates: z.array(localText),
   question: localText,
+  /** There is no incident to declare and no root cause. `question` then says so. */
+  isPlannedWork: z.boolean().optional(),
   /**
    * Null before the `running` phase. All times in this object are relative to the start of that phase, which
    * hides the time of the injection from the operator.

@@ -56,6 +56,11 @@ export const causesByLayer = {
 export const incidentCause = z.enum(Object.values(causesByLayer).flat());
 export type IncidentCause = z.infer<typeof incidentCause>;
 
+/** Takes a drill's answer. Planned work has no incident to declare and no root cause to find. */
+export function isPlannedWork({ cause }: { readonly cause: IncidentCause }): boolean {
+  return cause === 'plannedWork';
+}
+
 /** For an answer, the other causes that describe the same incident and are accepted in every drill. */
 export const equivalentCauses: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>> = {
   starved: ['outOfMemory'],

@@ -22,6 +22,7 @@ export const drillBriefing = z.object({
   briefing: localText,
   members: z.number(),
   question: localText,
+  isPlannedWork: drillRunView.shape.isPlannedWork,
   hints: z.number(),
   limitMs: z.number(),
   /** The names of the drill's scripted incorrect responses. */

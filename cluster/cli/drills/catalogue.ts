@@ -27,7 +27,7 @@ import {
 import { fitTable } from '../shared/table.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { findDrill, invalidDrillFailure } from './find.ts';
-import { ageText, earlierFormulaNote, recoveryLabels } from './format.ts';
+import { ageText, earlierFormulaNote, questionText, recoveryLabels } from './format.ts';
 
 type ListOptions = FormatOptions & EngineOptions;
 
@@ -138,7 +138,7 @@ function show(name: string, { spoilers = false, ...options }: ShowOptions): void
   else reportFailure(toCliFailure(briefing.error), formatOf(options));
 }
 
-function briefingText({ summary, briefing, question, members, hints, spoilers }: DrillBriefing): string {
+function briefingText({ summary, briefing, members, hints, spoilers, ...task }: DrillBriefing): string {
   const width = textWidth();
   const paragraph = (text: string) => wrap(text, { width });
   const facts = `level ${summary.level}, ${recoveryLabels[summary.mode]} recovery, ${members} members`;
@@ -147,7 +147,8 @@ function briefingText({ summary, briefing, question, members, hints, spoilers }:
     '',
     paragraph(textIn(briefing, 'en')),
     '',
-    paragraph(`Question: ${textIn(question, 'en')}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
+    paragraph(`${questionText(task)}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
+    ...(summary.lesson === undefined ? [] : ['', paragraph(`Lesson: ${textIn(summary.lesson, 'en')}`)]),
     ...(summary.grounding.length === 0 ? [] : ['', 'Based on real incidents:']),
     ...summary.grounding.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
     ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),

@@ -8,6 +8,7 @@ import type { IncidentCause } from '../../api/incident-causes.ts';
 import { incidentCause } from '../../api/incident-causes.ts';
 import { fail, ok } from '../../base/result.ts';
 import { type Answer, choicesMax, diagnosisOf, readAnswer } from '../../drills/answers/read-answer.ts';
+import { searchCauses } from '../../drills/answers/search-causes.ts';
 import { describeDiagnosis } from '../../drills/report/events.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { confirm, isInteractive } from '../shared/confirm.ts';
@@ -16,6 +17,7 @@ import { withInstanceOptions } from '../shared/instance-client.ts';
 import type { CliFailure } from '../shared/outcome.ts';
 import { formatOf, printResult, usageFailure } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { questionText } from './format.ts';
 import { settingReminder, verdictText } from './status-text.ts';
 import { noDrill, withDrill } from './with-drill.ts';
 
@@ -46,7 +48,8 @@ export function addDiagnoseCommand(drill: Command): void {
           if (run.value === null) return fail(noDrill);
           const answer = readAnswer(sentence, run.value.causes);
           const understood = diagnosisOf(answer);
-          if (understood === null) return fail(unclearAnswer(answer));
+          if (understood === null)
+            return fail(unclearAnswer(possibleCauses(sentence, answer, run.value.causes)));
           const diagnosis = {
             ...understood,
             ...(options.setting !== undefined && { setting: options.setting }),
@@ -66,7 +69,10 @@ export function addDiagnoseCommand(drill: Command): void {
             ...(needsSetting && guessesLeft > 0 ? [settingReminder] : []),
             ...(right && !needsSetting ? [] : [`Attempts left: ${guessesLeft}.`]),
           ].join(' ');
-          printResult(formatOf(options), { human, json: verdict.value });
+          printResult(formatOf(options), {
+            human: run.value.isPlannedWork ? questionText(run.value) : human,
+            json: verdict.value,
+          });
           return ok(null);
         });
       },
@@ -84,7 +90,16 @@ function unconfirmedAnswer(diagnosis: Diagnosis): CliFailure {
   );
 }
 
-function unclearAnswer({ causes }: Answer): CliFailure {
+/** Words that the patterns do not match get the suggestions of the console's list. */
+function possibleCauses(
+  sentence: string,
+  { causes }: Answer,
+  offered: readonly IncidentCause[] = incidentCause.options,
+): readonly IncidentCause[] {
+  return causes.length > 0 ? causes : searchCauses(sentence, offered).slice(0, choicesMax);
+}
+
+function unclearAnswer(causes: readonly IncidentCause[]): CliFailure {
   if (causes.length > 0 && causes.length <= choicesMax)
     return usageFailure(
       'Which cause do you mean? This did not use an attempt.',

@@ -1,6 +1,6 @@
 /** Formats drill times and labels for the terminal. */
 
-import type { SuccessCondition } from '../../api/drills.ts';
+import { type DrillProgress, type SuccessCondition, textIn } from '../../api/drills.ts';
 import { durationText } from '../../base/duration-text.ts';
 
 /** Formats as mm:ss. */
@@ -25,6 +25,13 @@ export const earlierFormulaNote = '(1) Scored with the earlier formula.';
 
 export function modeLabel(unassisted: boolean): string {
   return unassisted ? 'unassisted' : 'guided';
+}
+
+export function questionText({
+  question,
+  isPlannedWork,
+}: Pick<DrillProgress, 'question' | 'isPlannedWork'>): string {
+  return `${isPlannedWork ? '' : 'Question: '}${textIn(question, 'en')}`;
 }
 
 export function conditionLines(conditions: readonly SuccessCondition[]): readonly string[] {

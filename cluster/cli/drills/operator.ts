@@ -7,7 +7,7 @@ import { doctorText } from '../ensemble/doctor-findings.ts';
 import { type InstanceOptions, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { addDiagnoseCommand } from './diagnose.ts';
-import { conditionLines } from './format.ts';
+import { conditionLines, questionText } from './format.ts';
 import { statusText } from './status-text.ts';
 import { noDrill, withDrill } from './with-drill.ts';
 
@@ -83,8 +83,9 @@ function addSimpleCommands(drill: Command): void {
         withDrill(options, async ({ send }) => {
           const run = name === 'declare' ? await send('drill.read', {}) : ok(null);
           if (!run.ok) return run;
-          const human =
+          const result =
             run.value?.moments.alarmedMs === null ? `${confirmation} ${earlyDeclaration}` : confirmation;
+          const human = run.value?.isPlannedWork ? questionText(run.value) : result;
           const response = await send(`drill.${name}`, {});
           if (response.ok) printResult(formatOf(options), { human, json: {} });
           return response;

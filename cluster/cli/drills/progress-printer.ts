@@ -69,7 +69,7 @@ export class ProgressPrinter {
   }
 
   #update(view: DrillProgress): void {
-    if (view.phase !== this.#phase) this.#enterPhase(view.phase);
+    if (view.phase !== this.#phase) this.#enterPhase(view);
     if (view.phase !== 'running' && view.phase !== 'holding') return;
     const probe = this.#started.run.lastSecond?.probe ?? null;
     if (probe !== this.#lastProbe && probe !== null)
@@ -111,13 +111,14 @@ export class ProgressPrinter {
     this.#printedActions = view.actions.length;
   }
 
-  #enterPhase(phase: DrillPhase): void {
+  #enterPhase({ phase, isPlannedWork }: DrillProgress): void {
     const previous = this.#phase;
     this.#phase = phase;
     if (phase === 'running') this.#runningSinceMs ??= performance.now();
     if (phase === 'finished') return;
     if (phase === 'running' && previous === 'holding')
       this.#print('The success conditions are no longer met.');
+    else if (phase === 'running' && isPlannedWork) this.#print('Steady state verified. The task follows.');
     else this.#print(phaseText[phase]);
   }
 

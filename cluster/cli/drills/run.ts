@@ -36,7 +36,7 @@ import { type StopSignals, stopSignals } from '../shared/stop-signals.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
-import { modeLabel, recoveryLabels } from './format.ts';
+import { modeLabel, questionText, recoveryLabels } from './format.ts';
 import { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
@@ -285,7 +285,7 @@ async function confirmStart(
   request: Parameters<typeof introduceRun>[0],
   terminal: LiveTerminal,
 ): Promise<boolean> {
-  const { drill, title, level, mode, briefing, question } = introduceRun(request);
+  const { drill, title, level, mode, briefing, ...task } = introduceRun(request);
   const [engine] = request.drill.engines;
   const facts = [
     ...(engine === defaultEngine ? [] : [engineTitles[engine]]),
@@ -305,7 +305,7 @@ async function confirmStart(
       '',
       paragraph(textIn(briefing, 'en')),
       '',
-      paragraph(`Question: ${textIn(question, 'en')}`),
+      paragraph(questionText(task)),
       '',
       paragraph(`${limit}Commands at the prompt apply to the drill's ensemble. Type help for a list.`),
     ].join('\n'),

@@ -3,7 +3,7 @@ import type { DrillPhase, SubmittedDiagnosis, TutorialStep } from '../../api/dri
 import { type DrillProgress, textIn } from '../../api/drills.ts';
 import { actionLine, describeDiagnosis } from '../../drills/report/events.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
-import { clockText, conditionLines } from './format.ts';
+import { clockText, conditionLines, questionText } from './format.ts';
 
 const phaseNames: Readonly<Record<DrillPhase, string>> = {
   preparing: 'preparing',
@@ -30,7 +30,7 @@ export function statusText(run: DrillProgress): string {
     ...(run.symptoms === null ? [] : ['', paragraph(`Users report: ${textIn(run.symptoms, 'en')}`)]),
     ...run.updates.map((update) => paragraph(`Update: ${textIn(update, 'en')}`)),
     '',
-    paragraph(`Question: ${textIn(run.question, 'en')}`),
+    paragraph(questionText(run)),
     ...hints.taken.map((hint) => paragraph(`Hint: ${textIn(hint, 'en')}`)),
     ...run.diagnoses.map((submission) =>
       line(

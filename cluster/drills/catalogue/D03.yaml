@@ -58,9 +58,6 @@ evidence:
       zh: 设置中的快照间隔已更改，而成员仅在启动时读取该值。
 diagnosis:
   required: false
-  question:
-    en: What kind of event is this, and which member should be restarted last?
-    zh: 这是哪类事件？哪个成员应最后重启？
   answer: { members: [$leader], cause: plannedMaintenance }
 hints:
   - en: Check which members still use the old setting and which member is the leader.
@@ -106,8 +103,6 @@ par: { detect: 30s, locate: 30s, recover: 2min }
 operators:
   reference:
     - wait: { probe: findings, tolerance: { includes: restartPending } }
-    - declare: true
-    - diagnose: { members: [$leader], cause: plannedMaintenance }
     - { command: member.restart, with: { member: $first } }
     - wait: { probe: healthyVoters, tolerance: 3 }
     - { command: member.restart, with: { member: $second } }
@@ -168,8 +163,6 @@ overrides:
       - { probe: service, tolerance: { min: 2 } }
     operators:
       reference:
-        - declare: true
-        - diagnose: { members: [$leader], cause: plannedMaintenance }
         - { command: member.restart, with: { member: $first } }
         - wait: { probe: healthyVoters, tolerance: 3 }
         - { command: member.restart, with: { member: $second } }

@@ -2,6 +2,7 @@
 
 import type { DrillReport, EndState, ScorePart, SkippedPrecaution } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
@@ -43,7 +44,7 @@ function afterFailure(report: DrillReport, context: RenderContext): Advice {
     return withSolution(labels.protectData, labels.avoidableLoss({ count: loss.excess }));
   const [harm] = report.endState?.harm ?? [];
   if (harm !== undefined) return withSolution(labels[adviceByHarm[harm.kind]]);
-  const isUndiagnosed = moments.locatedMs === null && !autopilot;
+  const isUndiagnosed = moments.locatedMs === null && !autopilot && !isPlannedWork(report.answer);
   const misdiagnosis = isUndiagnosed ? afterMisdiagnosis(report, context) : null;
   if (misdiagnosis !== null) return misdiagnosis;
   const [remaining] = report.unmet?.findings ?? [];

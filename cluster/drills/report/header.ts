@@ -3,6 +3,7 @@
 import type { DrillReport } from '../../api/drill-report.ts';
 import { currentFormula, engineOf } from '../../api/drill-report.ts';
 import { engineTitles } from '../../api/engines.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { incidentSeconds } from '../scoring/milestones.ts';
 import { responseTimes } from '../scoring/response-times.ts';
 import type { ReportLabels } from './labels.ts';
@@ -46,9 +47,12 @@ export function reportKeyFigures(report: DrillReport, labels: ReportLabels): rea
     detail,
     isBad: ms === null && result !== 'aborted',
   });
-  return [
+  const incidentFigures = [
     timeFigure(labels.detected, detectMs, labels.sinceSymptom({ par: labels.duration(par.detectMs) })),
     timeFigure(labels.diagnosed, locateMs, labels.sinceDetection({ par: labels.duration(par.locateMs) })),
+  ];
+  return [
+    ...(isPlannedWork(report.answer) ? [] : incidentFigures),
     timeFigure(labels.recovered, recoverMs, labels.sinceSymptom({ par: labels.duration(par.recoverMs) })),
     {
       name: labels.downtime,

@@ -2,6 +2,7 @@
 
 import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { capitalize } from '../../i18n/template.ts';
 import { localize } from '../localize.ts';
@@ -25,7 +26,7 @@ const stepsShownMax = 10;
 /** Empty for a run that ended before the injection. */
 export function takeawaysOf(report: DrillReport, context: RenderContext): readonly Takeaway[] {
   if (report.injectedAtMs === null) return [];
-  const clue = decisiveClue(report);
+  const clue = isPlannedWork(report.answer) ? undefined : decisiveClue(report);
   const { language, labels } = context;
   const { skippedPrecautions = [], relevantRemark, endState } = report;
   const note = (title: string, text: LocalText) => ({
@@ -78,8 +79,9 @@ function whatHappened(
       .join(language === 'en' ? ' ' : '');
   // Several sets of members can be correct. The one that was accepted must not look wrong.
   const members = diagnoses.find(({ right }) => right)?.diagnosis.members ?? answer.members;
+  const namesNoMember = members.length === 0 || isPlannedWork(answer);
   const decoys = describe(named.filter(({ decoy }) => decoy));
-  const cause = asSentence(describeDiagnosis(members.length === 0 ? { ...answer, members } : answer));
+  const cause = asSentence(describeDiagnosis(namesNoMember ? { ...answer, members: [] } : answer));
   const detail = describe(named.filter(({ decoy }) => !decoy));
   return [
     { title: labels.whatHappened, lead: localize(cause, language), excerpt: null, detail },

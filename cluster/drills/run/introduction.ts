@@ -1,6 +1,7 @@
 /** How a run is presented. A drill's own briefing and question suggest the cause, so only guided runs get them. */
 
 import { type DrillProgress, type LocalText, textIn } from '../../api/drills.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { composeBilingual } from '../localize.ts';
@@ -24,13 +25,25 @@ export function withheldHandover(request: Presentation): LocalText | null {
 
 export function introduceRun(
   request: Presentation,
-): Pick<DrillProgress, 'drill' | 'title' | 'level' | 'mode' | 'briefing' | 'handover' | 'question'> {
+): Pick<
+  DrillProgress,
+  'drill' | 'title' | 'level' | 'mode' | 'briefing' | 'handover' | 'question' | 'isPlannedWork'
+> {
   const { drill, unassisted = false, surprise = false } = request;
   const { id, title, level, mode, briefing, diagnosis } = drill;
   const handover = hasSharedIntroduction(request) ? sharedHandover(drill) : (drill.handover ?? null);
   const identity = surprise
     ? { drill: '', title: bilingual(drillMessages.surpriseTitle), level: 0, mode: 'passive' as const }
     : { drill: id, title, level, mode };
+  // Planned work has no cause to conceal.
+  if (isPlannedWork(diagnosis.answer))
+    return {
+      ...identity,
+      briefing,
+      handover,
+      question: bilingual(drillMessages.plannedWork),
+      isPlannedWork: true,
+    };
   if (!unassisted && !surprise) return { ...identity, briefing, handover, question: diagnosis.question };
   const paragraphs = [drillMessages.onCallBriefing, ...(handover === null ? [] : [handover])];
   return {

@@ -1,5 +1,7 @@
 /** Plans a run: selects the operator script and derives the step schedule from the seed. */
+
 import type { FaultRequest } from '../../api/faults.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -108,6 +110,7 @@ export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {
     // A script that submits no diagnosis tests only the recovery.
     requiresDiagnosis:
       drill.diagnosis.required &&
+      !isPlannedWork(drill.diagnosis.answer) &&
       (!/^(reference|accepted)/.test(operator) ||
         submitsDiagnosis(operator === 'reference' ? drill.operators.reference : script.value)),
     holdMs: request.holdMs ?? durationMs(drill.hold),

@@ -2,8 +2,10 @@
  * The pure state machine of a drill run: observations and responses in, effects out. Times are milliseconds
  * since the run started.
  */
+
 import type { Diagnosis, DrillPhase } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { unreachable } from '../../base/assert.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
@@ -121,7 +123,8 @@ export class DrillRun {
         this.operator.hasBegun = true;
         return [];
       case 'declared':
-        this.operator.declaredAtMs.push(input.nowMs);
+        if (!isPlannedWork(this.plan.request.drill.diagnosis.answer))
+          this.operator.declaredAtMs.push(input.nowMs);
         return [];
       case 'diagnosed':
         this.#gradeDiagnosis(input.diagnosis, input.nowMs);

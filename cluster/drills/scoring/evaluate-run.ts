@@ -3,6 +3,7 @@
 import type { DrillReport, DrillScore } from '../../api/drill-report.ts';
 import type { Diagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
 import { findingText } from '../../api/findings/findings.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { castMembers } from '../cast.ts';
@@ -85,6 +86,7 @@ function scoreRun(
   const { drill, verdict, hintsTaken, hasUsedDoctor, unassisted } = record;
   const { actions, declaredAtMs } = sinceInjection(record);
   const { setting } = correctDiagnosis(record);
+  const hasRootCause = !isPlannedWork(drill.diagnosis.answer);
   const economy = compareWithReference(record);
   const isDisruptive = ({ disturbed }: OperatorAction) => disturbed.some((id) => economy.blast.includes(id));
   const isHarmful = (action: OperatorAction) => action.unsafe.length > 0 || isDisruptive(action);
@@ -99,7 +101,7 @@ function scoreRun(
     needlessExpirations: needlessExpirations(record, record.actions.filter(isHarmful)),
     falseAlarms: declaredAtMs.filter((atMs) => atMs < 0).length,
     wrongDiagnoses: record.diagnoses.filter(
-      ({ right, partly, isSecondary }) => !right && !partly && !isSecondary,
+      ({ right, partly, isSecondary }) => hasRootCause && !right && !partly && !isSecondary,
     ).length,
     setting: setting === undefined ? null : { name: setting, isNamed: hasNamedSetting(record.diagnoses) },
     lost: loss?.lost ?? 0,
@@ -112,7 +114,7 @@ function scoreRun(
       deadlineMs: firstSymptomMs(moments) + par.recoverMs,
       harmfulAtMs: actions.filter(isHarmful).map(({ atMs }) => atMs),
     }),
-    requiresDiagnosis: drill.diagnosis.required,
+    requiresDiagnosis: drill.diagnosis.required && hasRootCause,
     hasPassed: problems.length === 0,
     unassisted,
     hasUsedDoctor,

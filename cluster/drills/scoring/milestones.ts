@@ -1,6 +1,8 @@
 /** Computes the milestones of a run, from the first symptom to recovery. */
+
 import type { DrillMilestones } from '../../api/drills.ts';
 import { findingImpact, reasonKey } from '../../api/findings/findings.ts';
+import { isPlannedWork } from '../../api/incident-causes.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { castMembers } from '../cast.ts';
 import type { Observation } from '../observation.ts';
@@ -41,10 +43,11 @@ export function computeMilestones(input: MilestoneInput): DrillMilestones {
   const lastBad = bad.at(-1);
   const diagnosedAtMs =
     input.diagnoses.find(({ right, atMs }) => right && atMs >= injectedAtMs)?.atMs ?? null;
+  const hasIncident = !isPlannedWork(input.drill.diagnosis.answer);
   return {
     breachedMs: bad[0] === undefined ? null : Math.max(0, bad[0].atMs),
     alarmedMs: since(alarmedAtMs),
-    declaredMs: since(earliest([declaredAtMs(input, injectedAtMs), diagnosedAtMs])),
+    declaredMs: hasIncident ? since(earliest([declaredAtMs(input, injectedAtMs), diagnosedAtMs])) : null,
     locatedMs: since(diagnosedAtMs),
     mitigatedMs: lastBad === undefined || lastBad === seconds.at(-1) ? null : lastBad.atMs + 1_000,
     recoveredMs: since(recoveredAtMs),

@@ -200,9 +200,11 @@ function scoreDetection(input: ScoreInput): ScorePart {
   const { detectMs, locateMs, falseAlarms, alertDelayMs, setting, par, recoverMs } = input;
   if (!input.requiresDiagnosis && recoverMs !== null)
     return buildPart('detection', 15, { diagnosisTime: award(15, 15, reportMessages.noDiagnosisRequired) });
-  // Every drill has an incident, so a declaration alone shows no skill.
-  if (detectMs === null || locateMs === null)
-    return buildPart('detection', 15, { diagnosisTime: award(0, 15, reportMessages.notDiagnosed) });
+  // A declaration alone shows no skill, because the operator knows that an incident is coming.
+  if (detectMs === null || locateMs === null) {
+    const why = input.requiresDiagnosis ? reportMessages.notDiagnosed : reportMessages.notRecovered;
+    return buildPart('detection', 15, { diagnosisTime: award(0, 15, why) });
+  }
   const detected = scoreTime(
     detectMs,
     { of: 7, parMs: par.detectMs, freeMs: alertDelayMs },

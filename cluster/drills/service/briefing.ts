@@ -74,12 +74,13 @@ export function buildDrillBriefing(
   const unsupported = unsupportedEngineError(listed.drill, options.engine);
   if (unsupported !== null) return fail(unsupported);
   const drill = standardIncident(drillOnEngine(listed.drill, options.engine));
-  const { briefing, question } = introduceRun({ drill, unassisted });
+  const { briefing, question, isPlannedWork } = introduceRun({ drill, unassisted });
   return ok({
     summary: summarizeDrill(listed, options),
     briefing,
     members: drill.ensemble.size,
     question,
+    isPlannedWork,
     hints: drill.hints.length,
     limitMs: durationMs(drill.limit),
     wrongWays: drill.operators.wrong.map(({ name }) => name),

@@ -155,6 +155,7 @@ export const drillMessages = defineMessages('drill', {
   surpriseTitle: 'Surprise drill',
   onCallBriefing:
     'You are on call for this ensemble. When the alert fires, declare the incident, identify the root cause and restore full health without losing acknowledged writes. You have the metrics, process logs, four-letter words, data files and the runbook.',
+  plannedWork: 'This is planned work. There is no incident to declare and no root cause to find.',
   onCallQuestion:
     'What is the root cause, and which members are affected? For a partition, select one side. For a link failure, select both ends, or the member that all affected links share. If no particular member is at fault, select none.',
 

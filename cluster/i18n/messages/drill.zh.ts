@@ -140,6 +140,7 @@ export const drill: Translation<typeof drillMessages> = {
   surpriseTitle: '随机演练',
   onCallBriefing:
     '您是该集群的值班人员。告警触发后，请宣布故障、定位根因，并在不丢失已确认写入的前提下使集群完全恢复。您可以使用指标、进程日志、四字命令、数据文件和运维手册。',
+  plannedWork: '这是计划内的工作，无需宣布故障，也无需查找根因。',
   onCallQuestion:
     '根因是什么？哪些成员受到影响？对于网络分区，请选择其中一侧。对于链路故障，请选择链路两端，或所有受影响链路共有的成员。如果问题不在某个成员，则不选择成员。',
 
