@@ -116,6 +116,7 @@ export const scenes = {
     },
   },
   drills: { hash: '#/drills' },
+  catalogue: { hash: '#/drills/catalogue' },
   briefing: { hash: '#/drills/D05' },
   diagnose: sampleIncident(0, 'details'),
   'incident-data': sampleIncident(4, 'section'),
@@ -230,7 +231,7 @@ export const scenes = {
       await control.click();
       await page.locator('aside blockquote').waitFor({ timeout: 120_000 });
       await control.click();
-      await page.locator('aside select').waitFor();
+      await page.locator('aside [role=combobox]').waitFor();
     },
   },
 };

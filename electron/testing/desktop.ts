@@ -30,12 +30,7 @@ export async function runMemberAction(page: Page, state: string, action: RegExp)
 /** Starts drill D01, diagnoses the crash of the leader and returns its member ID. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
-  await page
-    .getByRole('row')
-    .filter({ hasText: 'Checkout stalled briefly' })
-    .getByRole('link')
-    .first()
-    .click();
+  await page.getByRole('link', { name: /Checkout stalled briefly/ }).click();
   await page.getByText('More options').click();
   await page.getByLabel('Stabilization period').selectOption('5 s');
   await page.getByRole('button', { name: 'Start drill' }).click();
@@ -46,7 +41,8 @@ export async function startDrill(page: Page): Promise<string> {
     .getAttribute('aria-label', drillPhase);
   const member = label?.replace(/\D/g, '') ?? '';
   await page.getByRole('group', { name: 'Affected members' }).getByText(member, { exact: true }).click();
-  await page.getByLabel('Root cause').selectOption('processEnded');
+  await page.getByRole('combobox', { name: 'Root cause' }).fill('crashed');
+  await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Submit diagnosis' }).click();
   return member;
 }

@@ -1,15 +1,20 @@
-/** Keeps the open terminal across a reload. It is not a preference, because each console has its own shells. */
+/** Keeps the terminal's tab across a reload. It is not a preference, because each console has its own shells. */
 
 import { toolTabs } from '../store/frame.ts';
 import type { Store } from '../store/store.ts';
 
-const storageKey = 'muster.terminalTab';
+const storageKeys = [
+  ['terminal', 'muster.terminalTab'],
+  ['lastTerminal', 'muster.lastTerminalTab'],
+] as const;
 
 export function rememberTerminalTab(store: Store): void {
-  const stored = sessionStorage.getItem(storageKey);
-  const terminal = toolTabs.find((tab) => tab === stored) ?? (Number(stored) || null);
-  store.dispatch({ kind: 'frame.changed', change: { terminal } });
-  addEventListener('pagehide', () =>
-    sessionStorage.setItem(storageKey, String(store.getState().frame.terminal ?? '')),
-  );
+  for (const [field, key] of storageKeys) {
+    const stored = sessionStorage.getItem(key);
+    const tab = toolTabs.find((name) => name === stored) ?? (Number(stored) || null);
+    store.dispatch({ kind: 'frame.changed', change: { [field]: tab } });
+    addEventListener('pagehide', () =>
+      sessionStorage.setItem(key, String(store.getState().frame[field] ?? '')),
+    );
+  }
 }

@@ -1,4 +1,4 @@
-// Completes drills through the UI only, from the catalogue to the report.
+// Completes drills through the UI only, from the course to the report.
 import { readdirSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
@@ -16,9 +16,14 @@ const drillPanel = () => page.getByRole('complementary', { name: /^(Drill |Surpr
 /** Locates the members in a given state in the Overview diagram. */
 const member = (state: string) => page.getByRole('row', { name: new RegExp(`^\\d ?:\\d+ ${state}`) });
 
+async function openCatalogue(): Promise<void> {
+  await page.getByRole('link', { name: 'Drills', exact: true }).click();
+  await page.getByRole('link', { name: 'All drills' }).click();
+}
+
 /** Starts a drill from the catalogue and waits until it is running in its own console. */
 async function startDrill(title: string, mode: 'Guided' | 'Unassisted' = 'Guided'): Promise<void> {
-  await page.getByRole('link', { name: 'Drills', exact: true }).click();
+  await openCatalogue();
   await page
     .getByRole('row')
     .filter({ hasText: title })
@@ -34,7 +39,7 @@ async function startDrill(title: string, mode: 'Guided' | 'Unassisted' = 'Guided
 /** Starts an unassisted surprise drill and waits for its alert. The form has no seed, so the test adds one. */
 async function startSurprise(engine: RegExp, seed: string): Promise<void> {
   await page.context().close();
-  page = await live.page('#/drills', { viewport });
+  page = await live.page('#/drills/catalogue', { viewport });
   await overrideInputs(page, { 'drill.start': { seed, holdMs: 5_000 } });
   const form = page.getByRole('region', { name: 'Surprise drill' });
   await page.getByRole('radio', { name: engine }).click();
@@ -62,7 +67,8 @@ async function diagnose(members: readonly string[], cause: string, setting?: str
     await drillPanel()
       .getByRole('button', { name: `Member ${id}`, exact: true })
       .click();
-  await drillPanel().getByLabel('Root cause').selectOption(cause);
+  await drillPanel().getByRole('combobox', { name: 'Root cause' }).fill(cause);
+  await page.keyboard.press('Enter');
   if (setting !== undefined) await drillPanel().getByLabel('Wrong setting').fill(setting);
   await drillPanel().getByRole('button', { name: 'Submit diagnosis' }).click();
   await drillPanel().getByText('Correct', { exact: true }).waitFor();
@@ -145,16 +151,22 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await step.locator(':focus', { hasText: name }).waitFor();
       await page.keyboard.press('Enter');
     };
-    await page.getByRole('link', { name: /^Guided D01/ }).press('Enter');
+    await page.getByRole('button', { name: 'Open lesson' }).waitFor();
+    expect(await page.getByText(/^0 of \d+ done$/).allInnerTexts()).toEqual(
+      [9, 7, 8].map((steps) => `0 of ${steps} done`),
+    );
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('link', { name: /Checkout stalled briefly/ }).press('Enter');
     await page.getByRole('button', { name: 'Start drill' }).press('Enter');
     await pressFocused('Begin');
     await pressFocused('Declare incident');
     const [id = ''] = await waitForMembers('Crashed', 1);
-    await step.locator('select:focus').waitFor();
+    await step.locator('[role=combobox]:focus').waitFor();
     await drillPanel().getByRole('img', { name: 'Alert' }).waitFor();
     await expectDrillScreenToFit('Briefing', 'Next step');
-    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('ArrowDown');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.keyboard.press('Enter');
     for (const candidate of ['1', '2', '3']) {
       await page.keyboard.press('Tab');
       if (candidate === id) await page.keyboard.press('Space');
@@ -168,6 +180,10 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await pressFocused(`Start member ${id}`);
     await expectPassingReport('Checkout stalled briefly');
     expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Next drill: D03' }).press('Enter');
+    await page.getByText('There is no incident to declare').waitFor();
+    await page.getByRole('link', { name: 'Drills', exact: true }).first().press('Enter');
+    await page.getByText(/^A majority elects a new leader/).waitFor();
   }, 300_000);
 
   it('continues a drill in a new tab and keeps the selected theme (D05)', {
@@ -202,11 +218,14 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await switchLanguage('zh');
     await expectDrillScreenToFit('告警与用户反馈', '交接说明', '诊断');
     await switchLanguage('en');
-    await drillPanel().getByRole('link', { name: 'Process logs' }).click();
+    await page
+      .getByRole('navigation', { name: 'Evidence' })
+      .getByRole('link', { name: 'Process logs' })
+      .click();
     await page.getByRole('searchbox', { name: 'Search logs' }).fill('Exiting');
     await page.getByText(new RegExp(`checksum mismatch.*members/${id}/data`)).waitFor();
     await diagnose([id], 'Corrupt log');
-    await drillPanel().getByRole('link', { name: 'Recovery' }).click();
+    await page.getByRole('link', { name: 'Recovery', exact: true }).click();
     await page.getByRole('link', { name: /^Replace a member/ }).click();
     const steps = page.getByRole('region', { name: 'Replace a member' });
     await steps.getByRole('radio', { name: `Member ${id}` }).click();
@@ -255,13 +274,13 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
 
   it('names a surprise drill only in its report', async () => {
     const levelOne = /D0[13]|Checkout stalled briefly|Config change not yet in effect/;
-    await page.getByRole('link', { name: 'Drills', exact: true }).click();
+    await openCatalogue();
     await page.getByLabel('Level', { exact: true }).selectOption('Level 1 of 5');
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Start surprise drill' }).click();
     await waitUntilRunning();
     await page.getByRole('link', { name: 'Drills', exact: true }).click();
-    await page.getByRole('heading', { name: 'Instructions' }).waitFor();
+    await page.getByRole('heading', { name: 'Scoring' }).waitFor();
     expect(
       `${await page.title()} ${await page.getByRole('banner').innerText()} ${await page.getByRole('main').innerText()}`,
     ).not.toMatch(levelOne);
@@ -315,6 +334,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await startSurprise(/ZooKeeper/, '1741649236@h64h0c');
       const editor = page.getByRole('textbox', { name: 'Content of conf/zoo.cfg' });
       const [id = ''] = await waitForMembers('(?!Leader|Follower)', 1);
+      await page.getByRole('button', { name: 'Hide terminal' }).click();
       await goTo(page, `#/recovery?member=${id}`);
       await editor.press('Control+End');
       await editor.getByText('server.5').waitFor();

@@ -82,7 +82,8 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
     const member = await crashed.map((node) => node.getAttribute('aria-label')?.split(':')[0]).wait();
     await click('Declare incident');
     await find(`//aside//button[@aria-label="${member}" or .="${member}"]`).click();
-    await select('Process crashed or stopped');
+    await find('//aside//input[@role="combobox"]').click();
+    await find('//*[@role="option"][starts-with(., "Process crashed")]').click();
     await click('Submit diagnosis');
     await find('//aside//strong[.="Correct"]').wait();
     await crashed.click();

@@ -47,7 +47,9 @@ describe.skipIf(!hasChromium)('the Lab', () => {
     expect(await loaded()).toEqual([]);
 
     await press(page, 'g', 'a');
-    await page.getByText('Step 1 of 6').waitFor();
+    await page.getByText(/^Three members keep copies of one log/).waitFor();
+    await page.getByRole('combobox', { name: 'Lesson or free play' }).selectOption('one-value');
+    await page.getByText(/^Three members must agree on one value/).waitFor();
     expect(await loaded()).toEqual(markers);
     expect(await accessibilityViolations(page)).toEqual([]);
 

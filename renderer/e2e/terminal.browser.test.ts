@@ -17,6 +17,9 @@ it.skipIf(!hasChromium)(
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
     await type('before=$(stty size); echo first$((1+1))');
     await terminal.getByText('first2').waitFor();
+    await terminal.getByRole('tab', { name: 'zkCli' }).click();
+    await terminal.getByRole('tab', { name: 'Member 1' }).click();
+    await terminal.locator('textarea:focus').waitFor({ state: 'attached' });
     await page.reload();
     await terminal.getByText('first2').dblclick({ force: true });
     await page.keyboard.press('Control+c');

@@ -6,14 +6,16 @@ import type { Template } from '../../cluster/i18n/template.ts';
 import { en } from './catalogue.en.ts';
 import { zh } from './catalogue.zh.ts';
 import { preferredLanguage } from './language.ts';
+import { en as courseEn } from './messages/course.en.ts';
+import { zh as courseZh } from './messages/course.zh.ts';
 import { en as incidentEn } from './messages/incident.en.ts';
 import { zh as incidentZh } from './messages/incident.zh.ts';
 import { type Catalogue, createTranslate, type MessageKey } from './translate.ts';
 
 const renderer = fileURLToPath(new URL('..', import.meta.url));
 const messages: Readonly<Record<'en' | 'zh', Catalogue>> = {
-  en: { ...en, ...incidentEn },
-  zh: { ...zh, ...incidentZh },
+  en: { ...en, ...incidentEn, ...courseEn },
+  zh: { ...zh, ...incidentZh, ...courseZh },
 };
 const keys = Object.keys(messages.en) as MessageKey[];
 /** The key that an engine's variant replaces. */

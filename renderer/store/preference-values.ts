@@ -38,6 +38,8 @@ export interface Preferences {
   /** Height of the open timeline in CSS pixels. */
   readonly timelineHeight: number;
   readonly surprise: SurpriseChoices;
+  /** The Lab's lessons whose last step was reached. */
+  readonly finishedLessons: readonly string[];
   /** Overrides of the default shortcuts. */
   readonly shortcuts: ShortcutOverrides;
   /** Set once the user has answered the first start's offer or ended the tour. */

@@ -38,6 +38,7 @@ export function initialPreferences(
       timelineOpen: true,
       timelineHeight: 132,
       surprise: parseSurprise({}),
+      finishedLessons: [],
       shortcuts: {},
       tourSeen: false,
       readOnly: false,
@@ -79,9 +80,8 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
     showsDetails: stored['showsDetails'] === true,
     readOnly: stored['readOnly'] === true,
     metrics: parseMetricsPreferences(stored['metrics']),
-    recent: Array.isArray(stored['recent'])
-      ? stored['recent'].filter((item) => typeof item === 'string').slice(0, recentItemsMax)
-      : [],
+    recent: parseStrings(stored['recent']).slice(0, recentItemsMax),
+    finishedLessons: parseStrings(stored['finishedLessons']),
     surprise: parseSurprise(stored['surprise']),
     ...(typeof stored['timelineOpen'] === 'boolean' ? { timelineOpen: stored['timelineOpen'] } : {}),
     ...(typeof height === 'number' ? { timelineHeight: clampTimelineHeight(height) } : {}),
@@ -90,6 +90,10 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
 
 export function withRecent(recent: readonly string[], item: string): readonly string[] {
   return [item, ...recent.filter((other) => other !== item)].slice(0, recentItemsMax);
+}
+
+function parseStrings(stored: unknown): readonly string[] {
+  return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
 }
 
 function parseSurprise(stored: unknown): SurpriseChoices {

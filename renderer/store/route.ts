@@ -40,7 +40,7 @@ export type Route =
   | { readonly screen: 'sessions'; readonly session: string | null; readonly watches?: string }
   | { readonly screen: 'metrics' }
   | { readonly screen: 'faults'; readonly part: FaultsPart }
-  /** A drill, a finished run, or the catalogue if both are null. `at` replays the run from that time. */
+  /** A drill, a finished run, or the course if both are null. `at` replays the run from that time. */
   | {
       readonly screen: 'drills';
       readonly drill: string | null;
@@ -51,11 +51,11 @@ export type Route =
       /** The engine of the briefing, if it is not the drill's default. */
       readonly engine?: EngineName | undefined;
     }
-  | { readonly screen: 'drills'; readonly part: 'history' | 'campaigns' }
+  | { readonly screen: 'drills'; readonly part: 'catalogue' | 'history' | 'campaigns' }
   /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
-  /** `lesson` is a lesson's name or `free`. Null resumes the last one used. */
-  | { readonly screen: 'lab'; readonly lesson: string | null }
+  /** `lesson` is a lesson's name or `free`. Null resumes the last one used. A lesson `inCourse` leads to its drill. */
+  | { readonly screen: 'lab'; readonly lesson: string | null; readonly inCourse?: true }
   /** The list of incidents, or one of them. */
   | { readonly screen: 'diagnose'; readonly incident?: string; readonly tab?: IncidentTab }
   /** A null `way` selects the recommended method. */
@@ -151,7 +151,7 @@ export function parseRoute(hash: string): Route {
     case 'faults':
       return { screen, part: faultsParts.find((part) => part === rest[0]) ?? 'inject' };
     case 'lab':
-      return { screen, lesson: rest[0] ?? null };
+      return { screen, lesson: rest[0] ?? null, ...(rest[1] === 'course' ? { inCourse: true } : {}) };
     case 'diagnose':
       return rest[0] === undefined
         ? { screen }
@@ -179,7 +179,7 @@ function engineParameter(search: URLSearchParams): { readonly engine?: EngineNam
 
 function drillsRoute([part, name]: readonly string[]): Extract<Route, { readonly screen: 'drills' }> {
   const screen = 'drills';
-  if (part === 'history' || part === 'campaigns') return { screen, part };
+  if (part === 'catalogue' || part === 'history' || part === 'campaigns') return { screen, part };
   if (part === 'files') return { screen, part, file: name ?? null };
   return part === 'runs' && name !== undefined
     ? { screen, drill: null, run: name }
@@ -210,7 +210,7 @@ export function routeHash(route: Route): string {
     case 'diagnose':
       return `#/diagnose${pathSegment(route.incident ?? null)}${pathSegment(route.tab ?? null)}`;
     case 'lab':
-      return `#/lab${pathSegment(route.lesson)}`;
+      return `#/lab${pathSegment(route.lesson)}${route.inCourse ? '/course' : ''}`;
     case 'recovery':
       return `#/recovery${pathSegment(route.way)}${query({ member: route.member })}`;
     case 'faults':

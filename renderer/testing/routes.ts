@@ -11,7 +11,7 @@ const pagesByScreen: Readonly<Record<Screen, readonly string[]>> = {
   sessions: [''],
   metrics: [''],
   faults: ['', '/links', '/schedule', '/history'],
-  drills: ['', '/D01', '/history', '/campaigns', '/files'],
+  drills: ['', '/catalogue', '/D01', '/history', '/campaigns', '/files'],
   lab: [''],
   diagnose: [''],
   recovery: ['', '/members', '/force'],

@@ -31,6 +31,14 @@ async function updateRun(change: Partial<DrillRunView>): Promise<void> {
 }
 
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>('button', { name });
+const causeField = () => screen.getByRole<HTMLInputElement>('combobox', { name: 'Root cause' });
+const typeCause = (value: string) => fireEvent.change(causeField(), { target: { value } });
+const pressInCause = (key: string) => fireEvent.keyDown(causeField(), { key });
+const listedCauses = () =>
+  within(screen.getByRole('listbox'))
+    .getAllByRole('option')
+    .map((option) => option.firstChild?.textContent);
+const verdict = { right: true, partly: false, guessesLeft: 2, needsSetting: false };
 const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('drill panel', () => {
@@ -97,24 +105,72 @@ describe('drill panel', () => {
     expect(sent('drill.diagnose')[0]?.input).toEqual({ ...diagnosis, setting: 'initLimit' });
   });
 
-  it('shows how own words were understood, and submits only on request', async () => {
-    scripted.server.responses.set('drill.diagnose', {
-      right: true,
-      partly: false,
-      guessesLeft: 2,
-      needsSetting: false,
-    });
+  it('searches the causes by keyboard, and submits only on request', async () => {
+    scripted.server.responses.set('drill.diagnose', verdict);
     await open('#/overview', sampleRun());
-    const words = screen.getByLabelText('Your own words');
-    fireEvent.change(words, { target: { value: '2 slow' } });
-    screen.getByText(/slow network between members \/ slow disk/);
+    typeCause('server 3 is slow');
+    expect(listedCauses().slice(0, 2)).toEqual(['Slow network between members', 'Slow disk']);
     expect(button('Submit diagnosis').disabled).toBe(true);
-    fireEvent.change(words, { target: { value: 'server 3 ran out of space' } });
-    expect(fireEvent.keyDown(words, { key: 'Enter' })).toBe(false);
-    expect(document.activeElement).toBe(screen.getByDisplayValue('Disk full'));
+    pressInCause('ArrowDown');
+    expect(pressInCause('Enter')).toBe(false);
+    expect([causeField().value, screen.queryByRole('listbox'), sent('drill.diagnose')]).toEqual([
+      'Slow disk',
+      null,
+      [],
+    ]);
     fireEvent.click(button('Submit diagnosis'));
     await scripted.advance(0);
-    expect(sent('drill.diagnose').map(({ input }) => input)).toEqual([{ members: [3], cause: 'diskFull' }]);
+    expect(sent('drill.diagnose').map(({ input }) => input)).toEqual([{ members: [3], cause: 'diskSlow' }]);
+  });
+
+  it('lists every offered cause for unknown words, and chooses none of them', async () => {
+    await open('#/overview', sampleRun({ causes: ['diskFull', 'overload'] }));
+    typeCause('gremlins');
+    screen.getByText(/No cause matches/);
+    expect(listedCauses()).toEqual(['Disk full', 'Client overload']);
+    pressInCause('Enter');
+    pressInCause('Escape');
+    expect([causeField().value, screen.queryByRole('listbox')]).toEqual(['gremlins', null]);
+  });
+
+  it('warns of a missing member before an attempt is used', async () => {
+    scripted.server.responses.set('drill.diagnose', verdict);
+    await open('#/overview', sampleRun());
+    typeCause('too much traffic');
+    pressInCause('Enter');
+    expect(button('Submit diagnosis').disabled).toBe(false);
+    typeCause('进程崩溃');
+    pressInCause('Enter');
+    screen.getByText(/A missing member would use an attempt/);
+    fireEvent.submit(causeField());
+    await scripted.advance(0);
+    expect([button('Submit diagnosis').disabled, sent('drill.diagnose')]).toEqual([true, []]);
+    fireEvent.click(button('Submit without a member'));
+    await scripted.advance(0);
+    expect(sent('drill.diagnose')[0]?.input).toEqual({ members: [], cause: 'processEnded' });
+  });
+
+  it('shows planned work as a task without an incident or a root cause', async () => {
+    await open(
+      '#/overview',
+      sampleRun({ isPlannedWork: true, briefing: 'Restart all.', alert: 'A ticket.' }),
+    );
+    const panel = screen.getByRole('complementary', { name: 'Drill D01' });
+    expect(within(panel).getByRole('region', { name: 'Task' }).textContent).toContain('Restart all.');
+    expect(panel.textContent).not.toMatch(/incident|diagnosis|root cause|alert/i);
+  });
+
+  it('opens the terminal on ZooKeeper once, and reopens it on the chosen server', async () => {
+    scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
+    await open('#/overview', sampleRun());
+    await scripted.advance(0);
+    fireEvent.mouseDown(screen.getByRole('tab', { name: 'Member 3' }));
+    fireEvent.click(button('Hide terminal'));
+    await updateRun({ alert: 'Down.' });
+    expect(screen.queryByRole('region', { name: 'Terminal' })).toBeNull();
+    fireEvent.click(button('Terminal'));
+    await scripted.advance(0);
+    screen.getByRole('tab', { name: 'Member 3', selected: true });
   });
 
   it('submits a diagnosis and shows whether it was correct', async () => {
@@ -129,7 +185,8 @@ describe('drill panel', () => {
     fireEvent.click(button('Declare incident'));
     fireEvent.click(button('Member 3'));
     fireEvent.click(button('Member 1'));
-    fireEvent.change(screen.getByLabelText('Root cause'), { target: { value: 'processEnded' } });
+    fireEvent.click(causeField());
+    fireEvent.click(screen.getByRole('option', { name: 'Process crashed or stopped' }));
     fireEvent.click(button('Submit diagnosis'));
     await scripted.advance(0);
     const diagnosis: Diagnosis = { members: [1, 3], cause: 'processEnded' };

@@ -6,7 +6,10 @@ import type { DrillBriefing } from '../../../cluster/api/commands/drill-commands
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import type { EngineName } from '../../../cluster/api/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
+import { selectPreferences } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { CodeText } from '../code-text.tsx';
@@ -16,6 +19,8 @@ import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
 import { incidentName } from './catalogue-order.ts';
+import { LessonTitle } from './course/lesson-title.tsx';
+import { lessonsByDrill } from './course/tracks.ts';
 import { LastPassed } from './drill-table.tsx';
 import { Level, Mode } from './drill-tags.tsx';
 import { PastRuns } from './past-runs.tsx';
@@ -44,7 +49,7 @@ export function BriefingPage({
           className="inline-flex items-center gap-1 rounded text-ink-2 hover:text-ink"
         >
           <ArrowLeft size="0.875rem" aria-hidden />
-          {t('drills.all')}
+          {t('drills.title')}
         </a>
         {briefing !== null ? (
           <Briefing briefing={briefing} onSetUp={refetch} unassisted={unassisted} />
@@ -91,16 +96,17 @@ function Briefing({
         <p className="mt-3 max-w-[44rem] text-md whitespace-pre-line">
           <CodeText text={localText(briefing.briefing)} />
         </p>
-        <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>
-        <p className="text-md">{localText(briefing.question)}</p>
+        {!briefing.isPlannedWork && <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>}
+        <p className="mt-1 text-md">{localText(briefing.question)}</p>
         <ul className="mt-5 flex flex-wrap gap-x-6 gap-y-1 text-ink-2">
           {/* In unassisted mode, the seed chooses the size. */}
           {!unassisted && <li>{t('briefing.members', { count: members })}</li>}
           <li>{t('briefing.limit', { time: elapsed(limitMs) })}</li>
           <li>{t('briefing.hints', { count: hints })}</li>
         </ul>
+        <LessonFirst drill={summary.id} />
         {!unassisted && <Incidents briefing={briefing} />}
-        <ScoreGuide unassisted={unassisted} />
+        <ScoreGuide unassisted={unassisted} isPlannedWork={briefing.isPlannedWork} />
         <SpoilersToggle drill={summary.id} engine={summary.engine} />
       </article>
       <div className="flex flex-col gap-4 min-[60rem]:sticky min-[60rem]:top-4">
@@ -108,6 +114,25 @@ function Briefing({
         <PastRuns drill={summary.id} engine={summary.engine} unassisted={unassisted} />
       </div>
     </div>
+  );
+}
+
+/** Offers the lesson that precedes the drill in the course, until it is finished. */
+function LessonFirst({ drill }: { readonly drill: string }) {
+  const t = useCourseTranslate();
+  const { finishedLessons } = useSelect(selectPreferences);
+  const lesson = lessonsByDrill.get(drill);
+  if (lesson === undefined || finishedLessons.includes(lesson)) return null;
+  return (
+    <p className="mt-4 rounded-md bg-accent-soft px-3 py-2">
+      {t('course.lessonFirst')}{' '}
+      <a
+        href={routeHash({ screen: 'lab', lesson, inCourse: true })}
+        className="rounded text-accent underline underline-offset-2"
+      >
+        <LessonTitle lesson={lesson} />
+      </a>
+    </p>
   );
 }
 
@@ -165,7 +190,9 @@ function Spoilers({ drill, engine }: { readonly drill: string; readonly engine: 
       className="mt-6 rounded-lg border border-line bg-surface px-4 py-3"
     >
       <List title={t('spoilers.method')} lines={spoilers.method} />
-      <List title={t('spoilers.answer')} lines={[causeLabels[spoilers.answer.cause]]} />
+      {!briefing.isPlannedWork && (
+        <List title={t('spoilers.answer')} lines={[causeLabels[spoilers.answer.cause]]} />
+      )}
       <List title={t('spoilers.accepted')} lines={spoilers.accepted} />
       <List title={t('spoilers.unsafe')} lines={spoilers.unsafe} />
       <List title={t('spoilers.incidents')} lines={briefing.summary.grounding} />

@@ -17,7 +17,6 @@ import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import { CampaignForm } from './campaign-form.tsx';
-import { CampaignTracks } from './campaign-tracks.tsx';
 import { EngineTag } from './drill-engine.tsx';
 
 export function CampaignsSection({
@@ -82,7 +81,6 @@ export function CampaignsSection({
             <Campaign key={campaign.id} campaign={campaign} drills={drills} onDeleted={refetch} />
           ))
         )}
-        <CampaignTracks onCreated={refetch} />
       </div>
     </details>
   );

@@ -1,4 +1,4 @@
-/** Drill catalogue: the recommended drill, the surprise, campaigns and the table of drills. */
+/** Drill catalogue: the surprise, campaigns and the table of drills. */
 import { Shuffle } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
@@ -12,7 +12,6 @@ import { Message } from '../../ui/message.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { CommandError } from '../command-error.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useQuery } from '../use-query.ts';
 import { CampaignsSection } from './campaigns-section.tsx';
@@ -24,10 +23,9 @@ import {
   filterDrills,
 } from './catalogue-order.ts';
 import { engineChoices, engineLabels } from './drill-engine.tsx';
+import { DrillListPage } from './drill-list-page.tsx';
 import { DrillTable } from './drill-table.tsx';
-import { DrillsHeader } from './drills-header.tsx';
 import { LevelSelect } from './level-select.tsx';
-import { NextDrill } from './next-drill.tsx';
 import { PracticeModePicker } from './practice-mode.tsx';
 import { useStartDrill } from './use-start-drill.ts';
 
@@ -38,27 +36,11 @@ const orderLabels: Readonly<Record<CatalogueOrder, LabelKey>> = {
   title: 'drills.order.title',
 };
 
-export function CataloguePage({ showsCampaigns = false }: { readonly showsCampaigns?: boolean }) {
-  const t = useTranslate();
-  const { query, refetch } = useQuery('drill.list', {});
-  const drills = query.last?.value ?? null;
+export function CataloguePage({ showsCampaigns }: { readonly showsCampaigns: boolean }) {
   return (
-    <div className="flex min-h-full flex-col">
-      <DrillsHeader current="catalogue" />
-      {drills !== null ? (
-        <Catalogue drills={drills} showsCampaigns={showsCampaigns} />
-      ) : query.kind === 'failed' ? (
-        <Message
-          kind="failed"
-          title={t('drills.noCatalogue')}
-          detail={<FailureText failure={query.failure} />}
-        >
-          <Button onClick={refetch}>{t('drills.retry')}</Button>
-        </Message>
-      ) : (
-        <Message kind="waiting" title={t('drills.loading')} />
-      )}
-    </div>
+    <DrillListPage tab="catalogue">
+      {(drills) => <Catalogue drills={drills} showsCampaigns={showsCampaigns} />}
+    </DrillListPage>
   );
 }
 
@@ -89,7 +71,6 @@ function Catalogue({
   const visible = filterDrills(listed, filter, nowMs);
   return (
     <div className="mx-auto w-full max-w-[100rem] px-5 py-3">
-      <NextDrill drills={drills} />
       <SurprisePanel />
       <CampaignsSection drills={drills} isOpen={showsCampaigns} />
 

@@ -6,6 +6,8 @@ import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { noon } from '../../store/testing/samples.ts';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
+import { tracks } from './course/tracks.ts';
+import '../lab/lab-screen.tsx';
 
 const hourMs = 3_600_000;
 const unattempted = { runs: 0, lastScore: null, bestScore: null, lastPassedAtMs: null };
@@ -60,25 +62,83 @@ async function click(role: string, name: string): Promise<void> {
 const lastInput = (name: string) =>
   scripted.server.commands.findLast((command) => command.name === name)?.input;
 
+const run = (total: number, change: Partial<PastRun> = {}): PastRun => ({
+  run: `D01-${total}`,
+  drill: 'D01',
+  startedAtMs: noon,
+  operator: 'person',
+  autopilot: false,
+  unassisted: false,
+  formula: currentFormula,
+  result: 'passed',
+  total,
+  detectMs: null,
+  locateMs: null,
+  recoverMs: null,
+  lost: 0,
+  excess: 0,
+  unsafePoints: 0,
+  ...change,
+});
+
+describe('course', () => {
+  const drills = tracks
+    .flatMap((track) => track.drills)
+    .map((id) => ({ ...crash, id, title: `Drill ${id}`, duration: { parMs: 90_000, limitMs: 480_000 } }));
+  const nextStep = () => screen.getByRole('region', { name: 'Next step' }).textContent;
+
+  it('leads from the first lesson to its drill, and stores the progress', async () => {
+    await open('#/drills', drills);
+    expect(screen.queryByRole('table')).toBeNull();
+    expect(nextStep()).toContain('Raft: electing a leader');
+    await click('button', 'Open lesson');
+    await screen.findByText('Step 1 of 6');
+    for (let step = 1; step <= 6; step += 1) fireEvent.keyDown(document.body, { key: 'n' });
+    await scripted.advance(0);
+    expect(location.hash).toBe('#/drills/D01');
+    expect(scripted.preferences.stored.settings['finishedLessons']).toEqual(['election']);
+    location.hash = '#/drills';
+    await scripted.advance(0);
+    expect(nextStep()).toMatch(/Drill D01.*step 2 of 9 · 2–8 min/);
+  });
+
+  it('counts only safe passes by a person, and continues the track that was practised last', async () => {
+    scripted.server.responses.set('drill.history', [
+      run(100, { drill: 'Z12', operator: 'reference' }),
+      run(70, { drill: 'Z12', isUnsafe: true }),
+      run(20, { drill: 'Z12', result: 'failed' }),
+      run(95, { drill: 'Z01' }),
+      run(96),
+    ]);
+    await open(
+      '#/drills',
+      drills.map((drill) => (drill.id === 'Z01' ? { ...drill, lesson: 'Copy first.' } : drill)),
+    );
+    expect(nextStep()).toContain('Drill Z12');
+    const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
+    expect(track.textContent).toMatch(/1 of 7 done.*Z01.*95.*Copy first\..*Z12.*recovered unsafely 70/);
+  });
+});
+
 describe('drill catalogue', () => {
   it.each([
     [1, 'Passed today'],
     [25, 'Passed 1 day ago'],
     [40 * 24, 'Passed 40 days ago'],
   ])('labels a drill passed %i h ago as "%s"', async (hours, label) => {
-    await open('#/drills', [{ ...crash, ...passed(hours) }]);
+    await open('#/drills/catalogue', [{ ...crash, ...passed(hours) }]);
     expect(screen.getByRole('link', { name: /^Guided D01/ }).textContent).toContain(label);
   });
 
   it('shows the scores of each mode and marks the earlier formula', async () => {
     const unassisted = { ...passed(1), lastScore: 55, bestScore: 60 };
-    await open('#/drills', [{ ...crash, ...passed(1), isEarlierFormula: true, unassisted }]);
+    await open('#/drills/catalogue', [{ ...crash, ...passed(1), isEarlierFormula: true, unassisted }]);
     expect(screen.getByRole('link', { name: /^Guided D01/ }).textContent).toMatch(/70.*91.*earlier formula/);
     expect(screen.getByRole('link', { name: /^Unassisted D01/ }).textContent).toMatch(/55.*60Passed/);
   });
 
   it('names source incidents without revealing their cause', async () => {
-    await open('#/drills', [crash]);
+    await open('#/drills/catalogue', [crash]);
     screen.getByTitle('Stripe, 10 July 2019');
     expect(screen.queryByText(/stalled/)).toBeNull();
   });
@@ -95,7 +155,7 @@ describe('drill catalogue', () => {
       hasAutopilot: true,
       spoilers: null,
     });
-    await open('#/drills', [crash]);
+    await open('#/drills/catalogue', [crash]);
     await click('link', 'Unassisted D01 Open');
     expect(lastInput('drill.show')).toEqual({ drill: 'D01', spoilers: false, unassisted: true });
     expect(screen.queryByText('Enable autopilot')).toBeNull();
@@ -141,11 +201,11 @@ describe('drill catalogue', () => {
 
   it('starts a surprise drill on the console’s engine, with the mode and level that were chosen last', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'paxos' };
-    await open('#/drills', [crash]);
+    await open('#/drills/catalogue', [crash]);
     fireEvent.change(screen.getByLabelText('Level'), { target: { value: '3' } });
     await click('radio', 'Unassisted');
     await click('link', 'History');
-    await click('link', 'Catalogue');
+    await click('link', 'All drills');
     await click('button', 'Start surprise drill');
     expect(lastInput('drill.start')).toMatchObject({
       drill: null,
@@ -155,9 +215,9 @@ describe('drill catalogue', () => {
     });
   });
 
-  it('continues from a debrief with the recommended drill', async () => {
+  it('continues from a debrief with the briefing of the next drill', async () => {
     const order = {
-      drill: 'D04',
+      drill: 'D02',
       engine: 'paxos',
       seed: '1',
       operator: 'person',
@@ -167,28 +227,23 @@ describe('drill catalogue', () => {
     scripted.server.responses
       .set('drill.document', { text: '<main></main>', order })
       .set('drill.campaigns', []);
-    await open('#/drills/runs/D04-abc', [{ ...crash, skill: 'process' }]);
+    await open('#/drills/runs/D02-abc', [{ ...crash, skill: 'process' }]);
     await scripted.advance(0);
     screen.getByRole('button', { name: 'Another surprise' });
     await click('button', 'Next drill: D01');
-    expect(lastInput('drill.start')).toMatchObject({
-      drill: 'D01',
-      engine: 'raft',
-      unassisted: false,
-      seed: null,
-    });
+    expect([location.hash, lastInput('drill.start')]).toEqual(['#/drills/D01?engine=raft', undefined]);
   });
 
   it('opens its campaigns at their own address', async () => {
     scripted.server.responses.set('drill.campaigns', []);
     await open('#/drills/campaigns', [crash]);
-    expect(screen.getByText('Quorum basics').closest('details')?.open).toBe(true);
+    expect(screen.getByText('New campaign').closest('details')?.open).toBe(true);
     screen.getByRole('table', { name: 'Drills' });
   });
 
   it('links to a running drill that was started here', async () => {
     scripted.server.drill = sampleRun({ console: 'http://127.0.0.1:1/#token=x' });
-    await open('#/drills', [crash]);
+    await open('#/drills/catalogue', [crash]);
     screen.getByText('Drill in progress: D01');
     screen.getByRole('button', { name: 'Continue' });
     screen.getByRole('button', { name: /^Continue D01/ });
@@ -197,32 +252,13 @@ describe('drill catalogue', () => {
 });
 
 describe('drill history', () => {
-  const run = (total: number, change: Partial<PastRun> = {}): PastRun => ({
-    run: `D01-${total}`,
-    drill: 'D01',
-    startedAtMs: noon,
-    operator: 'person',
-    autopilot: false,
-    unassisted: false,
-    formula: currentFormula,
-    result: 'passed',
-    total,
-    detectMs: null,
-    locateMs: null,
-    recoverMs: null,
-    lost: 0,
-    excess: 0,
-    unsafePoints: 0,
-    ...change,
-  });
-
-  it('recommends the same drill as the catalogue', async () => {
+  it('recommends the same drill as a finished course', async () => {
     const hard: DrillSummary = { ...crash, id: 'Z10', level: 1, skill: 'disk', engines: ['zookeeper'] };
     const failed = run(50, { drill: 'Z10', result: 'failed', engine: 'zookeeper', unassisted: true });
-    scripted.server.responses.set('drill.history', [failed]);
+    scripted.server.responses.set('drill.history', [failed, run(95)]);
     await open('#/drills/history', [{ ...crash, skill: 'process' }, hard]);
     const first = screen.getAllByRole('link', { name: /Leader crash/ })[0]?.getAttribute('href');
-    await click('link', 'Catalogue');
+    await click('link', 'Course');
     expect(screen.getByRole('region', { name: 'Recommended next' }).textContent).toMatch(
       /Z10.*failed last time/,
     );

@@ -34,10 +34,10 @@ function Dock({ run }: { readonly run: DrillRunView }) {
   const hide = () => dispatch({ kind: 'frame.changed', change: { drillOpen: false } });
   return (
     // The screen reflows beside the panel; only in a very narrow window does the panel overlap it.
-    <div className="relative w-0 shrink-0 min-[56rem]:w-[18rem] min-[80rem]:w-[21rem]">
+    <div className="relative w-0 shrink-0 min-[44rem]:w-[18rem] min-[80rem]:w-[21rem]">
       <aside
         aria-label={drillNameOfRun(t, run.run)}
-        className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
+        className="absolute inset-y-0 left-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-r border-line bg-surface max-[44rem]:shadow-overlay"
       >
         <ErrorBoundary resetKey={run.phase} onClose={hide}>
           <DrillPanel run={run} onHide={hide} />

@@ -1,8 +1,8 @@
-/** The catalogue as a table with one row per drill. It must not reveal the faults. */
+/** The catalogue as a table with one row per drill. It must not reveal the fault of a drill that was not played. */
 import { CircleCheck, Clock3 } from 'lucide-react';
 import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LabelKey } from '../../i18n/translate.ts';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { routeHash } from '../../store/route.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -11,7 +11,7 @@ import { Tag } from '../../ui/tag.tsx';
 import { useLocalText } from '../use-local-text.ts';
 import { briefingRoute, incidentName, lastPassAge } from './catalogue-order.ts';
 import { engineLabels } from './drill-engine.tsx';
-import { Level } from './drill-tags.tsx';
+import { Duration, Level } from './drill-tags.tsx';
 import { EarlierFormulaMark } from './earlier-formula-mark.tsx';
 import { practiceModeLabel, statsIn } from './practice-mode.tsx';
 
@@ -19,10 +19,10 @@ const cell = 'px-3 py-1.5 text-left';
 const secondaryCell = `${cell} @max-4xl:hidden`;
 
 export function DrillTable({ drills }: { readonly drills: readonly DrillSummary[] }) {
-  const t = useTranslate();
-  const heading = (label: LabelKey, className = cell) => (
+  const t = useCourseTranslate();
+  const heading = (label: string, className = cell) => (
     <th scope="col" className={`${className} font-medium whitespace-nowrap`}>
-      {t(label)}
+      {label}
     </th>
   );
   return (
@@ -30,11 +30,12 @@ export function DrillTable({ drills }: { readonly drills: readonly DrillSummary[
       <table aria-label={t('drills.title')} className="w-full border-collapse">
         <thead className="text-xs text-ink-3">
           <tr>
-            {heading('history.drill')}
-            {heading('drills.level')}
-            {heading('drills.engine', secondaryCell)}
-            {heading('practiceMode.guided')}
-            {heading('practiceMode.unassisted')}
+            {heading(t('history.drill'))}
+            {heading(t('drills.level'))}
+            {heading(t('course.duration'))}
+            {heading(t('drills.engine'), secondaryCell)}
+            {heading(t('practiceMode.guided'))}
+            {heading(t('practiceMode.unassisted'))}
           </tr>
         </thead>
         <tbody>
@@ -63,9 +64,15 @@ function DrillRow({ drill }: { readonly drill: DrillSummary }) {
           {localText(drill.title)}
           {drill.origin !== 'built-in' && <Tag tone="idle">{t('drills.custom')}</Tag>}
         </a>
+        {drill.lesson !== undefined && (
+          <p className="text-xs font-normal text-ink-2">{localText(drill.lesson)}</p>
+        )}
       </th>
       <td className={cell}>
         <Level level={drill.level} />
+      </td>
+      <td className={`${cell} text-xs whitespace-nowrap text-ink-2`}>
+        <Duration drill={drill} />
       </td>
       <td className={`${secondaryCell} text-xs whitespace-nowrap text-ink-2`}>
         {drill.engines.map((engine) => engineLabels[engine]).join(' · ')}

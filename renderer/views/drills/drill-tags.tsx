@@ -1,7 +1,8 @@
-/** Badges for a drill's difficulty and recovery mode. */
+/** Badges for a drill's difficulty, duration and recovery mode. */
 import { Hand, Sparkles } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { drillLevels } from '../../store/preference-values.ts';
 import { classNames } from '../../ui/class-names.ts';
 
@@ -20,6 +21,17 @@ export function Level({ level }: { readonly level: number }) {
           className={classNames('h-2.5 w-1 rounded-full', step <= level ? 'bg-ink-2' : 'bg-line')}
         />
       ))}
+    </span>
+  );
+}
+
+export function Duration({ drill: { duration } }: { readonly drill: DrillSummary }) {
+  const t = useCourseTranslate();
+  if (duration === undefined) return null;
+  const minutes = (ms: number) => Math.ceil(ms / 60_000);
+  return (
+    <span title={t('course.durationHelp')}>
+      {t('course.minutes', { from: minutes(duration.parMs), to: minutes(duration.limitMs) })}
     </span>
   );
 }

@@ -5,12 +5,12 @@ import { entryRoutes, type Route } from '../../store/route.ts';
 import { SectionLinks } from '../frame/section-links.tsx';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
 
-export type DrillsTab = 'catalogue' | 'history' | 'files' | 'lab';
+export type DrillsTab = 'course' | 'catalogue' | 'history' | 'files' | 'lab';
 
 const tabs: readonly { readonly part: DrillsTab; readonly label: LabelKey; readonly route: Route }[] = [
-  { part: 'catalogue', label: 'drills.catalogue', route: entryRoutes.drills },
+  { part: 'course', label: 'drills.course', route: entryRoutes.drills },
+  { part: 'catalogue', label: 'drills.all', route: { screen: 'drills', part: 'catalogue' } },
   { part: 'history', label: 'drills.history', route: { screen: 'drills', part: 'history' } },
-
   { part: 'files', label: 'drills.files', route: { screen: 'drills', part: 'files', file: null } },
   { part: 'lab', label: 'nav.lab', route: entryRoutes.lab },
 ];

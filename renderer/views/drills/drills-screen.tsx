@@ -8,6 +8,7 @@ import { Tag } from '../../ui/tag.tsx';
 import { useLocalText } from '../use-local-text.ts';
 import { BriefingPage } from './briefing-page.tsx';
 import { CataloguePage } from './catalogue-page.tsx';
+import { CoursePage } from './course/course-page.tsx';
 import { Level, Mode } from './drill-tags.tsx';
 import { DrillText } from './drill-text.tsx';
 import { FilesPage } from './files-page.tsx';
@@ -24,10 +25,14 @@ export function DrillsScreen() {
   if (route.screen !== 'drills') return null;
   if ('part' in route) {
     if (route.part === 'files') return <FilesPage file={route.file} />;
-    return route.part === 'history' ? <HistoryPage /> : <CataloguePage showsCampaigns />;
+    return route.part === 'history' ? (
+      <HistoryPage />
+    ) : (
+      <CataloguePage showsCampaigns={route.part === 'campaigns'} />
+    );
   }
   if (route.run !== null) return <ReportPage key={route.run} run={route.run} replayAtMs={route.at ?? null} />;
-  if (route.drill === null) return <CataloguePage />;
+  if (route.drill === null) return <CoursePage />;
   return (
     <BriefingPage
       key={route.drill}
@@ -58,11 +63,15 @@ function RunPage({ run }: { readonly run: DrillRunView }) {
       <p className="mt-3 text-md whitespace-pre-line">
         <DrillText text={run.briefing} />
       </p>
-      <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>
-      <p className="text-md">{localText(run.question)}</p>
-      <h3 className="mt-5 font-semibold">{t('run.instructions')}</h3>
-      <p className="text-md">{t('run.instructionsText')}</p>
-      <ScoreGuide unassisted={run.unassisted} />
+      {!run.isPlannedWork && <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>}
+      <p className="mt-1 text-md">{localText(run.question)}</p>
+      {!run.isPlannedWork && (
+        <>
+          <h3 className="mt-5 font-semibold">{t('run.instructions')}</h3>
+          <p className="text-md">{t('run.instructionsText')}</p>
+        </>
+      )}
+      <ScoreGuide unassisted={run.unassisted} isPlannedWork={run.isPlannedWork} />
     </div>
   );
 }

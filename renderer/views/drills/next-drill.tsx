@@ -1,7 +1,9 @@
-/** The recommended drill above the catalogue. The History shows the same one first. */
+/** The card with the one step to take next. After the course, that is the drill that the History recommends first. */
 import { ArrowRight } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import type { Route } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
@@ -13,33 +15,47 @@ import { useNeedsSetup, useRecommendation } from './use-recommendation.ts';
 export function NextDrill({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { navigate } = useOperations();
   const next = useRecommendation();
   const needsSetup = useNeedsSetup(next);
   const drill = drills.find(({ id }) => id === next?.drill);
   if (next === null || drill === undefined) return null;
   return (
+    <NextStepCard
+      label={t('drills.next')}
+      title={`${drill.id} ${localText(drill.title)}`}
+      action={t(needsSetup ? 'drills.setUp' : 'drills.viewBriefing')}
+      route={recommendationRoute(next)}
+    >
+      {[
+        t('drills.yourLevel', { level: next.level }),
+        engineLabels[next.engine],
+        t(practiceModeLabel(next.unassisted)),
+        t(reasonLabels[next.reason]),
+      ].join(' · ')}
+    </NextStepCard>
+  );
+}
+
+export function NextStepCard(props: {
+  readonly label: string;
+  readonly title: ReactNode;
+  readonly action: string;
+  readonly route: Route;
+  readonly children: ReactNode;
+}) {
+  const { navigate } = useOperations();
+  return (
     <section
-      aria-label={t('drills.next')}
-      className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-accent bg-accent-soft px-3 py-2"
+      aria-label={props.label}
+      className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-accent bg-accent-soft px-4 py-3"
     >
       <div className="min-w-0 grow">
-        <h2 className="text-md font-semibold">
-          {t('drills.next')}
-          {t('common.colon')}
-          <span className="font-mono text-sm">{drill.id}</span> {localText(drill.title)}
-        </h2>
-        <p className="text-ink-2">
-          {[
-            t('drills.yourLevel', { level: next.level }),
-            engineLabels[next.engine],
-            t(practiceModeLabel(next.unassisted)),
-            t(reasonLabels[next.reason]),
-          ].join(' · ')}
-        </p>
+        <p className="text-xs font-semibold text-accent">{props.label}</p>
+        <h2 className="text-lg font-semibold">{props.title}</h2>
+        <p className="text-ink-2">{props.children}</p>
       </div>
-      <Button tone="primary" onClick={() => navigate(recommendationRoute(next))}>
-        {t(needsSetup ? 'drills.setUp' : 'drills.viewBriefing')}
+      <Button tone="primary" className="h-9 px-4" onClick={() => navigate(props.route)}>
+        {props.action}
         <ArrowRight size="0.875rem" aria-hidden />
       </Button>
     </section>

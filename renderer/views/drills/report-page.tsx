@@ -83,7 +83,12 @@ export function ReportPage({
         )}
         {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
         {document?.order != null && replayAtMs === null && (
-          <ContinueButtons run={run} engine={document.order.engine} unassisted={document.order.unassisted} />
+          <ContinueButtons
+            run={run}
+            drill={document.order.drill}
+            engine={document.order.engine}
+            unassisted={document.order.unassisted}
+          />
         )}
       </div>
       {replayAtMs !== null && <DrillReplay run={run} atMs={replayAtMs} />}

@@ -1,7 +1,7 @@
 /** Explains the score categories and their maximum points. */
 import { helpPrices, mistakePrices } from '../../../cluster/api/drills.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 
 const categories: readonly {
   readonly name: LabelKey;
@@ -15,8 +15,14 @@ const categories: readonly {
   { name: 'score.economy', points: 10, description: 'score.economy.help' },
 ];
 
-export function ScoreGuide({ unassisted }: { readonly unassisted: boolean }) {
-  const t = useTranslate();
+export function ScoreGuide({
+  unassisted,
+  isPlannedWork,
+}: {
+  readonly unassisted: boolean;
+  readonly isPlannedWork: boolean | undefined;
+}) {
+  const t = useCourseTranslate();
   const { hint, doctor } = helpPrices(unassisted);
   return (
     <section aria-label={t('score.title')} className="mt-6">
@@ -31,12 +37,14 @@ export function ScoreGuide({ unassisted }: { readonly unassisted: boolean }) {
           <li key={name} className="grid grid-cols-[1.5rem_7rem_1fr] gap-x-2">
             <strong className="text-right font-semibold">{points}</strong>
             <span className="font-medium">{t(name)}</span>
-            <span className="text-ink-2">{t(description)}</span>
+            <span className="text-ink-2">
+              {t(isPlannedWork && name === 'score.detection' ? 'task.detection' : description)}
+            </span>
           </li>
         ))}
       </ul>
-      <p className="mt-2 text-ink-2">{t('score.passing')}</p>
-      <p className="mt-1 text-ink-2">{t('score.mistakes', mistakePrices)}</p>
+      <p className="mt-2 text-ink-2">{t(isPlannedWork ? 'task.passing' : 'score.passing')}</p>
+      {!isPlannedWork && <p className="mt-1 text-ink-2">{t('score.mistakes', mistakePrices)}</p>}
       <p className="mt-1 text-ink-2">
         {unassisted ? t('score.unassistedPrices', { hint, doctor }) : t('score.hintPrice', { count: hint })}
       </p>

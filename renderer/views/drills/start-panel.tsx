@@ -1,9 +1,8 @@
 /** Form that starts a drill, with mode, operator, autopilot, seed and stabilization options. */
 import { Play } from 'lucide-react';
-import { type FormEvent, useId, useState } from 'react';
+import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { DrillBriefing } from '../../../cluster/api/commands/drill-commands.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LabelKey } from '../../i18n/translate.ts';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
@@ -23,11 +22,7 @@ const operators = [
   { value: 'reference', label: 'start.reference', description: 'start.reference.help' },
   { value: 'wrong', label: 'start.wrong', description: 'start.wrong.help' },
   { value: 'none', label: 'start.none', description: 'start.none.help' },
-] as const satisfies readonly {
-  readonly value: string;
-  readonly label: LabelKey;
-  readonly description: LabelKey;
-}[];
+] as const;
 type Operator = (typeof operators)[number]['value'];
 
 const engineHelp = {
@@ -44,7 +39,7 @@ interface StartProps {
 }
 
 export function StartPanel(props: StartProps & { readonly onSetUp: () => void }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { unavailable, isInstallable } = props.briefing.summary;
   return (
     <Panel title={t('start.title')}>
@@ -69,7 +64,7 @@ export function StartPanel(props: StartProps & { readonly onSetUp: () => void })
 }
 
 function EngineChoice({ briefing: { summary }, unassisted }: StartProps) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { replace } = useOperations();
   return (
     <div className="px-3 pb-3">
@@ -86,7 +81,7 @@ function EngineChoice({ briefing: { summary }, unassisted }: StartProps) {
 }
 
 function StartForm({ briefing, unassisted }: StartProps) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { replace } = useOperations();
   const { state, start, isStarting, isBusy } = useStartDrill();
   const [operator, setOperator] = useState<Operator>('person');
@@ -118,20 +113,21 @@ function StartForm({ briefing, unassisted }: StartProps) {
           {t(unassisted ? 'practiceMode.unassisted.help' : 'practiceMode.guided.help')}
         </p>
       </div>
-      {!unassisted && (
-        <OperatorPicker
-          operator={operator}
-          onChoose={setOperator}
-          hasMistakeScript={briefing.wrongWays.length > 0}
-        />
-      )}
-      {!unassisted && briefing.hasAutopilot && (
-        <div>
-          <Switch label={t('start.autopilot')} on={autopilot} onChange={setAutopilot} />
-          <p className="mt-0.5 text-xs text-ink-3">{t('start.autopilotHelp')}</p>
-        </div>
-      )}
-      <MoreOptions seed={seed} onSeed={setSeed} hold={hold} onHold={setHold} />
+      <MoreOptions seed={seed} onSeed={setSeed} hold={hold} onHold={setHold}>
+        {!unassisted && (
+          <OperatorPicker
+            operator={operator}
+            onChoose={setOperator}
+            hasMistakeScript={briefing.wrongWays.length > 0}
+          />
+        )}
+        {!unassisted && briefing.hasAutopilot && (
+          <div>
+            <Switch label={t('start.autopilot')} on={autopilot} onChange={setAutopilot} />
+            <p className="mt-0.5 text-xs text-ink-3">{t('start.autopilotHelp')}</p>
+          </div>
+        )}
+      </MoreOptions>
       <Button
         changes
         type="submit"
@@ -160,18 +156,21 @@ function MoreOptions({
   onSeed,
   hold,
   onHold,
+  children,
 }: {
+  readonly children: ReactNode;
   readonly seed: string;
   readonly onSeed: (seed: string) => void;
   /** In seconds; null uses the drill's value. */
   readonly hold: number | null;
   readonly onHold: (hold: number | null) => void;
 }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   return (
     <details>
       <summary className="cursor-pointer text-xs font-medium text-ink-2">{t('start.more')}</summary>
       <div className="mt-2 flex flex-col gap-2">
+        {children}
         <Field
           label={t('start.seed')}
           help={t('start.seedHelp')}
@@ -213,7 +212,7 @@ function OperatorPicker(props: {
   readonly onChoose: (operator: Operator) => void;
   readonly hasMistakeScript: boolean;
 }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const name = useId();
   return (
     <fieldset className="flex flex-col gap-1.5">

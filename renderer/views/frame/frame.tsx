@@ -82,6 +82,9 @@ export function Frame() {
         <ErrorBoundary className="w-48 shrink-0 border-r border-line">
           <Rail />
         </ErrorBoundary>
+        <SidePanelBoundary>
+          <DrillDock />
+        </SidePanelBoundary>
         <div className="flex min-w-0 grow flex-col">
           <ErrorBoundary className="shrink-0 border-b border-line">
             <ConnectionBanner />
@@ -108,10 +111,7 @@ export function Frame() {
         >
           {runbook !== null && <RunbookPanel />}
         </SidePanelBoundary>
-        <SidePanelBoundary>
-          <DrillDock />
-          {isRehearsal && <RehearsalPanel />}
-        </SidePanelBoundary>
+        <SidePanelBoundary>{isRehearsal && <RehearsalPanel />}</SidePanelBoundary>
       </div>
       <FrameShortcuts />
       <ErrorBoundary className="shrink-0 border-t border-line">

@@ -1,14 +1,13 @@
 /** The sidebar: the destinations that every console has, the screens of its own ensemble, and the terminal. */
 import { type LucideIcon, SquareTerminal } from 'lucide-react';
 import type { ComponentProps } from 'react';
-import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { parentOf, type SidebarGroup } from '../../store/screens.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
-import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
+import { useLastTerminalTab, useOpenTerminal } from '../terminal/use-open-terminal.ts';
 import { useCan } from '../use-can.ts';
 import { screenViews } from './screen-views.ts';
 import { type SidebarEntry, useSidebarEntries } from './use-navigation.ts';
@@ -84,16 +83,11 @@ function Entry({ entry: { parent, label, route, isHere, open } }: { readonly ent
 function TerminalButton() {
   const t = useTranslate();
   const open = useOpenTerminal();
-  const { terminal, lastTerminal } = useSelect((state) => state.frame);
-  const first = useCan('members') && readTerminalKey() !== '' ? 1 : 'client';
+  const tab = useLastTerminalTab();
+  const isOpen = useSelect(({ frame }) => frame.terminal !== null);
   if (!useCan('client')) return null;
-  const isOpen = terminal !== null;
   return (
-    <RailButton
-      icon={SquareTerminal}
-      aria-pressed={isOpen}
-      onClick={() => open(isOpen ? null : (lastTerminal ?? first))}
-    >
+    <RailButton icon={SquareTerminal} aria-pressed={isOpen} onClick={() => open(isOpen ? null : tab)}>
       {t('terminal.title')}
     </RailButton>
   );

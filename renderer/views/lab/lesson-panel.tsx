@@ -2,6 +2,7 @@
 import type { Setup } from '../../../cluster/features/lab/model.ts';
 import { algorithmTitles } from '../../../cluster/features/lab/model.ts';
 import { atStep, continueLesson, progressOf, type Session } from '../../../cluster/features/lab/session.ts';
+import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
@@ -16,7 +17,7 @@ const continueLabels = {
 
 export function LessonPanel(props: {
   readonly session: Session;
-  readonly isLast: boolean;
+  readonly finishLabel: DisplayText;
   readonly onChange: (session: Session) => void;
   readonly onFinish: () => void;
 }) {
@@ -25,7 +26,6 @@ export function LessonPanel(props: {
   const { steps, stepIndex } = session;
   const progress = progressOf(session);
   const next = continueLesson(session);
-  const finishLabel = props.isLast ? labText.freePlay : labText.nextLesson;
   return (
     <Panel
       title={text(labText.lesson)}
@@ -56,7 +56,7 @@ export function LessonPanel(props: {
           unavailable={null}
           onPress={() => (next === null ? props.onFinish() : onChange(next))}
         >
-          {text(next === null ? finishLabel : continueLabels[progress])}
+          {text(next === null ? props.finishLabel : continueLabels[progress])}
         </ShortcutButton>
       </div>
     </Panel>

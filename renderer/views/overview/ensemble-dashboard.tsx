@@ -61,8 +61,12 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
       {isPractice && <DetailsSwitch />}
     </div>
   );
+  // Above a drill's terminal, there is room only for the table.
+  const isAboveTerminal = useSelect(
+    ({ run, frame }) => run.facts?.purpose === 'drill' && frame.terminal !== null,
+  );
   // An unassisted drill withholds the link states, so its diagram would only repeat the table.
-  const hasDiagram = isPast || !ensemble.unassisted;
+  const hasDiagram = isPast || !(ensemble.unassisted || isAboveTerminal);
   const hasWorkload = useSelect(({ run }) => run.facts?.purpose !== 'rehearsal');
   const workload = hasWorkload && showsDetails && (
     <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
@@ -114,7 +118,9 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           </div>
         </div>
       ) : (
-        <div className="max-w-full self-end">{toolbar}</div>
+        <div className="max-w-full self-end" hidden={isAboveTerminal}>
+          {toolbar}
+        </div>
       )}
       {!isPast && ensemble.change !== null && (
         <Suspense>
@@ -122,7 +128,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
         </Suspense>
       )}
       <Suspense>{showsDetails && <MemberTable ensemble={ensemble} />}</Suspense>
-      {!hasDiagram && workload}
+      {!hasDiagram && !isAboveTerminal && workload}
       {!isPast && showsDetails && hasApplication && (
         <Suspense>
           <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />

@@ -1,5 +1,5 @@
 /** The Overview screen: the live ensemble, or a replay of the last 30 minutes. */
-import { lazy, Suspense, useEffect } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectHidesDetails } from '../../store/abilities.ts';
 import { lastInstance } from '../../store/connection.ts';
@@ -16,6 +16,7 @@ import { EnsembleDashboard } from './ensemble-dashboard.tsx';
 const EnsemblePlayback = lazy(async () => ({
   default: (await import('../replay/ensemble-playback.tsx')).EnsemblePlayback,
 }));
+const EvidenceBar = lazy(async () => ({ default: (await import('../drills/evidence-bar.tsx')).EvidenceBar }));
 const StepsPanel = lazy(async () => ({ default: (await import('../replay/steps-panel.tsx')).StepsPanel }));
 
 /** Allowed error in the console's estimate of the server clock. */
@@ -40,6 +41,8 @@ function ReplayableOverview() {
   });
   const hasOutage = useSelect(selectHasOutageToDiagnose);
   const hidesDetails = useSelect(selectHidesDetails);
+  const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
+  const [wantsReplay, setWantsReplay] = useState(false);
   const steps = useFormattedSteps(replay);
   const nowMs = useSelect(selectNow);
   const isFuture = replay.atMs !== null && replay.atMs > nowMs + clockToleranceMs;
@@ -48,9 +51,17 @@ function ReplayableOverview() {
   }, [isFuture, replay.seek]);
   if (!isLoaded) return <Message kind="waiting" title={t('app.loading')} />;
   const { atMs, shownAtMs, seek } = replay;
+  const showsReplay = isDrill ? wantsReplay || atMs !== null : !hidesDetails;
+  const toggleReplay = () => {
+    setWantsReplay(!showsReplay);
+    if (atMs !== null) seek(null);
+  };
   return (
     <div className="flex min-h-full flex-col">
-      <Suspense>{!hidesDetails && <EnsemblePlayback replay={replay} />}</Suspense>
+      <Suspense>
+        {isDrill && <EvidenceBar showsReplay={showsReplay} onToggleReplay={toggleReplay} />}
+      </Suspense>
+      <Suspense>{showsReplay && <EnsemblePlayback replay={replay} />}</Suspense>
       {hasOutage && atMs === null && (
         <div className="px-2.5 pt-2.5">
           <IncidentOffer />

@@ -30,13 +30,16 @@ export function useRunningDrillItems(): readonly PaletteItem[] {
     return [item('begin drill', t('tutorial.begin'), () => operateDrill('begin'))];
   if (!isTimerRunning(run)) return [];
   const hasForm =
+    !run.isPlannedWork &&
     run.guessesLeft > 0 &&
     (run.needsSetting ||
       (run.nextStep === undefined ? run.moments.locatedMs === null : run.nextStep.kind === 'diagnose'));
   const focusForm = () =>
-    document.getElementById(diagnosisFormId)?.querySelector<HTMLElement>('select, input')?.focus();
+    document.getElementById(diagnosisFormId)?.querySelector<HTMLElement>('input')?.focus();
   return [
-    item('declare incident', t('drillPanel.declare'), () => operateDrill('declare')),
+    ...(run.isPlannedWork
+      ? []
+      : [item('declare incident', t('drillPanel.declare'), () => operateDrill('declare'))]),
     ...(hasForm
       ? [item('diagnose root cause', t('diagnosis.submit'), () => requestAnimationFrame(focusForm))]
       : []),

@@ -13,7 +13,8 @@ const DiagnoseEnsemble = lazy(async () => ({
 export function selectOffersIncident(state: AppState): boolean {
   const ensemble = selectEnsemble(state);
   const purpose = state.run.facts?.purpose;
-  const isAllowed = purpose === 'drill' ? Boolean(state.drill?.alert) : purpose === 'ensemble';
+  const isAllowed =
+    purpose === 'drill' ? Boolean(state.drill?.alert) && !state.drill?.isPlannedWork : purpose === 'ensemble';
   return isAllowed && ensemble !== null && !ensemble.unassisted && localSources(ensemble).length > 0;
 }
 

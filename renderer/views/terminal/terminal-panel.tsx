@@ -1,10 +1,10 @@
 /** The terminal below the current screen, with tabs for the ZooKeeper client, the members' shells and the commands. */
 
 import { X } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { lazy, type PointerEvent, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type TerminalTab, toolTabs } from '../../store/frame.ts';
-import { selectMembers } from '../../store/selectors.ts';
+import { selectEngine, selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
@@ -20,20 +20,27 @@ const MemberTerminal = lazy(async () => ({
 }));
 
 const heightPx = { initial: 320, forCommands: 480, min: 140, leftForScreen: 140 };
+/** A drill on Apache ZooKeeper is repaired in the terminal. */
+const drillShareOfWindow = 0.52;
 
 export function TerminalPanel({ tab }: { readonly tab: TerminalTab }) {
   const t = useTranslate();
   const open = useOpenTerminal();
   const members = useSelect(selectMembers);
   const [chosenHeight, setHeight] = useState<number | null>(null);
+  const isServerDrill = useSelect(
+    (state) => state.run.facts?.purpose === 'drill' && selectEngine(state) === 'zookeeper',
+  );
+  const initialHeight = isServerDrill ? Math.round(innerHeight * drillShareOfWindow) : heightPx.initial;
   const height =
-    chosenHeight ?? (tab === 'words' || tab === 'examples' ? heightPx.forCommands : heightPx.initial);
-  const selected =
-    typeof tab === 'string' ? tab : ((members.find(({ id }) => id === tab) ?? members[0])?.id ?? 'client');
+    chosenHeight ?? (tab === 'words' || tab === 'examples' ? heightPx.forCommands : initialHeight);
+  // The shell of another member must never take the place of one that is gone.
+  const selected = typeof tab === 'string' || members.some(({ id }) => id === tab) ? tab : 'client';
   return (
     <section
       aria-label={t('terminal.title')}
       style={{ height }}
+      onPointerUp={focusShell}
       className="flex max-h-[85%] shrink-0 flex-col bg-surface"
     >
       <ResizeHandle
@@ -67,4 +74,10 @@ export function TerminalPanel({ tab }: { readonly tab: TerminalTab }) {
       />
     </section>
   );
+}
+
+/** A click on a member's tab would leave the focus on the tab, where typing triggers the console's shortcuts. */
+function focusShell({ target, currentTarget }: PointerEvent): void {
+  const isOnTab = target instanceof Element && target.closest('[role=tab]') !== null;
+  if (isOnTab) currentTarget.querySelector<HTMLElement>('.xterm textarea')?.focus();
 }

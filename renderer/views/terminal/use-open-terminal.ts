@@ -1,11 +1,20 @@
-/** Shows a tab of the terminal. Null hides it. */
+/** Shows and hides the terminal, which reopens on the tab that the user chose. */
 
+import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import type { TerminalTab } from '../../store/frame.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { useCan } from '../use-can.ts';
 
+/** Null hides the terminal. */
 export function useOpenTerminal(): (tab: TerminalTab | null) => void {
   const { dispatch } = useOperations();
-  const lastTerminal = useSelect((state) => state.frame.terminal);
+  const lastTerminal = useSelect(({ frame }) => frame.terminal ?? frame.lastTerminal);
   return (terminal) => dispatch({ kind: 'frame.changed', change: { terminal, lastTerminal } });
+}
+
+/** The tab that is open or was open last. At first it is a shell, if this console may open one. */
+export function useLastTerminalTab(): TerminalTab {
+  const first = useCan('members') && readTerminalKey() !== '' ? 1 : 'client';
+  return useSelect(({ frame }) => frame.terminal ?? frame.lastTerminal) ?? first;
 }

@@ -19,6 +19,7 @@ import '../cluster-list/cluster-alerts.tsx';
 import '../cluster-list/clusters-screen.tsx';
 import '../drills/panel/drill-panel.tsx';
 import '../drills/drills-screen.tsx';
+import '../drills/evidence-bar.tsx';
 import '../experiments/experiments-panel.tsx';
 import '../experiments/outcome-panel.tsx';
 import '../experiments/step-through-dialog.tsx';

@@ -1,27 +1,23 @@
 /** The form for the root cause, the affected members and the wrong setting. */
 
 import { useId, useState } from 'react';
-import { causeLabels } from '../../../../cluster/api/cause-labels.ts';
 import type { Diagnosis, DrillRunView } from '../../../../cluster/api/drills.ts';
 import { mistakePrices } from '../../../../cluster/api/drills.ts';
-import { causesByLayer, type IncidentCause, incidentCause } from '../../../../cluster/api/incident-causes.ts';
-import { skills } from '../../../../cluster/api/skill-names.ts';
-import { type Answer, diagnosisOf } from '../../../../cluster/drills/answers/read-answer.ts';
-import { capitalize } from '../../../../cluster/i18n/template.ts';
+import { type IncidentCause, incidentCause } from '../../../../cluster/api/incident-causes.ts';
+import { readAnswer } from '../../../../cluster/drills/answers/read-answer.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { selectMembers } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
-import { Select, TextInput } from '../../../ui/field.tsx';
+import { TextInput } from '../../../ui/field.tsx';
 import { CommandError } from '../../command-error.tsx';
 import { useCommand } from '../../use-command.ts';
-import { useLocalText } from '../../use-local-text.ts';
 import { diagnosisFormId } from '../run-selectors.ts';
-import { skillLabels } from '../skill-labels.ts';
+import { CauseList } from './cause-list.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
-import { OwnWordsInput } from './own-words-input.tsx';
 
 /** With a `solved` diagnosis, only its setting is still missing. */
 export function DiagnosisForm({
@@ -31,7 +27,7 @@ export function DiagnosisForm({
   readonly run: DrillRunView;
   readonly solved: Diagnosis | null;
 }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { state, send } = useCommand('drill.diagnose');
   const [members, setMembers] = useState<readonly number[]>([]);
   const [cause, setCause] = useState<IncidentCause | null>(null);
@@ -41,10 +37,17 @@ export function DiagnosisForm({
   const namedSetting = asksSetting ? setting.trim() : '';
   const isComplete = answer !== null && (solved === null || namedSetting !== '');
   const offered = run.causes ?? incidentCause.options;
-  const fill = (read: Answer) => {
-    setCause(offered.find((candidate) => candidate === diagnosisOf(read)?.cause) ?? null);
+  const lacksMember =
+    solved === null && cause !== null && members.length === 0 && !clientCauses.includes(cause);
+  const isDisabled = !isComplete || !isTimerRunning(run) || state.kind === 'running';
+  const readWords = (words: string) => {
+    const read = readAnswer(words, offered);
+    setCause(null);
     setSetting(read.setting ?? '');
     if (read.members.length > 0) setMembers(read.members);
+  };
+  const submit = () => {
+    if (isComplete) void send({ ...answer, ...(namedSetting === '' ? {} : { setting: namedSetting }) });
   };
   return (
     <form
@@ -52,14 +55,11 @@ export function DiagnosisForm({
       className="flex flex-col gap-1.5"
       onSubmit={(event) => {
         event.preventDefault();
-        if (isComplete) void send({ ...answer, ...(namedSetting === '' ? {} : { setting: namedSetting }) });
+        if (!lacksMember) submit();
       }}
     >
       {solved === null ? (
-        <>
-          <OwnWordsInput offered={offered} hasCause={cause !== null} onRead={fill} />
-          <CauseSelect offered={offered} cause={cause} onChoose={setCause} />
-        </>
+        <CauseList offered={offered} cause={cause} onType={readWords} onChoose={setCause} />
       ) : (
         <p>{t('diagnosis.settingMissing')}</p>
       )}
@@ -74,13 +74,9 @@ export function DiagnosisForm({
         />
       )}
       {solved === null && <MemberPicker cause={cause} selected={members} onChoose={setMembers} />}
+      {lacksMember && <MissingMember isDisabled={isDisabled} onSubmit={submit} />}
       <div className="flex items-center gap-3">
-        <Button
-          changes
-          type="submit"
-          tone="primary"
-          disabled={!isComplete || !isTimerRunning(run) || state.kind === 'running'}
-        >
+        <Button changes type="submit" tone="primary" disabled={isDisabled || lacksMember}>
           {t('diagnosis.submit')}
         </Button>
         {solved === null && (
@@ -94,16 +90,36 @@ export function DiagnosisForm({
   );
 }
 
+/** No member is usually at fault for these causes. */
+const clientCauses: readonly IncidentCause[] = [
+  'clientLinks',
+  'overload',
+  'requestTooLarge',
+  'deletedByClient',
+  'zxidBehindClients',
+  'failoverControllerDown',
+];
+
+/** The warning depends only on the selected cause. Some faults, such as a slow network, may affect every member. */
+function MissingMember(props: { readonly isDisabled: boolean; readonly onSubmit: () => void }) {
+  const t = useCourseTranslate();
+  return (
+    <div className="rounded-md bg-warn-soft px-2 py-1.5 text-xs">
+      <p role="status">{t('causes.noMember')}</p>
+      <Button changes className="mt-1" disabled={props.isDisabled} onClick={props.onSubmit}>
+        {t('causes.submitWithoutMember')}
+      </Button>
+    </div>
+  );
+}
+
 /** The hint depends only on the selected cause, so it reveals nothing about the drill. */
 const memberHints: Readonly<Partial<Record<IncidentCause, LabelKey>>> = {
   partition: 'diagnosis.members.minority',
   splitBrain: 'diagnosis.members.minority',
   oneWayLink: 'diagnosis.members.bothEnds',
   partialLinks: 'diagnosis.members.bothEnds',
-  clientLinks: 'diagnosis.members.none',
-  overload: 'diagnosis.members.none',
-  deletedByClient: 'diagnosis.members.none',
-  zxidBehindClients: 'diagnosis.members.none',
+  ...Object.fromEntries(clientCauses.map((cause) => [cause, 'diagnosis.members.none'])),
 };
 
 /** Lists every ID up to the highest, because an affected member may have been removed during the drill. */
@@ -153,34 +169,5 @@ function MemberPicker(props: {
       })}
       {hint !== undefined && <p className="w-full text-xs text-ink-3">{t(hint)}</p>}
     </fieldset>
-  );
-}
-
-function CauseSelect(props: {
-  readonly offered: readonly IncidentCause[];
-  readonly cause: IncidentCause | null;
-  readonly onChoose: (cause: IncidentCause | null) => void;
-}) {
-  const t = useTranslate();
-  const localText = useLocalText();
-  return (
-    <Select
-      aria-label={t('diagnosis.cause')}
-      value={props.cause ?? ''}
-      onChange={({ target }) => props.onChoose(incidentCause.safeParse(target.value).data ?? null)}
-    >
-      <option value="">{t('diagnosis.choose')}</option>
-      {skills.map((skill) => (
-        <optgroup key={skill} label={t(skillLabels[skill])}>
-          {causesByLayer[skill]
-            .filter((cause) => props.offered.includes(cause))
-            .map((cause) => (
-              <option key={cause} value={cause}>
-                {capitalize(localText(causeLabels[cause]))}
-              </option>
-            ))}
-        </optgroup>
-      ))}
-    </Select>
   );
 }

@@ -1,10 +1,11 @@
-/** Panel shown during a drill: alert, handover notes, diagnosis, hints and actions. The top bar has the timer. */
-import { PanelRightClose } from 'lucide-react';
+/** Panel shown during a drill: task, alert, handover notes, diagnosis, hints and actions. The top bar has the timer. */
+import { PanelLeftClose } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { selectIsLive } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Banner } from '../../../ui/banner.tsx';
@@ -27,14 +28,14 @@ import { IncidentSection } from './incident-section.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 import { OutcomeSection } from './outcome-section.tsx';
 import { Section } from './section.tsx';
-import { ToolsSection } from './tools-section.tsx';
 import { TutorialSteps } from './tutorial-steps.tsx';
+import { useDrillTerminal } from './use-drill-terminal.ts';
 
 export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
   const t = useTranslate();
   const localText = useLocalText();
   const live = useSelect(selectIsLive);
-
+  useDrillTerminal(run);
   const notices = operatorNotices(run);
   const content = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new update must be seen.
@@ -52,7 +53,7 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
           </p>
         </div>
         <IconButton label={t('drillPanel.hide')} onClick={onHide} className="-mr-1">
-          <PanelRightClose size="1rem" aria-hidden />
+          <PanelLeftClose size="1rem" aria-hidden />
         </IconButton>
       </header>
       {!live && run.outcome === null && <Banner tone="warn">{t('drillPanel.stale')}</Banner>}
@@ -83,10 +84,11 @@ function Sections({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
   const isManual = run.operator === 'person';
-  // The Overview has the same data in its workload charts.
-  const isOverview = useSelect(({ route }) => route.screen === 'overview');
+  // The Overview has the same data in its workload charts, unless the terminal is open.
+  const showsCharts = useSelect(({ route, frame }) => route.screen === 'overview' && frame.terminal === null);
   return (
     <>
+      <TaskSection run={run} />
       <IncidentSection run={run} />
       {run.handover !== null && (
         // The notes of a surprise are the same in every run, so they close when the alert arrives.
@@ -99,14 +101,11 @@ function Sections({ run }: { readonly run: DrillRunView }) {
           </details>
         </section>
       )}
-      {isManual && <DiagnosisSection run={run} />}
-      {run.unassisted && <ToolsSection />}
+      {isManual && !run.isPlannedWork && <DiagnosisSection run={run} />}
       <ConditionsSection conditions={run.conditions} />
-      {!isOverview && <AvailabilityStrip />}
+      {!showsCharts && <AvailabilityStrip />}
       <ActionsSection run={run} />
       {isManual && <HintsSection run={run} />}
-      {/* In the other modes, the briefing would only repeat the handover notes. */}
-      {!run.unassisted && !run.isConcealed && <Briefing run={run} />}
     </>
   );
 }
@@ -130,14 +129,21 @@ function TutorialSections({ run, step }: { readonly run: DrillRunView; readonly 
 }
 
 function PhaseText({ run }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { elapsed } = useFormats();
   const { phase, holdLeftMs } = run;
   if (run.nextStep?.kind === 'begin') return t('tutorial.waiting');
   return {
     preparing: () => t('phase.preparing.help'),
     steady: () => t('phase.steady.help'),
-    running: () => t(run.alert === null ? 'phase.running.help' : 'phase.running.alerted'),
+    running: () =>
+      t(
+        run.isPlannedWork
+          ? 'task.unfinished'
+          : run.alert === null
+            ? 'phase.running.help'
+            : 'phase.running.alerted',
+      ),
     holding: () =>
       holdLeftMs === 0
         ? t('phase.holding.complete')
@@ -147,18 +153,26 @@ function PhaseText({ run }: { readonly run: DrillRunView }) {
   }[phase]();
 }
 
-/** Expanded until the timer starts. */
-function Briefing({ run }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+/** The briefing of planned work is its task. That of an incident closes when the alert arrives. */
+function TaskSection({ run }: { readonly run: DrillRunView }) {
+  const t = useCourseTranslate();
+  const briefing = (
+    <p className="whitespace-pre-line">
+      <DrillText text={run.briefing} />
+    </p>
+  );
+  // In the other modes, the briefing would only repeat the task and the handover notes.
+  const hasOwnBriefing = !run.unassisted && !run.isConcealed;
   return (
-    <details className="px-3 py-2.5" open={run.elapsedMs === null}>
-      <summary className="cursor-pointer text-xs font-semibold text-ink-2">
-        {t('drillPanel.briefing')}
-      </summary>
-      <p className="mt-1.5 whitespace-pre-line">
-        <DrillText text={run.briefing} />
-      </p>
-    </details>
+    <Section title={t('task.title')}>
+      {run.isPlannedWork ? briefing : <p>{t('task.goal')}</p>}
+      {hasOwnBriefing && !run.isPlannedWork && (
+        <details className="mt-1" open={run.alert === null}>
+          <summary className="cursor-pointer text-xs text-ink-2">{t('drillPanel.briefing')}</summary>
+          {briefing}
+        </details>
+      )}
+    </Section>
   );
 }
 

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Tag } from '../../../ui/tag.tsx';
@@ -15,13 +16,14 @@ import { isTimerRunning } from './is-timer-running.ts';
 import { Section } from './section.tsx';
 
 export function IncidentSection({ run }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const localText = useLocalText();
+  const { isPlannedWork } = run;
   const { declaredMs } = run.moments;
   const reports = [...(run.symptoms === null ? [] : [run.symptoms]), ...run.updates];
   return (
     <Section
-      title={t('drillPanel.symptoms')}
+      title={t(isPlannedWork ? 'task.request' : 'drillPanel.symptoms')}
       aside={
         <span role="status" className="text-xs text-ink-3">
           {declaredMs !== null && t('drillPanel.declared', { time: stopwatch(declaredMs) })}
@@ -29,8 +31,10 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
       }
     >
       <div role="status" className="flex flex-col gap-1.5">
-        <Alert run={run} />
-        {reports.length === 0 && <p className="text-ink-3">{t('drillPanel.noSymptoms')}</p>}
+        {!isPlannedWork && <Alert run={run} />}
+        {reports.length === 0 && (
+          <p className="text-ink-3">{t(isPlannedWork ? 'task.noRequest' : 'drillPanel.noSymptoms')}</p>
+        )}
         {reports.map((report) => (
           <blockquote
             key={textIn(report, 'en')}
@@ -40,7 +44,9 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
           </blockquote>
         ))}
       </div>
-      {run.operator === 'person' && run.nextStep === undefined && <DeclareButton run={run} />}
+      {run.operator === 'person' && run.nextStep === undefined && !isPlannedWork && (
+        <DeclareButton run={run} />
+      )}
     </Section>
   );
 }

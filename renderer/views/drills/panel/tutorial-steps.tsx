@@ -20,7 +20,7 @@ export function TutorialSteps({ run, step }: { readonly run: DrillRunView; reado
     // Someone who is typing elsewhere, or using a dialog or a menu, keeps the focus.
     if (document.activeElement?.closest('input, textarea, [contenteditable], [role=dialog], [role=menu]'))
       return;
-    element?.querySelector<HTMLElement>('select, button')?.focus();
+    element?.querySelector<HTMLElement>('input, button')?.focus();
     element?.scrollIntoView({ block: 'nearest' });
   }, [step.kind, step.member]);
   const solved = run.diagnoses.find(({ right }) => right);

@@ -1,0 +1,158 @@
+/** The page on which Drills opens: the next step, and the three tracks with their progress. */
+import { ArrowRight, Circle, CircleCheck, FlaskConical } from 'lucide-react';
+import { headlineOf } from '../../../../cluster/api/drill-report.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { routeHash } from '../../../store/route.ts';
+import { classNames } from '../../../ui/class-names.ts';
+import { ProgressBar } from '../../../ui/progress-bar.tsx';
+import { Tag } from '../../../ui/tag.tsx';
+import { useLocalText } from '../../use-local-text.ts';
+import { DrillListPage } from '../drill-list-page.tsx';
+import { Duration } from '../drill-tags.tsx';
+import { NextDrill, NextStepCard } from '../next-drill.tsx';
+import { resultLabels, resultStyles } from '../run-labels.ts';
+import { LessonTitle } from './lesson-title.tsx';
+import { type CourseStep, stepRoute, type TrackProgress } from './tracks.ts';
+import { useCourse } from './use-course.ts';
+
+export function CoursePage() {
+  const t = useCourseTranslate();
+  const course = useCourse();
+  const current = course?.current;
+  const next = current?.steps.find(({ isDone }) => !isDone);
+  return (
+    <DrillListPage tab="course">
+      {(drills) => (
+        <div className="@container mx-auto flex w-full max-w-[80rem] flex-col gap-4 px-5 py-4">
+          {current !== undefined && next !== undefined && <NextStep progress={current} step={next} />}
+          {course !== null && next === undefined && <NextDrill drills={drills} />}
+          <div className="grid gap-4 @3xl:grid-cols-3">
+            {course?.tracks.map((progress) => (
+              <Track key={progress.track.title} progress={progress} next={next} />
+            ))}
+          </div>
+          <a
+            href={routeHash({ screen: 'drills', part: 'catalogue' })}
+            className="inline-flex items-center gap-1 self-start rounded font-medium text-accent hover:underline"
+          >
+            {t('course.all', { count: drills.length })}
+            <ArrowRight size="0.875rem" aria-hidden />
+          </a>
+        </div>
+      )}
+    </DrillListPage>
+  );
+}
+
+function NextStep({
+  progress: { track, steps },
+  step,
+}: {
+  readonly progress: TrackProgress;
+  readonly step: CourseStep;
+}) {
+  const t = useCourseTranslate();
+  return (
+    <NextStepCard
+      label={t('course.next')}
+      title={<StepTitle step={step} />}
+      action={t(step.kind === 'lesson' ? 'course.openLesson' : 'drills.viewBriefing')}
+      route={stepRoute(step)}
+    >
+      {t('course.position', { track: t(track.title), step: steps.indexOf(step) + 1, total: steps.length })}
+      {' · '}
+      <StepLength step={step} />
+    </NextStepCard>
+  );
+}
+
+function Track({
+  progress: { track, steps },
+  next,
+}: {
+  readonly progress: TrackProgress;
+  readonly next: CourseStep | undefined;
+}) {
+  const t = useCourseTranslate();
+  const done = steps.filter(({ isDone }) => isDone).length;
+  const count = t('course.progress', { done, total: steps.length });
+  return (
+    <section
+      aria-label={t(track.title)}
+      className="row-span-2 grid grid-rows-subgrid gap-0 rounded-lg border border-line bg-surface"
+    >
+      <header className="flex flex-col px-4 pt-3 pb-2">
+        <h2 className="text-md font-semibold">{t(track.title)}</h2>
+        <p className="grow text-ink-2">{t(track.help)}</p>
+        <div className="mt-2 flex items-center gap-3 text-xs whitespace-nowrap text-ink-3">
+          <ProgressBar label={count} done={done / Math.max(1, steps.length)} />
+          {count}
+        </div>
+      </header>
+      <ol className="px-2 pb-2">
+        {steps.map((step) => (
+          <li key={routeHash(stepRoute(step))}>
+            <StepLink step={step} isNext={step === next} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function StepLink({ step, isNext }: { readonly step: CourseStep; readonly isNext: boolean }) {
+  const t = useCourseTranslate();
+  const localText = useLocalText();
+  const OpenIcon = step.kind === 'lesson' ? FlaskConical : Circle;
+  const Icon = step.isDone ? CircleCheck : OpenIcon;
+  const openColor = isNext ? 'text-accent' : 'text-ink-3';
+  const lesson = step.kind === 'drill' ? step.drill.lesson : undefined;
+  return (
+    <a
+      href={routeHash(stepRoute(step))}
+      aria-current={isNext ? 'step' : undefined}
+      className={classNames(
+        'grid grid-cols-[1rem_minmax(0,1fr)_auto] gap-x-2 rounded-md px-2 py-1.5',
+        isNext ? 'bg-accent-soft' : 'hover:bg-hover',
+      )}
+    >
+      <Icon
+        size="1rem"
+        role="img"
+        aria-label={t(step.isDone ? 'course.done' : 'course.notDone')}
+        className={classNames('mt-0.5', step.isDone ? 'text-ok' : openColor)}
+      />
+      <span className={step.kind === 'drill' ? 'font-medium' : 'text-ink-2'}>
+        <StepTitle step={step} /> <LastScore step={step} />
+      </span>
+      <span className="text-xs leading-5 whitespace-nowrap text-ink-2">
+        <StepLength step={step} />
+      </span>
+      {lesson !== undefined && (
+        <span className="col-span-2 col-start-2 text-xs text-ink-2">{localText(lesson)}</span>
+      )}
+    </a>
+  );
+}
+
+function StepTitle({ step }: { readonly step: CourseStep }) {
+  const localText = useLocalText();
+  return step.kind === 'lesson' ? <LessonTitle lesson={step.lesson} /> : localText(step.drill.title);
+}
+
+function StepLength({ step }: { readonly step: CourseStep }) {
+  const t = useCourseTranslate();
+  return step.kind === 'lesson' ? t('course.lesson') : <Duration drill={step.drill} />;
+}
+
+function LastScore({ step }: { readonly step: CourseStep }) {
+  const t = useCourseTranslate();
+  if (step.kind === 'lesson' || step.lastRun === undefined) return null;
+  const headline = headlineOf(step.lastRun);
+  return (
+    <Tag tone={resultStyles[headline].tone}>
+      <span className={headline === 'passed' ? 'sr-only' : ''}>{t(resultLabels[headline])}</span>{' '}
+      {step.lastRun.total}
+    </Tag>
+  );
+}

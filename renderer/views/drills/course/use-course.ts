@@ -1,0 +1,12 @@
+/** The course with the user's progress; null while the drills or the history load. */
+import { selectPreferences } from '../../../store/selectors.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { useQuery } from '../../use-query.ts';
+import { type Course, courseOf } from './tracks.ts';
+
+export function useCourse(): Course | null {
+  const drills = useQuery('drill.list', {}).query.last?.value;
+  const runs = useQuery('drill.history', { drill: null }).query.last?.value;
+  const { finishedLessons } = useSelect(selectPreferences);
+  return drills === undefined || runs === undefined ? null : courseOf(drills, { runs, finishedLessons });
+}

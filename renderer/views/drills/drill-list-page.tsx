@@ -1,0 +1,38 @@
+/** A tab of Drills whose content needs the list of drills and the history. */
+import type { ReactNode } from 'react';
+import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Message } from '../../ui/message.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useQuery } from '../use-query.ts';
+import { DrillsHeader, type DrillsTab } from './drills-header.tsx';
+
+export function DrillListPage(props: {
+  readonly tab: DrillsTab;
+  readonly children: (drills: readonly DrillSummary[]) => ReactNode;
+}) {
+  const t = useTranslate();
+  const list = useQuery('drill.list', {});
+  const history = useQuery('drill.history', { drill: null });
+  const drills = list.query.last?.value;
+  const missing = [list, history].find(({ query }) => query.last === null);
+  return (
+    <div className="flex min-h-full flex-col">
+      <DrillsHeader current={props.tab} />
+      {missing?.query.kind === 'failed' ? (
+        <Message
+          kind="failed"
+          title={t('drills.noCatalogue')}
+          detail={<FailureText failure={missing.query.failure} />}
+        >
+          <Button onClick={missing.refetch}>{t('drills.retry')}</Button>
+        </Message>
+      ) : drills === undefined ? (
+        <Message kind="waiting" title={t('drills.loading')} />
+      ) : (
+        props.children(drills)
+      )}
+    </div>
+  );
+}

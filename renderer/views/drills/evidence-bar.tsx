@@ -1,0 +1,49 @@
+/** The heading of a running drill's Overview. It links to the other sources of evidence. */
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
+import { entryRoutes, routeHash } from '../../store/route.ts';
+import { useOperations } from '../operations-context.tsx';
+import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
+import { useUnavailableReason } from '../use-capability.ts';
+
+const linkStyle = 'rounded-md px-2 py-1 font-medium text-accent hover:bg-hover aria-pressed:bg-accent-soft';
+
+export function EvidenceBar(props: { readonly showsReplay: boolean; readonly onToggleReplay: () => void }) {
+  const t = useCourseTranslate();
+  const { dispatch } = useOperations();
+  const openTerminal = useOpenTerminal();
+  const hasServerFiles = useUnavailableReason('serverFiles') === null;
+  return (
+    <nav
+      aria-label={t('evidence.title')}
+      className="flex min-h-9 flex-wrap items-center border-b border-line bg-surface pr-2 pl-3"
+    >
+      <h2 className="mr-auto pr-2 text-md font-semibold">{t('evidence.title')}</h2>
+      <a href={routeHash(entryRoutes.logs)} className={linkStyle}>
+        {t('nav.logs')}
+      </a>
+      {hasServerFiles && (
+        <a href={routeHash(entryRoutes.recovery)} className={linkStyle}>
+          {t('evidence.files')}
+        </a>
+      )}
+      <button type="button" className={linkStyle} onClick={() => openTerminal('words')}>
+        {t('drillPanel.words')}
+      </button>
+      <button
+        type="button"
+        className={linkStyle}
+        onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: 'index' } })}
+      >
+        {t('runbook.title')}
+      </button>
+      <button
+        type="button"
+        aria-pressed={props.showsReplay}
+        className={linkStyle}
+        onClick={props.onToggleReplay}
+      >
+        {t('evidence.replay')}
+      </button>
+    </nav>
+  );
+}
