@@ -5,6 +5,7 @@ import { causeLabels } from '../../api/cause-labels.ts';
 import type { Diagnosis } from '../../api/drills.ts';
 import type { IncidentCause } from '../../api/incident-causes.ts';
 import { incidentCause } from '../../api/incident-causes.ts';
+import { chineseGrammar as chinese } from './cause-words.zh.ts';
 import { findSettings } from './setting-names.ts';
 
 const disk = /\b(disks?|drives?|volumes?|storage|fsyncs?|i\/?o|file ?system)\b/;
@@ -76,12 +77,15 @@ const narrows: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>
   wrongMembership: ['wrongConfiguration'],
 };
 
-const idList = String.raw`\d+(?:(?:\s*[,，、和与&]\s*|\s+and\s+|\s+)\d+)*\b`;
+const idList = String.raw`\d+(?:(?:\s*(?:[,&]|${chinese.and})\s*|\s+and\s+|\s+)\d+)*\b`;
 const leadingMembers = new RegExp(String.raw`^(?:none\b|${idList})`, 'i');
-const memberNoun = String.raw`\b(?:members?|servers?|nodes?|on)\s+#?|(?:成员|服务器|节点)\s*`;
+const memberNoun = String.raw`\b(?:members?|servers?|nodes?|on)\s+#?|(?:${chinese.member})\s*`;
 /** A role may be a part of the cause, as in "second leader 3", so it stays in the text. */
-const afterRole = String.raw`(?<=\b(?:leaders?|followers?|voters?|replicas?|hosts?)\s+\(?|(?:领导者|跟随者)\s*)`;
-const namedMembers = new RegExp(String.raw`(?:${memberNoun}|${afterRole})${idList}|${idList}\s*号`, 'gi');
+const afterRole = String.raw`(?<=\b(?:leaders?|followers?|voters?|replicas?|hosts?)\s+\(?|(?:${chinese.role})\s*)`;
+const namedMembers = new RegExp(
+  String.raw`(?:${memberNoun}|${afterRole})${idList}|${idList}\s*${chinese.afterNumber}`,
+  'gi',
+);
 
 /** More matching causes are not offered as choices. */
 export const choicesMax = 6;

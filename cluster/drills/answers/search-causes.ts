@@ -2,8 +2,9 @@
 
 import { causeLabels } from '../../api/cause-labels.ts';
 import { type IncidentCause, incidentCause } from '../../api/incident-causes.ts';
-import { causeWords } from './cause-words.ts';
-import { readAnswer, splitMembers } from './read-answer.ts';
+import { englishWords } from './cause-words.en.ts';
+import { chineseGrammar, chineseWords } from './cause-words.zh.ts';
+import { type Answer, readAnswer, splitMembers } from './read-answer.ts';
 
 /** Words of the labels that say nothing about a cause. */
 const fillers =
@@ -14,7 +15,7 @@ const han = /\p{Script=Han}/u;
 
 const termsByCause = new Map(
   incidentCause.options.map((cause) => {
-    const listed = causeWords[cause].split(', ');
+    const listed = `${englishWords[cause]}, ${chineseWords[cause]}`.split(', ');
     const inLabel = normalize(causeLabels[cause].en)
       .split(' ')
       .filter((word) => !fillers.test(word) && !listed.some((term) => hasTerm(word, term)));
@@ -25,9 +26,9 @@ const termsByCause = new Map(
 const allTerms = [...termsByCause.values()].flat();
 
 /** A term that belongs to one cause weighs 1. */
-const weights = { wholeLabel: 10, partOfLabel: 2, sentence: 1, unfinishedWord: 0.5 };
+const weights = { wholeLabel: 10, partOfLabel: 2, sentence: 1, unfinishedWord: 0.5, resemblance: 0.1 };
 /** In "crashed because the disk is full", the crash is the effect. */
-const namesReason = /\b(?:because|due|after)\b|导致|因为|由于|造成|引起/;
+const namesReason = new RegExp(String.raw`\b(?:because|due|after)\b|${chineseGrammar.because}`);
 const effectFactor = 0.5;
 /** A cause with a smaller share of the best score is not listed. */
 const shareOfBestMin = 0.25;
@@ -38,17 +39,22 @@ export function searchCauses(sentence: string, offered: readonly IncidentCause[]
   if (text === '') return [];
   const answer = readAnswer(sentence.replaceAll(znodePath, ' znode '), offered);
   const scores = offered.map((cause) => {
-    const isUnderstood = !answer.isVague && answer.causes.includes(cause);
     const words =
       scoreTerms(text, cause) * (cause === 'processEnded' && namesReason.test(text) ? effectFactor : 1);
-    const understood = answer.isLiteral ? weights.partOfLabel : weights.sentence;
-    return { cause, score: words + scoreLabel(text, cause) + (isUnderstood ? understood : 0) };
+    return { cause, score: words + scoreLabel(text, cause) + scoreAnswer(answer, cause) };
   });
   const best = Math.max(...scores.map(({ score }) => score));
   return scores
     .filter(({ score }) => score > 0 && score >= best * shareOfBestMin)
     .sort((a, b) => b.score - a.score)
     .map(({ cause }) => cause);
+}
+
+/** The CLI's patterns also understand names, settings and negations. */
+function scoreAnswer({ causes, isVague, isLiteral }: Answer, cause: IncidentCause): number {
+  if (!causes.includes(cause)) return 0;
+  if (isVague) return weights.resemblance;
+  return isLiteral ? weights.partOfLabel : weights.sentence;
 }
 
 function scoreLabel(text: string, cause: IncidentCause): number {
