@@ -14,6 +14,30 @@ defaults:
     shell: bash
 
 jobs:
+  package:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - name: Check that the tag matches package.json
+        if: github.ref_type == 'tag'
+        run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+      - name: Test and build the npm package
+        run: |
+          npm run check
+          npm test
+          npm test -- --slow --project=unit --project=dom --project=smoke
+          mkdir -p release
+          npm pack --pack-destination release
+      - uses: actions/upload-artifact@v6
+        with:
+          name: npm
+          if-no-files-found: error
+          path: release/muster-*.tgz
+
   build:
     strategy:
       fail-fast: false
@@ -26,19 +50,13 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - name: Check that the tag matches package.json
-        if: github.ref_type == 'tag'
-        run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - name: Test and build the npm package
+      - name: Install rpmbuild and a display
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y rpm
-          npm run check
-          npm test
-          npm test -- --slow --project=unit --project=dom --project=smoke
-          mkdir -p release
-          npm pack --pack-destination release
+          sudo apt-get install -y rpm xvfb
+          Xvfb :99 -screen 0 1600x1000x24 -nolisten tcp >/dev/null 2>&1 &
+          echo DISPLAY=:99 >>"$GITHUB_ENV"
       - name: Build the installers
         env:
           MUSTER_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
@@ -54,19 +72,19 @@ jobs:
           [[ -n "$CSC_LINK" ]] || unset CSC_LINK CSC_KEY_PASSWORD
           [[ -n "$WIN_CSC_LINK" ]] || unset WIN_CSC_LINK WIN_CSC_KEY_PASSWORD
           npm run dist || { cat release/*.log; exit 1; }
-      - uses: ./.github/actions/packaged-drill
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}
           if-no-files-found: error
           path: |
             release/Muster-*
-            release/muster-*.tgz
             !release/*.blockmap
+      - uses: ./.github/actions/packaged-drill
 
   release:
-    if: github.ref_type == 'tag'
-    needs: build
+    # A platform that has failed does not hold back the installers of the others.
+    if: ${{ !cancelled() && github.ref_type == 'tag' && needs.package.result == 'success' }}
+    needs: [package, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -79,6 +97,18 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+          BUILDS: ${{ needs.build.result }}
+          RUN_URL: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
         run: |
           sha256sum -- [Mm]uster-* >SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes ./*
+          notes=
+          if [[ $BUILDS != success ]]; then
+            notes="**An installer is missing or has failed its drill. Check $RUN_URL before you publish.**"
+          fi
+          # If the failed jobs are run again, the draft exists already.
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            test "$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft)" = true
+            gh release upload "$GITHUB_REF_NAME" --clobber ./*
+          else
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes --notes "$notes" ./*
+          fi

@@ -133,3 +133,8 @@ jobs:
         run: npm run dist -- dir || { cat release/*.log; exit 1; }
       - uses: ./.github/actions/packaged-drill
         if: ${{ !cancelled() }}
+      - name: Run that drill without a display
+        if: ${{ !cancelled() && runner.os == 'Linux' }}
+        uses: ./.github/actions/packaged-drill
+        env:
+          DISPLAY: invalid

@@ -5,9 +5,6 @@ runs:
   using: composite
   steps:
     - shell: bash
-      env:
-        # The command must not depend on a working display.
-        DISPLAY: invalid
       run: |
         launcher=$(find release -ipath '*/resources/bin/muster*' -type f -print -quit)
         "$launcher" drill run D01 --operator reference --hold 2s
