@@ -15,8 +15,9 @@ import { join } from 'node:path';
 export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b';
 
 export function unpackHome(release: Release, folder: string): void {
-  const archive = join(import.meta.dirname, `home-${release}.tar.gz`);
-  execFileSync('tar', ['-xzf', archive, '-C', folder], { timeout: 30_000 });
+  const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
+  // GNU tar would take the drive letter of a Windows path for a host name.
+  execFileSync('tar', ['-xzf', '-'], { cwd: folder, input, timeout: 30_000 });
 }
 
 /** Throws for an empty list, with which any comparison would pass. */

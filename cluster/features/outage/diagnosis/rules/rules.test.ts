@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { outageCauses } from '../../../../api/outage-causes.ts';
+import { archiveFiles } from '../testing/archive-texts.ts';
 import { excerpts } from '../testing/excerpts.ts';
 import {
   activeCauses,
@@ -118,8 +118,8 @@ describe('reasoning', () => {
   });
 
   it('restarts a server that could not write its log only if another has those writes', async () => {
-    const folder = writeEvidence({});
-    execFileSync('tar', ['-xzf', fixturePath('with-data/unwritable-folder.tar.gz'), '-C', folder]);
+    const files = await archiveFiles(fixturePath('with-data/unwritable-folder.tar.gz'));
+    const folder = writeEvidence(Object.fromEntries(files));
     const summaryOf = async (path: string) => String((await diagnoseAt(path)).plan?.summary);
     expect(await summaryOf(folder)).not.toMatch(/memory|--confirm/);
     expect(await summaryOf(join(folder, 'zk-1'))).toContain('only in the memory of server 1');
