@@ -30,6 +30,13 @@ export function headingLabel(line: string): string | null {
   return serverName.exec(heading.exec(line)?.[1] ?? '')?.[0] ?? null;
 }
 
+/** Such a file is taken to be whole and unaltered, unlike a paste. */
+export const isConfigurationFile = (file: string): boolean =>
+  /\.(?:cfg|properties|dynamic(?:\.\w+)?)$/.test(file);
+
+/** Java rejects `\u` without four hexadecimal digits, as in `C:\users`. */
+const malformedEscape = /(?<!\\)(?:\\\\)*\\u(?![\da-fA-F]{4})/;
+
 /** A text with none of these is the configuration of another program. */
 const ownSetting = /^(?:server\.\d+|tickTime|dataDir|clientPort|initLimit|syncLimit|dynamicConfigFile)$/;
 const dynamicSetting = /^(?:(?:server|group|weight)\.\d+|version)$/;
@@ -91,6 +98,7 @@ export class DocumentReader {
           name,
           value,
           line: lines[line - 1]?.number ?? line,
+          hasMalformedEscape: malformedEscape.test(lines[line - 1]?.text ?? ''),
         }),
       );
       if (!assignments.some(({ name }) => ownSetting.test(name))) return [];

@@ -55,7 +55,7 @@ export interface Signature {
   readonly accepts?: (values: Values) => boolean;
   /** The first message of a new process. */
   readonly startsProcess?: true;
-  /** Logged between two messages that start the same process. */
+  /** The process then repeats the message with which it started. */
   readonly repeatsStart?: true;
   /** The process ends without a further message. */
   readonly endsProcess?: true;
@@ -132,7 +132,10 @@ export interface LogStream extends Origin {
 export interface Configuration extends Origin {
   readonly kind: 'configuration';
   /** `text` is the variable from which a container's setting was translated. */
-  readonly assignments: readonly (Pick<Assignment, 'name' | 'value' | 'line'> & { readonly text?: string })[];
+  readonly assignments: readonly (Pick<Assignment, 'name' | 'value' | 'line'> & {
+    readonly text?: string;
+    readonly hasMalformedEscape?: boolean;
+  })[];
   /** The release in the tag of a container's image. */
   readonly version?: string | undefined;
   /** It has only the settings that a dynamic configuration file may have. */

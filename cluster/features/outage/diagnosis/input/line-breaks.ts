@@ -2,17 +2,21 @@
 import { parseHeader } from '../../../process-logs/layouts.ts';
 import type { NumberedLine } from './evidence.ts';
 import { framePattern, headerPattern, textBeforeLandmark } from './landmarks.ts';
+import { isBetweenWords, splitsWord, type Vocabulary } from './word-breaks.ts';
 
 const widths = { min: 60, max: 260 };
+const fullLinesMin = 3;
 const timeOfDay = /\d\d:\d\d:\d\d/;
 const exception = String.raw`(?:java|javax|org|com|io|sun|kafka|kazoo)\.[\w.$]{0,150}(?:Exception|Error)\b`;
 const traceStart = new RegExp(
   String.raw`^\s*(?:at(?: *$| [a-z][\w$]*\.)|\.\.\. \d|Caused by:|Exception in thread|${exception})`,
 );
-const otherStart =
+export const otherStart =
   /^(?:\[?(?:INFO|WARN|ERROR|DEBUG)[A-Z]*\]?[ :]|\$ |\[?\w+@[\w.-]+[: ].*[$#] |==>|\{"|\S+ exited with code \d)/;
 /** `mkdir: cannot …`, `Error: …` or the fence of a code block. The rest of a wrapped line can also look like this. */
 const otherOutput = /^(?:[\w./-]+: |```)/;
+/** A command, a comment, a setting, a listing or a table. */
+export const otherText = /^\s*(?:[$#+>{]|[-d][-rwx]{9}|[\w.]+ ?=|==|--- )|\t/;
 
 /** A terminal gives the tab before a frame eight columns. */
 const columnsOf = (text: string): readonly number[] => [
@@ -39,7 +43,7 @@ function canContinue(start: string, text: string): boolean {
 }
 
 /** A line was wrapped if it has the greatest width, or if the first word of the next line would not have fitted. */
-export function joinWrapped(lines: readonly NumberedLine[]): readonly NumberedLine[] {
+export function joinWrapped(lines: readonly NumberedLine[], words: Vocabulary): readonly NumberedLine[] {
   // Mail programs do not break a word that is longer than the width.
   const width = lines.reduce(
     (max, { text }) => (text.length > max && text.trim().includes(' ') ? text.length : max),
@@ -48,9 +52,14 @@ export function joinWrapped(lines: readonly NumberedLine[]): readonly NumberedLi
   if (width < widths.min || width > widths.max) return lines;
   const breaks = lines.filter(({ text }, index) => canContinue(text, lines[index + 1]?.text ?? ''));
   const isFull = (text: string) => columnsOf(text).includes(width);
-  const breaksWords = breaks.filter(({ text }) => isFull(text)).length * 2 > breaks.length;
+  const full = breaks.filter(({ text }) => isFull(text));
+  const breaksWords = full.length * 2 > breaks.length;
+  // In a short excerpt, the longest line is full however it was broken.
+  const isWidthProven = new Set(full.map(({ text }) => text.replace(/\d/g, ''))).size >= fullLinesMin;
   const separator = (previous: string, text: string): string | null => {
-    if (isFull(previous) && (breaksWords || !previous.includes(' '))) return '';
+    if (isFull(previous) && (breaksWords || !previous.includes(' ')))
+      return !isWidthProven && isBetweenWords(previous, text, words) ? ' ' : '';
+    if (!isWidthProven && splitsWord(previous, text, words)) return '';
     const needed = breaksWords ? 1 : 1 + (text.split(' ', 1)[0]?.length ?? 0);
     if (Math.max(...columnsOf(previous)) + needed < width) return null;
     return previous.endsWith(' ') ? '' : ' ';
@@ -69,7 +78,9 @@ export function joinWrapped(lines: readonly NumberedLine[]): readonly NumberedLi
   }
   // The longest line of any log can be followed by other output, which proves no wrapping between words.
   const starts = new Set(joined.map(({ first }) => first));
-  const continuations = lines.filter((line) => !starts.has(line) && !otherOutput.test(line.text));
+  const continuations = lines.filter(
+    (line) => !starts.has(line) && !otherOutput.test(line.text) && !otherText.test(line.text),
+  );
   const isWrapped = continuations.length >= (breaksWords ? 1 : 2);
   return isWrapped ? joined.map(({ first, text }) => ({ ...first, text })) : lines;
 }

@@ -2,12 +2,15 @@
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import { parseHeader, traceLineKind } from '../../../process-logs/layouts.ts';
+import { joinMessages } from './broken-messages.ts';
 import type { NumberedLine, UnwrappedLine } from './evidence.ts';
 import { exportedLines } from './exports.ts';
 import { framePattern } from './landmarks.ts';
 import { firstShortened, joinWrapped, splitJoined } from './line-breaks.ts';
 import { isCollectedNewestFirst, isNewestFirst, oldestFirst } from './order.ts';
 import { learnPrefix } from './prefixes.ts';
+import { labelUnitStatus } from './unit-status.ts';
+import type { Vocabulary } from './word-breaks.ts';
 import { unwrap } from './wrappers.ts';
 
 export interface Structure {
@@ -25,16 +28,17 @@ export interface Structure {
 const sampleLinesMax = 2_000;
 const frame = new RegExp(framePattern);
 
-export function readStructure(content: string): Structure {
+export function readStructure(content: string, words: Vocabulary): Structure {
   const text = content.replace(/^\ufeff/, '');
   const exported = exportedLines(text);
   const stored =
     exported ?? text.split(/\r?\n/).map((line, index) => ({ text: line, label: '', number: index + 1 }));
-  const joined = exported ?? joinWrapped(stored);
+  const joined = exported ?? joinWrapped(stored, words);
   const unwrapped = exported ?? joined.map((line) => ({ ...unwrap(line.text), number: line.number }));
   const step = Math.ceil(unwrapped.length / sampleLinesMax);
   const removePrefix = learnPrefix(unwrapped.filter((_, index) => index % step === 0));
-  const lines = (removePrefix === null ? unwrapped : unwrapped.map(removePrefix)).map(splitJoined);
+  const plain = (removePrefix === null ? unwrapped : unwrapped.map(removePrefix)).map(splitJoined);
+  const lines = exported === null ? labelUnitStatus(joinMessages(plain, words)) : plain;
   const hasOwnTimes = lines.some((line) => /\d:\d\d:\d\d/.test(line.text));
   const isReversed = hasOwnTimes ? isNewestFirst(lines) : isCollectedNewestFirst(joined);
   const reverse = () => (hasOwnTimes ? oldestFirst(lines) : lines.toReversed());

@@ -8,7 +8,7 @@ import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnos
 import { parseHeader } from '../../../process-logs/layouts.ts';
 import type { Container } from '../containers/container.ts';
 import { extractContainers } from '../containers/extract.ts';
-import { DocumentReader, headingLabel } from './documents.ts';
+import { DocumentReader, headingLabel, isConfigurationFile } from './documents.ts';
 import {
   type Document,
   evidenceLimits,
@@ -17,8 +17,10 @@ import {
   type UnwrappedLine,
 } from './evidence.ts';
 import type { KeywordMatch, KeywordSearch } from './keywords.ts';
+import { withPlainSpaces } from './spaces.ts';
 import { StreamReader } from './stream-reader.ts';
 import { readStructure, type Structure } from './structure.ts';
+import type { Vocabulary } from './word-breaks.ts';
 import { unwrap } from './wrappers.ts';
 
 const blockBytes = 768 * 1024;
@@ -39,6 +41,7 @@ interface Writer {
 export class TextReader {
   readonly #file: string;
   readonly #search: KeywordSearch<Signature>;
+  readonly #words: Vocabulary;
   #blockSearch: KeywordSearch<Signature>;
   readonly #writers = new Map<string, Writer>();
   #unread: Buffer[] = [];
@@ -61,7 +64,8 @@ export class TextReader {
   /** The label of the last heading or shell command, in a file that holds the output of several commands. */
   #section = '';
 
-  constructor(file: string, search: KeywordSearch<Signature>) {
+  constructor(file: string, search: KeywordSearch<Signature>, words: Vocabulary) {
+    this.#words = words;
     this.#file = file;
     this.#search = search;
     this.#blockSearch = search;
@@ -88,7 +92,7 @@ export class TextReader {
     readonly containers: readonly Container[];
     readonly problems: readonly DisplayText[];
   } {
-    const text = `${Buffer.concat(this.#collected)}${this.#held ?? ''}${Buffer.concat(this.#unread)}`;
+    const text = `${Buffer.concat(this.#collected)}${this.#held ?? ''}${this.#normalize(Buffer.concat(this.#unread))}`;
     // A text of more than two blocks is a log, and is not searched for the definitions of containers.
     const { containers, documents, rest, problems } =
       this.#phase === 'first'
@@ -97,7 +101,7 @@ export class TextReader {
     if (this.#phase === 'matching')
       for (const [index, line] of rest.split('\n').entries())
         this.#readLine(this.#unwrap(line), this.#lineCount + index + 1);
-    else if (this.#phase !== 'ignoring') this.#readAll(readStructure(rest));
+    else if (this.#phase !== 'ignoring') this.#readAll(readStructure(rest, this.#words));
     const writers = [...this.#writers.values()];
     return {
       containers,
@@ -105,6 +109,10 @@ export class TextReader {
       streams: writers.map(({ log }) => log.finish()),
       documents: [...documents, ...writers.flatMap((writer) => writer.documents.finish())],
     };
+  }
+
+  #normalize(lines: Buffer): Buffer {
+    return isConfigurationFile(this.#file) ? lines : withPlainSpaces(lines);
   }
 
   #cutBlock(): void {
@@ -119,7 +127,7 @@ export class TextReader {
     [this.#unread, this.#unreadBytes] = [[rest], rest.length];
     if (end === 0) return;
     const previous = this.#held;
-    this.#held = bytes.subarray(0, end);
+    this.#held = this.#normalize(bytes.subarray(0, end));
     if (previous === null || this.#phase === 'ignoring') return;
     if (this.#phase === 'matching') this.#readMatching(previous);
     else this.#collect(previous);
@@ -129,7 +137,7 @@ export class TextReader {
     const isFull = this.#collected.push(block) * blockBytes >= evidenceLimits.wholeTextBytes;
     if (this.#phase === 'collecting' && !isFull) return;
     const bytes = Buffer.concat(this.#collected);
-    const structure = readStructure(bytes.toString());
+    const structure = readStructure(bytes.toString(), this.#words);
     this.#phase = 'collecting';
     if (structure.needsWholeText && !isFull) return;
     this.#readAll(structure);

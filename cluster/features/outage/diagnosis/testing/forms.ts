@@ -33,6 +33,11 @@ function recordsOf(log: string) {
 const journal = (date: string) =>
   eachLine((line, name) => `${date} ${name} java[812]: ${line.replace('\t', '        ')}`);
 
+export const wrappedAt = (width: number): Form =>
+  eachLine((line) => line.replace(new RegExp(`.{${width}}(?=.)`, 'g'), '$&\n'));
+export const wrappedBetweenWords = (width: number): Form =>
+  eachLine((line) => line.replace(new RegExp(`(.{1,${width}}|\\S+)(?: |$)`, 'g'), '$1\n').trimEnd());
+
 export const forms: Readonly<Record<string, Form>> = {
   'journalctl in Chinese': journal('3月 04 09:15:02'),
   'journalctl in French': journal('mars 04 09:15:02'),
@@ -94,9 +99,9 @@ export const forms: Readonly<Record<string, Form>> = {
   'an indented JSON array': (log) =>
     JSON.stringify({ events: entriesOf(log).map((message) => ({ message })) }, null, 2),
   'newest entry first': (log) => entriesOf(log).reverse().join('\n'),
-  'wrapped at 80 columns': eachLine((line) => line.replace(/.{80}(?=.)/g, '$&\n')),
-  'wrapped at 132 columns': eachLine((line) => line.replace(/.{132}(?=.)/g, '$&\n')),
-  'wrapped between words': eachLine((line) => line.replace(/(.{1,76}|\S+)(?: |$)/g, '$1\n').trimEnd()),
+  'wrapped at 80 columns': wrappedAt(80),
+  'wrapped at 132 columns': wrappedAt(132),
+  'wrapped between words': wrappedBetweenWords(76),
   'each entry on one line': (log) =>
     entriesOf(log)
       .map((entry) => entry.replace(/\n\s*/g, ' '))

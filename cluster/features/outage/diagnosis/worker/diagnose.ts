@@ -26,6 +26,7 @@ import {
 import { markDiscarded } from '../../repair-plan/losses.ts';
 import { analyze, type Examination } from '../analysis/analyze.ts';
 import { allSignatures } from '../analysis/findings.ts';
+import { vocabulary } from '../analysis/vocabulary.ts';
 import type { Container } from '../containers/container.ts';
 import { isZooKeeper } from '../containers/images.ts';
 import { isError } from '../input/errors.ts';
@@ -228,7 +229,7 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
     evidence.unrecognized.push({ file, reason: isBinary ? messages.binaryFile : messages.emptyFile });
     return;
   }
-  const reader = new TextReader(file, search);
+  const reader = new TextReader(file, search, vocabulary);
   const utf16 = isUtf16 ? new StringDecoder('utf16le') : null;
   try {
     for await (const chunk of chunks) reader.write(utf16 === null ? chunk : Buffer.from(utf16.write(chunk)));
