@@ -19,6 +19,7 @@ export const consoleWording = new Map<
   ['plan.chooseHistory', messages.chooseHistory],
   ['plan.copyFirst', messages.copyFirst],
   ['plan.startInEnsemble', messages.startInEnsemble],
+  ['plan.startUnlessLost', messages.startUnlessLost],
   ['plan.compareInEnsemble', messages.compareInEnsemble],
   ['plan.unknownDeployment', messages.unknownDeployment],
   ['plan.otherwiseSkip', messages.otherwiseCollect],

@@ -221,7 +221,11 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'invalidConfiguration' },
   ],
   emptyTransactionLog: [{ name: 'emptyTransactionLog' }],
-  damagedLog: [{ name: 'damagedWhileServing' }, { name: 'damagedLog', others: ['orDisposable'] }],
+  damagedLog: [
+    { name: 'damagedWhileServing' },
+    { name: 'logGap' },
+    { name: 'damagedLog', others: ['orDisposable'] },
+  ],
   damagedSnapshot: [{ name: 'damagedSnapshot', others: ['orDisposable'] }],
   missingSnapshot: [
     { name: 'upgradeWithoutSnapshot' },
@@ -400,7 +404,7 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'failedSync', on: ['truncate the log', 'but next pending txn', 'unexpected packet from leader'] },
     { name: 'electionListener', on: ['leaving the listener thread', ...exitCode(14)] },
     { name: 'jvmCrash', on: ['A fatal error has been detected'] },
-    { name: 'unreadableData', on: ['Unable to load database'], others: ['orResynchronize', 'orDisposable'] },
+    { name: 'unreadableData', others: ['orResynchronize', 'orDisposable'] },
     { name: 'unwritableData', on: ['access datadir', ...exitCode(3)] },
     { name: 'unreadConfiguration', on: ['Invalid config', ...exitCode(2)] },
     { name: 'hiddenError', on: ['FAILED TO START', 'SERVER DID NOT START', 'process exited'] },

@@ -57,9 +57,10 @@ it('fits the caution to the number of servers and the risk', async () => {
   const alone = await diagnoseFiles({ log: failure(usedPort).replace('QuorumPeer', 'ZooKeeperServerMain') });
   expect(shortText(alone)).toContain('standalone: start it');
   expect(JSON.stringify(alone.plan)).not.toMatch(/collect|do not start/);
-  expect(await textFor('zkServer.sh: 9: Bad substitution')).toMatch(/only server, start it.*In an ensemble/s);
   const member = await diagnoseFiles({ log: failure(usedPort) });
-  expect(shortText(member)).toMatch(/If any data was lost.*do not start/);
+  for (const text of [shortText(member), await textFor('zkServer.sh: 9: Bad substitution')])
+    expect(text).toMatch(/Next:\n.*Start the server after the fix\. If any server has lost data.*\n\n/);
+  expect(await textFor(invalid('/d/myid file is missing'))).toMatch(/ensemble that is new.*do not start/);
   expect(member.plan?.steps.at(-1)?.command).toMatch(/^muster diagnose \S+ --all/);
   expect(await textFor(failure('java.io.IOException: CRC check failed'))).toContain(
     'do not start or restart server 1',
@@ -80,7 +81,7 @@ it('quotes each unknown error once, and explains a harmless message', async () =
   const probe = await textFor(
     serverLine('Unable to read additional data from client sessionid 0x0, likely closed', 0, 'WARN'),
   );
-  expect(probe.split('\n\n').slice(1, -1)).toEqual([expect.stringContaining('health check')]);
+  expect(probe.split('\n\n').slice(1, -2)).toEqual([expect.stringContaining('health check')]);
 });
 
 it('offers a fix, but names no cause, if nothing shows whose error it is', async () => {
@@ -95,14 +96,17 @@ it('counts no restart when a standalone server reads its configuration twice', a
   const start = 'Reading configuration from: zoo.cfg';
   const lines = [
     start,
+    'autopurge.snapRetainCount set to 3',
     'autopurge.purgeInterval set to 1',
     'Either no config or no quorum',
+    'tickTime set to 2000',
     start,
     'binding to port',
   ];
-  expect(await textFor(lines.map((line, second) => serverLine(line, second, 'INFO')).join(''))).not.toMatch(
-    /Restarts|not serving/,
-  );
+  const logOf = (texts: readonly string[]) =>
+    texts.map((line, second) => serverLine(line, second, 'INFO')).join('');
+  expect(await textFor(logOf(lines))).not.toMatch(/Restarts|not serving/);
+  expect(await textFor(logOf([...lines, ...lines]))).toMatch(/Restarts.*: 1\b/);
 });
 
 it('lists unknown keys with the nearest setting, and without their values', async () => {
@@ -141,4 +145,45 @@ it('does not offer to carry out a refusal', async () => {
   const text = shortText(await diagnoseFiles(collected([10, 10, 20].map(server))));
   expect(text).toContain('belongs to another');
   expect(text).not.toContain('carries out the plan');
+});
+
+const clientError = 'java.io.IOException: Out of order\n\tat org.apache.zookeeper.ClientCnxn.run(A.java:1)';
+const unknownExit = failure('java.lang.IllegalStateException: a new check');
+
+it.each([
+  [clientError, /^This is a client’s output.*`muster diagnose ssh:\/\/HOST`.*local:\/\/`\.$/m],
+  ['panic: no lease', /^The server’s log is missing\. Run `muster diagnose ssh/m],
+  [serverLine('Created server', 0, 'INFO'), /^The data and the current state.*local:\/\/`\.$/m],
+  [unknownExit, /^The data and the current state.*ssh:.*--report FILE --replace-hosts/m],
+])('says in one line what is missing from %j', async (log, line) => {
+  expect(shortText(await diagnoseFiles({ log }))).toMatch(line);
+});
+
+it('asks for no evidence that it has, or that a known cause does not need', async () => {
+  const files = { ...snapshot(0), ...log(create(first + 1, 1, 10)) };
+  const stepFor = async (servers: Parameters<typeof collected>[0]) =>
+    (await diagnoseFiles(collected(servers))).nextStep;
+  const serving = (['leader', 'follower', 'follower'] as const).map((mode) => ({ files, mode }));
+  expect(await stepFor(serving)).toBeNull();
+  expect((await diagnoseFiles({ log: failure(usedPort) })).nextStep).toBeNull();
+  const withClient = await diagnoseFiles({ ...collected(serving), 'app.log': clientError });
+  expect(withClient.nextStep?.actions).toEqual(['report']);
+  const ofOne = Object.entries(collected(serving)).filter(([path]) => /^\D*1/.test(path));
+  expect((await diagnoseFiles(Object.fromEntries(ofOne))).nextStep?.what).toBe(
+    diagnosisMessages.lacksOtherServers,
+  );
+});
+
+it('names a full volume if Java does not say why it cannot create a folder', async () => {
+  const text = await textFor(failure('java.io.IOException: Unable to create data directory /d/version-2'));
+  expect(text).toMatch(/or the volume is full.*df -i/s);
+});
+
+it('explains an error that precedes the exit of a server, but none that follows it', async () => {
+  const [reconfig, exit] = [
+    'KeeperErrorCode = NewConfigNoQuorum\n',
+    failure('java.lang.RuntimeException: My id 1 not in the peer list'),
+  ];
+  expect(await textFor(reconfig + exit)).toContain('before `reconfig`');
+  expect(await textFor(exit + reconfig)).not.toContain('before `reconfig`');
 });

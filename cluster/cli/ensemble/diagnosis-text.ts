@@ -1,6 +1,12 @@
 /** Formats a diagnosis for the terminal. It begins with the cause and its fix. */
 
-import type { DiagnosedCause, EvidenceLine, LogNote, OutageDiagnosis } from '../../api/outage-diagnosis.ts';
+import type {
+  DiagnosedCause,
+  EvidenceLine,
+  LogNote,
+  NextStep,
+  OutageDiagnosis,
+} from '../../api/outage-diagnosis.ts';
 import type { PlanStep, RepairPlan } from '../../api/repair-plan.ts';
 import { withCommand } from '../../base/command-text.ts';
 import { typedCommand } from '../../control/console-server/invocation.ts';
@@ -64,6 +70,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis, options: TextOptions):
       ),
     ),
     ...notes.map((note) => noteText(note, showsAll, isActive)),
+    ...(diagnosis.nextStep === null ? [] : [nextStepText(diagnosis.nextStep)]),
     ...section(
       String(diagnosisReportMessages.suggestions),
       suggestedPages.map((page) => commandLine(`  muster runbook ${page}`)),
@@ -154,6 +161,15 @@ function planText(
     prose(`  ${recover}--all prints its commands, which check that each step is safe.`),
   ]);
 }
+
+const actionTexts: Readonly<Record<NextStep['actions'][number], string>> = {
+  collect:
+    'Run `muster diagnose ssh://HOST`, or name `docker://CONTAINER`, `k8s://NAMESPACE/POD` or `local://`.',
+  report: 'To ask others, add `--report FILE --replace-hosts` and share that file.',
+};
+
+const nextStepText = ({ what, actions }: NextStep): string =>
+  prose([what, ...actions.map((action) => actionTexts[action])].join(' '));
 
 function noteText({ kind, what, evidence }: LogNote, showsAll: boolean, hasCause: boolean): string {
   const lines = showsAll

@@ -94,6 +94,10 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   readOnlyMount: 'A volume to which {server} must write is mounted read-only.',
   noCredentials: 'A client without credentials was rejected by {server}, which requires authentication.',
   writeFailed: 'A write to a data file of {server} failed, probably because its volume is full.',
+  uncreatedFolder:
+    'The process of {server} cannot create its data folder. It lacks permission, or the volume is full.',
+  orFullVolume:
+    'The volume may have no space or inodes left: check `df -h` and `df -i`. Docker Desktop has a disk limit of its own.',
   hostOutOfMemory: 'The operating system could not give the JVM of {server} the memory that it asked for.',
   invalidPort: 'A port in a server line of {server} is not a number. The host name is not the problem.',
   mistypedDataDir:
@@ -115,6 +119,8 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   commandNotAllowed:
     'A probe uses a four-letter word that is not on the server’s whitelist. The server itself may be working.',
   unexplainedError: 'The process of {server} ended with an error that Muster has no rule for.',
+  unreadableData:
+    'The process of {server} could not load or apply its data, with an error that Muster has no rule for.',
   noQuorum: 'Fewer than a majority of the voters are running or in contact.',
 
   recordTooLarge:
@@ -122,7 +128,7 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   lengthTooLarge: 'A stored record of {server} exceeds `jute.maxbuffer`, or its length is corrupt.',
   emptySnapshots:
     'The newest snapshots of {server} are empty, usually because its volume is full. It is still serving, but a purge could delete its last valid snapshot.',
-  logGap: 'The transaction logs of {server} have a gap, so the tree that it loads from them lacks writes.',
+  logGap: 'The transaction logs of {server} have a gap, so its tree would lack writes.',
   damagedWhileServing:
     'A data file of {server} is damaged. It is serving from memory, but will not start again.',
   incompleteTree: 'The tree of {server} is not the one that the ensemble’s transactions produce.',
@@ -165,6 +171,9 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   possibleCause:
     'This error may be another program’s, or may have done no harm. If it keeps ZooKeeper from starting: {fix}',
   notUnderstood: 'Muster does not understand these errors or warnings:',
+  possibleRefusal:
+    'ZooKeeper refuses these settings, unless other lines or options of the JVM complete them. {fix}',
+  inDataCode: 'An error occurred in loading or applying data. {fix}',
   unknownSetting: '`{name}` is not a known ZooKeeper setting. ZooKeeper ignores such keys.',
   misspelledSetting:
     '`{name}` is not a known ZooKeeper setting, and ZooKeeper ignores such keys. The nearest is `{nearest}`.',
@@ -175,6 +184,11 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   noCause: 'The evidence shows no cause. Files alone cannot show that the ensemble is healthy now.',
   onlyHistory:
     'Every cause in the evidence was followed by a recovery. Files alone cannot show that the ensemble is healthy now.',
+  onlyClientLog: 'This is a client’s output, and the server’s log is missing.',
+  lacksServerLog: 'The server’s log is missing.',
+  lacksServerState: 'The data and the current state of the servers are missing.',
+  lacksOtherServers: 'The evidence of the other servers is missing.',
+  lacksRule: 'The servers’ own evidence does not explain the error either.',
 
   otherText: 'It is not a ZooKeeper log, configuration, status or listing.',
   linesShortened:
@@ -305,8 +319,7 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
   compareOtherClients: 'If other clients lost their sessions at the same time, diagnose the servers’ logs.',
   renewSession:
     'Restart the application if it opens no new session. If the pauses cannot be avoided, raise its session timeout, up to the servers’ `maxSessionTimeout`.',
-  allowWord:
-    'Make the probe use `srvr`, or add `{word}` to `4lw.commands.whitelist` in the configuration of each server.',
+  allowWord: 'Add `{word}` to `4lw.commands.whitelist` in the configuration of each server.',
   readLastError:
     'Read the quoted error. Its last `Caused by` line is usually the most specific. If it only reports an exit, add the server’s log and standard error.',
 });

@@ -97,6 +97,9 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   readOnlyMount: '{server}需要写入的卷以只读方式挂载。',
   noCredentials: '{server}要求认证，并拒绝了一个没有凭据的客户端。',
   writeFailed: '{server}写入数据文件失败，很可能是存储卷已满。',
+  uncreatedFolder: '{server}的进程无法创建数据目录：可能是没有权限，也可能是存储卷已满。',
+  orFullVolume:
+    '存储卷可能已没有剩余空间或 inode：请检查 `df -h` 和 `df -i`。Docker Desktop 另有自己的磁盘上限。',
   hostOutOfMemory: '操作系统无法向{server}的 JVM 提供所需的内存。',
   invalidPort: '{server}的某个 server 行中的端口不是数字；问题不在主机名。',
   mistypedDataDir: '{server}的 `dataDir` 含有注释或引号，因此 ZooKeeper 在错误的目录中查找 `myid`。',
@@ -114,13 +117,14 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   sessionExpired: '{server}的会话失联时间超过了超时时间，且日志中没有新会话。',
   commandNotAllowed: '探测使用的四字命令不在服务器的白名单中。服务器本身可能工作正常。',
   unexplainedError: '{server}的进程因错误而结束，Muster 没有对应的规则。',
+  unreadableData: '{server}的进程无法加载或应用其数据，Muster 没有对应此错误的规则。',
   noQuorum: '正在运行且能相互联系的投票成员不足半数。',
 
   recordTooLarge: '一条已存储的记录超过了默认的 `jute.maxbuffer`，不提高上限时{server}无法加载它。',
   lengthTooLarge: '{server}存储的某条记录超过了 `jute.maxbuffer`，或其长度已损坏。',
   emptySnapshots:
     '{server}最新的几个快照是空的，通常是因为卷已满。它仍在提供服务，但清理可能删除它最后一个有效的快照。',
-  logGap: '{server}的事务日志存在缺口，由此加载的数据树会缺少写入。',
+  logGap: '{server}的事务日志存在缺口，其数据树会因此缺少写入。',
   damagedWhileServing: '{server}的一个数据文件已损坏。它仍在依靠内存提供服务，但将无法再次启动。',
   incompleteTree: '{server}的数据树与集群事务应产生的结果不一致。',
   splitBrain: '存在多个领导者或单机服务器，各自接受着其他服务器看不到的写入。',
@@ -154,6 +158,8 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   valueTooLarge: '某个值超过了{server}的大小上限。',
   possibleCause: '此错误可能来自其他程序，也可能并无影响。如果它导致 ZooKeeper 无法启动：{fix}',
   notUnderstood: 'Muster 无法理解以下错误或警告：',
+  possibleRefusal: '除非有其他配置行或 JVM 选项加以补全，否则 ZooKeeper 会拒绝这些设置。{fix}',
+  inDataCode: '加载或应用数据时发生了错误。{fix}',
   unknownSetting: '`{name}` 不是已知的 ZooKeeper 设置。ZooKeeper 会忽略这样的键。',
   misspelledSetting: '`{name}` 不是已知的 ZooKeeper 设置，ZooKeeper 会忽略这样的键。最接近的是 `{nearest}`。',
   onlySystemProperty: '`{name}` 写在配置文件中无效，请用 `-D` 传给 JVM。',
@@ -161,6 +167,11 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   unexplained: '证据中没有仍然存在的原因，但这些服务器在证据结束时未提供服务：{servers}。',
   noCause: '证据中没有发现原因。仅凭文件无法证明集群现在是健康的。',
   onlyHistory: '证据中的每个原因之后都已恢复。仅凭文件无法证明集群现在是健康的。',
+  onlyClientLog: '这是客户端的输出，缺少服务器的日志。',
+  lacksServerLog: '缺少服务器的日志。',
+  lacksServerState: '缺少服务器的数据和当前状态。',
+  lacksOtherServers: '缺少其他服务器的证据。',
+  lacksRule: '服务器自身的证据也无法解释该错误。',
 
   otherText: '它不是 ZooKeeper 的日志、配置、状态或文件列表。',
   linesShortened:
@@ -274,7 +285,7 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
   compareOtherClients: '如果其他客户端同时丢失了会话，请诊断服务器日志。',
   renewSession:
     '如果应用没有建立新会话，请重启它。如果无法避免停顿，请调高其会话超时时间，上限为服务器的 `maxSessionTimeout`。',
-  allowWord: '让探测改用 `srvr`，或在每台服务器配置的 `4lw.commands.whitelist` 中加入 `{word}`。',
+  allowWord: '在每台服务器配置的 `4lw.commands.whitelist` 中加入 `{word}`。',
   readLastError:
     '阅读所引用的错误，其中最后一行 `Caused by` 通常最具体。如果它只报告了退出，请补充服务器的日志和标准错误输出。',
 };

@@ -121,7 +121,7 @@ export const fixMessages = defineMessages('fix', {
   serverGroups:
     'List each voter’s id in exactly one `group.N` line of `{config}`. If no server is meant to use hierarchical quorums, remove the `group.` and `weight.` lines.',
   samePorts:
-    'Give the named server line two different ports, as in `server.N=HOST:2888:3888`. Despite the message, these are the quorum and election ports.',
+    'Give the server line two different ports, as in `server.N=HOST:2888:3888`. These are the quorum and election ports, although ZooKeeper’s error calls the first a client port.',
   multiAddress:
     'Give each server line one address, or add `-Dzookeeper.multiAddress.enabled=true` to every server’s JVM options. All addresses of one server need the same role.',
   sessionTimeouts:
@@ -167,6 +167,8 @@ export const fixMessages = defineMessages('fix', {
 
   damagedWhileServing:
     'Keep the server running, and follow the plan, which makes sure that its tree is on a disk before it restarts.',
+  logGap:
+    'Do not downgrade, which only hides the gap. If a serving quorum has all of this server’s writes, move its `version-2` folders aside, so that it resynchronizes. Otherwise, rebuild with `muster recover --from COPY`.',
   damagedLog:
     'If a serving quorum has all of this server’s writes, move its `version-2` folders aside, so that it resynchronizes. Otherwise, rebuild the data with `muster recover --from COPY`, which lists any loss.',
   orDisposable:
@@ -467,7 +469,7 @@ export const fixMessages = defineMessages('fix', {
     'If several clients expired together, diagnose the servers’ logs for a slow disk or an election.',
 
   commandNotAllowed:
-    'Add `{word}` to `4lw.commands.whitelist` in `{config}` on each server. Images take `ZOO_4LW_COMMANDS_WHITELIST`, or `-Dzookeeper.4lw.commands.whitelist` in `KAFKA_OPTS`. A probe can use `srvr` instead.',
+    'Add `{word}` to `4lw.commands.whitelist` in `{config}` on each server. Images take `ZOO_4LW_COMMANDS_WHITELIST`, or `-Dzookeeper.4lw.commands.whitelist` in `KAFKA_OPTS`.',
 
   failedSync:
     'Its log does not fit the leader’s. Check `dataLogDir`, and compare the servers’ data. Only if the quorum has all of its writes, move its `version-2` folders aside, so that it resynchronizes.',
@@ -476,7 +478,7 @@ export const fixMessages = defineMessages('fix', {
   jvmCrash:
     'The JVM has crashed. Use a current Java or image that was built for this processor. After `SIGBUS`, check for a full `/tmp`. The file `hs_err_pid*.log` has the details.',
   unreadableData:
-    'Run `muster wal verify --dir {dataDir}` to find the file that cannot be loaded, and check `df -h`. Copy the data before you change it.',
+    'Copy the data folders, check the copy with `muster wal verify --dir COPY`, and check `df -h`. Keep this release, because an older one may start with part of the data.',
   unwritableData:
     'Check that `{dataDir}` is the right path, and that the server’s user can create and write it. In a container, it must be a writable volume.',
   unreadConfiguration:
@@ -484,5 +486,5 @@ export const fixMessages = defineMessages('fix', {
   hiddenError:
     'Read the error in `logs/*.out`, or with `zkServer.sh start-foreground`. The usual reasons are the source archive instead of the `-bin` one, a used port 8080 (`admin.serverPort`), and a missing `myid`.',
   unexplainedError:
-    'Correct what the last quoted line names, or undo the last change to the configuration, Java or the image. If it only reports an exit, add the server’s standard error.',
+    'Correct what the last quoted line names. If it only reports an exit, add the server’s standard error. Copy the data before you revert a change to the configuration, Java or the image.',
 });

@@ -111,7 +111,7 @@ export const fix: Translation<typeof fixMessages> = {
   serverGroups:
     '每个投票成员的 ID 必须恰好出现在 `{config}` 的一个 `group.N` 行中。如果所有服务器都不使用分层法定人数，请删除 `group.` 和 `weight.` 行。',
   samePorts:
-    '为所指的服务器行使用两个不同的端口，例如 `server.N=HOST:2888:3888`。与消息所说不同，它们是法定人数端口和选举端口。',
+    '为该服务器行使用两个不同的端口，例如 `server.N=HOST:2888:3888`。它们是法定人数端口和选举端口，尽管 ZooKeeper 的错误信息把前者称为客户端端口。',
   multiAddress:
     '每个服务器行只写一个地址，或在每台服务器的 JVM 选项中加入 `-Dzookeeper.multiAddress.enabled=true`。同一服务器的所有地址必须角色相同。',
   sessionTimeouts:
@@ -153,6 +153,8 @@ export const fix: Translation<typeof fixMessages> = {
     '如果空的 `log.*` 文件是最新的且不足 16 字节，就把它移出 `{dataLogDir}/version-2`，其他文件全部保留。请检查 `df -h`：这通常由磁盘写满引起。',
 
   damagedWhileServing: '保持服务器运行并按计划操作，计划会确保重启前它的树已写入磁盘。',
+  logGap:
+    '不要降级，降级只会掩盖缺口。如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据。',
   damagedLog:
     '如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据，该命令会列出所有损失。',
   orDisposable:
@@ -427,7 +429,7 @@ export const fix: Translation<typeof fixMessages> = {
   orSlowServers: '如果多个客户端同时过期，请诊断服务器日志，查看是否有慢磁盘或选举。',
 
   commandNotAllowed:
-    '在每台服务器的 `{config}` 中把 `{word}` 加入 `4lw.commands.whitelist`。镜像可使用 `ZOO_4LW_COMMANDS_WHITELIST`，或 `KAFKA_OPTS` 中的 `-Dzookeeper.4lw.commands.whitelist`。探针也可以改用 `srvr`。',
+    '在每台服务器的 `{config}` 中把 `{word}` 加入 `4lw.commands.whitelist`。镜像可使用 `ZOO_4LW_COMMANDS_WHITELIST`，或 `KAFKA_OPTS` 中的 `-Dzookeeper.4lw.commands.whitelist`。',
 
   failedSync:
     '它的日志与领导者的不一致。请检查 `dataLogDir` 并比较各服务器的数据。仅当法定人数拥有它的全部写入时，才把它的 `version-2` 文件夹移开，使其重新同步。',
@@ -436,7 +438,7 @@ export const fix: Translation<typeof fixMessages> = {
   jvmCrash:
     'JVM 已崩溃。请使用为此处理器构建的当前版本的 Java 或镜像。若是 `SIGBUS`，请检查 `/tmp` 是否已满。详情见 `hs_err_pid*.log`。',
   unreadableData:
-    '运行 `muster wal verify --dir {dataDir}` 找出无法加载的文件，并检查 `df -h`。更改数据之前请先复制。',
+    '请复制数据目录，用 `muster wal verify --dir COPY` 校验副本，并检查 `df -h`。请保持当前版本，因为旧版本可能只带着部分数据启动。',
   unwritableData:
     '请检查 `{dataDir}` 是否为正确的路径，以及服务器的用户能否创建和写入它。在容器中，它必须是可写的卷。',
   unreadConfiguration:
@@ -444,5 +446,5 @@ export const fix: Translation<typeof fixMessages> = {
   hiddenError:
     '在 `logs/*.out` 中或通过 `zkServer.sh start-foreground` 查看错误。常见原因有：下载的是源码包而非 `-bin` 包、端口 8080 被占用（`admin.serverPort`），以及缺少 `myid`。',
   unexplainedError:
-    '更正最后一条引用行所指的问题，或撤销最近对配置、Java 或镜像的更改。如果它只报告了退出，请补充服务器的标准错误输出。',
+    '请更正最后一条引用行所指的问题。如果它只报告了退出，请补充服务器的标准错误输出。在还原对配置、Java 或镜像的更改之前，请先复制数据。',
 };

@@ -191,6 +191,8 @@ export const incidentConsoleMessages = defineMessages('incidentConsole', {
   copyFirst: 'copy its data folders before the fix, and start it afterwards if it is stopped.',
   startInEnsemble:
     'In an ensemble that is new, or whose servers all still have their own data, start them after the fix, one at a time. If any data was lost, replaced or unmounted, do not start or restart a server before you have collected from the hosts.',
+  startUnlessLost:
+    'Start the server after the fix. If any server has lost data, collect from the hosts first.',
   compareInEnsemble:
     'In an ensemble, do not start or restart a server before you have collected from all hosts, so that their data is compared.',
   unknownDeployment:

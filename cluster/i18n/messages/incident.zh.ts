@@ -170,6 +170,7 @@ export const incidentConsole: Translation<typeof incidentConsoleMessages> = {
   copyFirst: '请在修复前复制其数据目录；如果它已停止，请在修复后启动。',
   startInEnsemble:
     '如果是新集群，或所有服务器仍保有各自的数据，请在修复后逐台启动。如果有数据丢失、被替换或未挂载，在从主机收集之前不要启动或重启任何服务器。',
+  startUnlessLost: '修复后启动该服务器。如果有服务器丢失了数据，请先从主机收集。',
   compareInEnsemble: '在集群中，从所有主机收集并比较数据之前，不要启动或重启任何服务器。',
   unknownDeployment: '证据未显示服务器的启动方式。请在“决定”中选择，以获得相应的命令。',
   confirm: '计划需要您对数据丢失做出决定。如果有备份或其他副本，请先将其添加为证据。',

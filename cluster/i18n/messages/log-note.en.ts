@@ -59,7 +59,7 @@ export const logNoteMessages = defineMessages('logNote', {
   securityPolicy:
     'The cluster rejects the pod’s `securityContext`. On OpenShift, remove the fixed `runAsUser` and `fsGroup`, or grant a suitable SCC. Elsewhere, set the user and options that the message asks for.',
   removedApi:
-    'The cluster does not have this kind or API version. Install the operator’s CRDs, or use a chart for your Kubernetes version. For an installed release, run `helm mapkubeapis` first.',
+    'The cluster does not have this kind or API version. Install the operator’s CRDs, or use a chart for your Kubernetes version. For an installed release, first install the Helm plugin `helm-mapkubeapis` and run `helm mapkubeapis RELEASE`.',
   immutableField:
     'Kubernetes cannot change this field. Restore its value, or delete only that StatefulSet or PodDisruptionBudget with `kubectl delete --cascade=orphan`, which keeps the pods and volumes, and apply it again.',
   missingRole:
@@ -82,6 +82,8 @@ export const logNoteMessages = defineMessages('logNote', {
     'ZooKeeper answers, but no broker is registered there. Start the brokers, and give this tool the same connection string as theirs, with any chroot.',
   clickHouseSection:
     'ClickHouse has no ZooKeeper address. Add a `<zookeeper>` section with a `<node>` for each server to the configuration of every replica, and restart it.',
+  clickHouseResponse:
+    'A list of children or a value is too large for ClickHouse, and no setting raises that limit. Find the znode with `muster du --connection HOST:2181`, and reduce its children or its value.',
   readOnlyTable:
     'The replica has no session, or misses its znodes: `system.replicas` shows which in `zookeeper_exception`. Restore the connection first. Only if the znodes are lost, run `SYSTEM RESTORE REPLICA`.',
   existingReplica:
@@ -94,7 +96,7 @@ export const logNoteMessages = defineMessages('logNote', {
     'ZkClient expects serialized Java objects, but another program wrote this value. Give it a matching serializer with `setZkSerializer`.',
   removedCommand: '`rmr` has been replaced by `deleteall`.',
   missingProbeTool:
-    'The health check needs a program that the image lacks. Use `zkServer.sh status`, or send `srvr` through `/dev/tcp` in `bash`.',
+    "The health check needs a program that the image lacks. Add `ruok` to `4lw.commands.whitelist`, and use `bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf ruok >&3 && grep -q imok <&3'`. A probe must also pass without a quorum, as this one does.",
   unhealthyContainer:
     'The health check fails, and `docker inspect` shows its output. Check that the image has its programs, and that `4lw.commands.whitelist` allows `ruok`, or use `srvr`. Otherwise, diagnose the container’s log.',
   restartingPod:

@@ -56,7 +56,7 @@ export const logNote: Translation<typeof logNoteMessages> = {
   securityPolicy:
     '集群拒绝了该 Pod 的 `securityContext`。在 OpenShift 上，请去掉固定的 `runAsUser` 和 `fsGroup`，或授予合适的 SCC。在其他环境中，请设置消息所要求的用户和选项。',
   removedApi:
-    '集群中没有这种资源类型或 API 版本。请安装 operator 的 CRD，或使用适合你的 Kubernetes 版本的 chart。对于已安装的 release，请先运行 `helm mapkubeapis`。',
+    '集群中没有这种资源类型或 API 版本。请安装 operator 的 CRD，或使用适合你的 Kubernetes 版本的 chart。对于已安装的 release，请先安装 Helm 插件 `helm-mapkubeapis`，再运行 `helm mapkubeapis RELEASE`。',
   immutableField:
     'Kubernetes 无法更改此字段。请恢复其值，或用 `kubectl delete --cascade=orphan` 只删除该 StatefulSet 或 PodDisruptionBudget（这会保留 Pod 和卷），然后重新应用。',
   missingRole:
@@ -78,6 +78,8 @@ export const logNote: Translation<typeof logNoteMessages> = {
     'ZooKeeper 有响应，但没有 broker 在那里注册。请启动 broker，并为此工具提供与它们相同的连接字符串（包括 chroot）。',
   clickHouseSection:
     'ClickHouse 没有 ZooKeeper 地址。请在每个副本的配置中添加 `<zookeeper>` 部分，为每台服务器写一个 `<node>`，然后重启它。',
+  clickHouseResponse:
+    '子节点列表或值对 ClickHouse 来说过大，且没有设置可以提高该上限。请用 `muster du --connection HOST:2181` 找到该 znode，并减少其子节点或缩小其值。',
   readOnlyTable:
     '该副本没有会话，或缺少其 znode：`system.replicas` 的 `zookeeper_exception` 会显示原因。请先恢复连接。只有在 znode 已丢失时才运行 `SYSTEM RESTORE REPLICA`。',
   existingReplica:
@@ -90,7 +92,7 @@ export const logNote: Translation<typeof logNoteMessages> = {
     'ZkClient 期望的是序列化的 Java 对象，但这个值是其他程序写入的。请用 `setZkSerializer` 为它指定匹配的序列化器。',
   removedCommand: '`rmr` 已被 `deleteall` 取代。',
   missingProbeTool:
-    '健康检查需要镜像中没有的程序。请使用 `zkServer.sh status`，或在 `bash` 中通过 `/dev/tcp` 发送 `srvr`。',
+    "健康检查需要镜像中没有的程序。请把 `ruok` 加入 `4lw.commands.whitelist`，并使用 `bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf ruok >&3 && grep -q imok <&3'`。探针在没有法定人数时也必须通过，此命令满足这一点。",
   unhealthyContainer:
     '健康检查失败，`docker inspect` 会显示其输出。请检查镜像中是否有所需程序、`4lw.commands.whitelist` 是否允许 `ruok`，或改用 `srvr`。否则，请诊断容器的日志。',
   restartingPod: '容器不断退出。请把 `kubectl logs --previous` 的输出与 `kubectl describe pod` 一起诊断。',

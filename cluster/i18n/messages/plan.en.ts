@@ -114,6 +114,8 @@ export const planMessages = defineMessages('plan', {
     'copy its data folders before the fix, and start it afterwards if it is stopped. On its host, `muster recover local://` checks and repairs the files for you.',
   startInEnsemble:
     'In an ensemble that is new, or whose servers all still have their own data, start them after the fix, one at a time. If any data was lost, replaced or unmounted, do not start or restart a server before `muster recover ssh://HOST ...` has compared it.',
+  startUnlessLost:
+    'Start the server after the fix. If any server has lost data, run `muster recover ssh://HOST ...` first.',
   compareInEnsemble:
     'In an ensemble, do not start or restart a server before `muster recover ssh://HOST ...` has compared the data of all.',
   restartAfterChange: 'Restart the server if you change its settings.',

@@ -94,6 +94,7 @@ export const plan: Translation<typeof planMessages> = {
     '修复前先复制它的数据目录，修复后若它已停止则启动。在其主机上，`muster recover local://` 可代为检查并修复文件。',
   startInEnsemble:
     '如果集群是新建的，或所有服务器的数据都还在，修复后逐台启动即可。如果有数据丢失、被替换或未挂载，在 `muster recover ssh://HOST ...` 完成比较之前，不要启动或重启任何服务器。',
+  startUnlessLost: '修复后启动该服务器。如果有服务器丢失了数据，请先运行 `muster recover ssh://HOST ...`。',
   compareInEnsemble:
     '在集群中，在 `muster recover ssh://HOST ...` 比较完所有服务器的数据之前，不要启动或重启任何服务器。',
   restartAfterChange: '如果更改了服务器的设置，请重启它。',

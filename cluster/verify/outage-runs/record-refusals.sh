@@ -1,5 +1,6 @@
 #!/bin/bash
-# Records how a real server refuses to start, as FIX-VARIANT.log. FIX is the name of the fix that the error needs.
+# Records how a real server refuses to start, as FIX-VARIANT.log and FIX-VARIANT.cfg. FIX is the name of the fix that
+# the error needs.
 # Usage: unshare --net --pid --fork --mount-proc bash record-refusals.sh OUTPUT JARS
 # The paths are absolute. JARS is a folder with one release of ZooKeeper, its libraries and Log4j 1.
 set -u
@@ -12,15 +13,21 @@ log4j.appender.out.layout=org.apache.log4j.PatternLayout
 log4j.appender.out.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
 END
 
+java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '.:lib/*')
+main=org.apache.zookeeper.server.quorum.QuorumPeerMain
+
 # Takes the name and the lines of zoo.cfg. The variables `id`, `option` and `argument` change the start.
 record() {
   rm -rf data && mkdir data && echo "${id:-1}" > data/myid
   printf '%s\n' admin.enableServer=false "${@:2}" > zoo.cfg
-  timeout 8 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '.:lib/*' ${option:+"$option"} \
-    org.apache.zookeeper.server.quorum.QuorumPeerMain /srv/zoo.cfg ${argument:+"$argument"} > "$output/$1.log" 2>&1
+  start "$1"
+}
+start() {
+  cp zoo.cfg "$output/$1.cfg"
+  timeout 8 "${java[@]}" ${option:+"$option"} "$main" /srv/zoo.cfg ${argument:+"$argument"} > "$output/$1.log" 2>&1
   if [ $? = 124 ]; then
     echo "This release did not exit: $1"
-    rm "$output/$1.log"
+    rm "$output/$1".{log,cfg}
   fi
 }
 base=(dataDir=/srv/data clientPort=2181)
@@ -82,6 +89,20 @@ member missingMyid-folder dataDir=/srv/empty
 member jaasSection-quorum quorum.auth.enableSasl=true
 id=one member invalidMyid-word
 id=4 member idNotInPeerList-unlisted
+
+# Each start begins a new log. The second log and all snapshots but the first are then removed.
+rm -rf data && printf '%s\n' admin.enableServer=false "${base[@]}" > zoo.cfg
+for znode in /a /b /c; do
+  "${java[@]}" "$main" /srv/zoo.cfg > /dev/null 2>&1 &
+  for _ in {1..10}; do
+    "${java[@]}" org.apache.zookeeper.ZooKeeperMain -server 127.0.0.1:2181 create $znode data > /dev/null 2>&1 && break
+  done
+  kill $! && wait $!
+done
+logs=(data/version-2/log.*)
+rm "${logs[1]}" data/version-2/snapshot.[1-9a-f]*
+start logGap-middle
+
 argument=start single extraArgument-start
 option=-Dzookeeper.kerberos.canonicalizeHostNames=true member canonicalName-peer server.3=zk.invalid:2888:3888
 option=-Djava.security.auth.login.config=/srv/jaas.conf

@@ -315,6 +315,8 @@ export const en = {
   'diagnose.dropMore': 'Drop to add: {role}',
   'diagnose.sending': 'Copying',
   'diagnose.add': 'Add evidence',
+  'diagnose.getMissing': 'Get it from the servers…',
+  'diagnose.askOthers': 'Ask others with a report',
   'diagnose.save': 'Save report',
   'diagnose.saveHelp':
     'Passwords, digests and tokens are removed where they are recognized. Read the report before you share it.',

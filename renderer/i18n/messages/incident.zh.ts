@@ -302,6 +302,8 @@ export const zh = {
   'diagnose.dropMore': '松开即可添加：{role}',
   'diagnose.sending': '正在复制',
   'diagnose.add': '添加证据',
+  'diagnose.getMissing': '从服务器获取…',
+  'diagnose.askOthers': '用报告向他人求助',
   'diagnose.save': '保存报告',
   'diagnose.saveHelp': '识别出的密码、摘要和令牌会被删除。分享前请通读报告。',
   'diagnose.replaceHosts': '替换主机名和地址',

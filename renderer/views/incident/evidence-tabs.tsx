@@ -17,6 +17,7 @@ import { HistoryChart } from '../copies/history-chart.tsx';
 import { useOpenCopies } from '../copies/open-copies.tsx';
 import { RecoveryResult } from '../copies/result-panel.tsx';
 import { DiagnosisResult } from '../diagnose/diagnosis-result.tsx';
+import { MissingEvidence } from './missing-evidence.tsx';
 import { Pending, RunResult } from './parts.tsx';
 import { type IncidentProps, useComparison, useDecision, useDiagnosis } from './use-incident.ts';
 
@@ -40,12 +41,14 @@ export function CauseTab({ incident }: IncidentProps) {
   const { collection, picker } = useCollection(progress, false);
   const query = useDiagnosis(incident, collection);
   const { plan, ending } = progress;
+  const nextStep = collection === progress.latest ? query.last?.value.nextStep : null;
   return (
     <div className="flex flex-col gap-3">
       <RunResult
         progress={{ ...progress, ending: plan === null || ending?.outcome === 'failed' ? ending : null }}
       />
       {picker}
+      {nextStep && <MissingEvidence incident={incident} step={nextStep} />}
       {query.last === null ? <Pending query={query} /> : <DiagnosisResult diagnosis={query.last.value} />}
     </div>
   );

@@ -5,7 +5,7 @@ import { uniqueTexts } from '../../../cluster/i18n/message.ts';
 
 const sentencesMax = 3;
 const warningKeys =
-  /\.(?:doNotStart|newestInMemory|isUnsaved|isStalled|startInEnsemble|compareInEnsemble|needsData)$/;
+  /\.(?:doNotStart|newestInMemory|isUnsaved|isStalled|startInEnsemble|startUnlessLost|compareInEnsemble|needsData)$/;
 /** The chart beside the plan shows the same facts. */
 const chartedKeys = /\.is(?:Damaged|Empty|Behind|Stale)$/;
 

@@ -2,7 +2,11 @@
 import type { DisplayText } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
-import type { Situation } from './situation.ts';
+import type { Fault, Situation } from './situation.ts';
+
+/** A new ensemble has these faults, but so has one whose volumes are lost. A missing jar says nothing about the data. */
+const fitsNewOrLostData = ({ cause, affects, changesFolders }: Fault): boolean =>
+  cause === 'missingMyid' || cause === 'permissionDenied' || affects === 'quorum' || changesFolders;
 
 /** Null if the operator needs the plan: data is in the evidence, is only in memory, or is at risk in an ensemble. */
 export function cautionWithoutPlan(
@@ -31,12 +35,11 @@ export function cautionWithoutPlan(
         ({ affects, cause }) => affects === 'peers' || affects === 'quorum' || cause === 'missingMyid',
       ));
   const concernsData = faults.some(({ needsData, cause }) => needsData || cause === 'diskFull');
-  if (isEnsemble) return concernsData ? null : [messages.startInEnsemble];
+  if (isEnsemble && concernsData) return null;
+  if (isEnsemble && faults.some(fitsNewOrLostData)) return [messages.startInEnsemble];
+  if (!isStandalone && !concernsData) return [messages.startUnlessLost];
   const alone = concernsData ? messages.copyFirst : messages.startAlone;
   return isStandalone
     ? [messages.isOnlyServer({ advice: alone })]
-    : [
-        messages.ifOnlyServer({ advice: alone }),
-        concernsData ? messages.compareInEnsemble : messages.startInEnsemble,
-      ];
+    : [messages.ifOnlyServer({ advice: alone }), messages.compareInEnsemble];
 }

@@ -28,7 +28,7 @@ import { judgeEndState } from '../next-start/end-state.ts';
 import { restartRisks, startsInFiles } from '../next-start/verdicts.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
 import { deviatingServers } from '../rules/deductions.ts';
-import { findRisks } from '../rules/risks.ts';
+import { findRisks, possibleRefusals } from '../rules/risks.ts';
 import { rules } from '../rules/rules.ts';
 import { assembleEnsemble, type Ensemble, type Participant } from '../servers/ensemble.ts';
 import { findCurrentEnsemble } from '../servers/membership.ts';
@@ -38,6 +38,7 @@ import { summarizeActivity } from './activity.ts';
 import { findCauses } from './findings.ts';
 import { displayed, mergeTextLogs, serverHistories } from './merged-log.ts';
 import { findingText } from './names.ts';
+import { findNextStep, isOnlySymptom } from './next-step.ts';
 import { findNotes } from './notes.ts';
 import { selectFix } from './select-fix.ts';
 
@@ -85,10 +86,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
   const verification = isDataVerified === null ? null : verdictText(given, endState);
   const [first] = causes;
   const verdict = first?.state ?? 'unknown';
-  // These can have a deeper cause on the servers whose logs are missing.
-  const isExplained =
-    verdict === 'active' &&
-    !['noQuorum', 'unexplainedError', 'clientCannotConnect'].includes(first?.cause ?? '');
+  const isExplained = active[0] !== undefined && !isOnlySymptom(active[0]);
   const notes = isDataVerified ? [] : findNotes(ensemble, evidence, found);
   const explained = notes.flatMap((note) => (note.kind === 'explained' ? note.evidence : []));
   const quotedFiles = new Set(
@@ -113,6 +111,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
     verification,
     risks: listRisks(ensemble, causes, context),
     activity: summarizeActivity(ensemble),
+    nextStep: isDataVerified === null ? findNextStep(ensemble, active, notes) : null,
     missing: isExplained || isDataVerified || !lacksEvidence(ensemble) ? [] : evidenceSteps(context),
     servers: serverHistories(ensemble),
     inputs: evidence.inputs.map(({ file, kinds }) => ({ file: escapeControls(file), kinds })),
@@ -139,7 +138,11 @@ function listRisks(
     differentLists: 'serverListsDiffer',
     noSnapshot: 'missingSnapshot',
   };
-  const ofServers = [...restartRisks({ ensemble, members, causes }), ...findRisks(ensemble)];
+  const ofServers = [
+    ...restartRisks({ ensemble, members, causes }),
+    ...possibleRefusals(ensemble),
+    ...findRisks(ensemble),
+  ];
   const ofContainers = containerRisks(ensemble).filter(
     ({ what }) => !ofServers.some((it) => String(it.what) === String(what)),
   );

@@ -1,11 +1,11 @@
 /** Explains well-known messages, and quotes the last errors that no rule understands. */
 
-import type { OutageCause } from '../../../../api/outage-causes.ts';
 import type { LogNote } from '../../../../api/outage-diagnosis.ts';
+import { fixText } from '../../../../api/outage-fixes.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import { isError } from '../input/errors.ts';
 import type { Entry, Evidence } from '../input/evidence.ts';
-import { foreignFrame } from '../input/writers.ts';
+import { dataCode, foreignFrame } from '../input/writers.ts';
 import type { ErrorSignature, Finding, KnownMessage } from '../rules/cause-rule.ts';
 import {
   independentErrors,
@@ -13,19 +13,23 @@ import {
   knownMessageIn,
   knownMessages,
   positionOf,
+  serverErrors,
 } from '../rules/known-messages.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { evidenceOf, recoveredAt } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import { causeOfSignature } from './findings.ts';
-import { stopsServer, vaguenessOf } from './ranking.ts';
+import { isOnlySymptom } from './next-step.ts';
+import { concernsData, stopsServer, vaguenessOf } from './ranking.ts';
+import { followsRequestedStop } from './requested-stop.ts';
 import { selectFix } from './select-fix.ts';
 
 const explanationsMax = 2;
 const errorsMax = 3;
-/** These causes are only symptoms, so known errors in the same evidence are explained too. */
-const symptoms: readonly OutageCause[] = ['unexplainedError', 'clientCannotConnect', 'noQuorum'];
+
+/** systemd also reports this if the unit's own stop command has killed the process. */
+const failedUnit = /\.service:? (?:entered )?failed/i;
 
 const byTime = (a: Entry, b: Entry) => (a.at ?? 0) - (b.at ?? 0);
 
@@ -58,6 +62,12 @@ export function findNotes(
     .flatMap((entry) => evidenceOf({ entry, index: 0 }));
   const quoted: LogNote[] =
     evidence.length === 0 ? [] : [{ kind: 'notUnderstood', what: messages.notUnderstood, evidence }];
+  if (!hasCause && last.some(({ text }) => dataCode.test(text)))
+    quoted.push({
+      kind: 'explained',
+      what: messages.inDataCode({ fix: fixText('unreadableData') }),
+      evidence: [],
+    });
   const explanations = explained.slice(0, explanationsMax);
   const hasKnownError = explanations.some(({ what }) => knownErrors.some(([known]) => known === what));
   return [
@@ -66,14 +76,23 @@ export function findNotes(
   ];
 }
 
-/** Empty if a cause has stopped a server or concerns its data. A fix that the result already gives is not repeated. */
+const precedes = (a: Entry, b: Entry): boolean =>
+  a.file === b.file && a.at === b.at ? (a.numbers[0] ?? 0) < (b.numbers[0] ?? 0) : byTime(a, b) < 0;
+
+/**
+ * Empty if a cause concerns the data. If one has stopped a server, only its earlier errors count, such as the failed
+ * `reconfig` that left its id out of the list. A fix that the result already gives is not repeated.
+ */
 function explainBesideCauses(findings: readonly Finding[], others: readonly Entry[]): readonly LogNote[] {
   const active = findings.filter(({ isActive }) => isActive);
-  const causes = active.filter(({ cause }) => !symptoms.includes(cause));
-  if (causes.some((it) => stopsServer(it) || (it.variant.needsData ?? rules[it.cause].needsData))) return [];
-  const known = causes.length === 0 ? knownErrors : independentErrors;
+  const causes = active.filter((finding) => !isOnlySymptom(finding));
+  if (causes.some(concernsData)) return [];
+  const fatal = causes.filter(stopsServer);
+  const isEarlier = (entry: Entry) =>
+    fatal.every(({ entries: [first] }) => first !== undefined && precedes(entry, first));
+  const known = causes.length === 0 ? knownErrors : fatal.length > 0 ? serverErrors : independentErrors;
   const fixes = active.map((finding) => String(selectFix(finding).fix));
-  const entries = [...others, ...active.flatMap((it) => it.entries)].sort(byTime);
+  const entries = [...others, ...active.flatMap((it) => it.entries)].filter(isEarlier).sort(byTime);
   return explain(entries, known).filter(({ what }) => !fixes.includes(String(what)));
 }
 
@@ -131,6 +150,8 @@ function unusedEntries(participant: Participant, findings: readonly Finding[]): 
   const causes = new Set(findings.map(({ cause }) => cause));
   const quoted = new Set(findings.flatMap(({ entries }) => entries.map(({ text }) => text)));
   const since = recoveredAt(participant) ?? 0;
+  const isOrdinaryStop = (entry: Entry) =>
+    failedUnit.test(entry.text) && followsRequestedStop(participant, entry);
   return participant.streams.flatMap(({ observations, entries }) => {
     const used = observations.filter((it) => {
       const cause = causeOfSignature.get(it.signature);
@@ -138,7 +159,11 @@ function unusedEntries(participant: Participant, findings: readonly Finding[]): 
     });
     const usedEntries = new Set(used.map(({ entry }) => entry));
     return entries.filter(
-      (entry) => (entry.at ?? since) >= since && !usedEntries.has(entry) && !quoted.has(entry.text),
+      (entry) =>
+        (entry.at ?? since) >= since &&
+        !usedEntries.has(entry) &&
+        !quoted.has(entry.text) &&
+        !isOrdinaryStop(entry),
     );
   });
 }

@@ -1,5 +1,5 @@
 /** Orders the findings from the most fundamental, and links each consequence to its cause. */
-import { outageCauses } from '../../../../api/outage-causes.ts';
+import { type OutageCause, outageCauses } from '../../../../api/outage-causes.ts';
 import type { Finding, Scope, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 
@@ -31,6 +31,9 @@ export const isUnplaced = ({ member, server }: Finding): boolean =>
 
 export const stopsServer = ({ scope }: Finding): boolean => scope === 'startup' || scope === 'process';
 
+export const concernsData = ({ cause, variant }: Finding): boolean =>
+  (variant.needsData ?? rules[cause].needsData) === true;
+
 export const vaguenessOf = ({ yieldsTo }: Variant): number =>
   [undefined, 'sameServer', 'anyServer'].indexOf(yieldsTo);
 
@@ -51,6 +54,9 @@ export function preferSpecific(findings: readonly Finding[]): readonly Finding[]
   });
 }
 
+/** What the peers of any stopped server report, whatever has stopped it. */
+const effectsOfExit: readonly OutageCause[] = ['serverDown', 'peerUnreachable', 'syncTimeout'];
+
 export function explains(earlier: Finding, later: Finding): boolean {
   if (earlier.cause === later.cause || earlier.isActive !== later.isActive) return false;
   // A mistake in the definition of a container remains after any other repair.
@@ -58,6 +64,8 @@ export function explains(earlier: Finding, later: Finding): boolean {
   if (['contradictoryEvidence', 'quorumLacksTransactions'].includes(later.cause)) return false;
   if (later.scope === 'quorum') return true;
   if (rules[later.cause].followsServerFaults && earlier.scope !== 'client') return !earlier.variant.isSymptom;
+  // An incomplete tree beside an unknown error is more likely its cause, and needs its own fix in any case.
+  if (earlier.cause === 'unexplainedError' && !effectsOfExit.includes(later.cause)) return false;
   if (earlier.scope === 'client' && earlier.server !== later.server) return false;
   const isSameServer =
     earlier.member === later.member && (earlier.member !== null || earlier.server === later.server);

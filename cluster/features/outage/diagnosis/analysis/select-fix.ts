@@ -21,7 +21,9 @@ export function selectFix(finding: Finding): {
   const fixes = outageFixes[finding.cause];
   const error = errorOf(finding);
   const key = typeof what === 'string' ? '' : what.key;
+  const { refusal, alternative } = finding.variant;
   const fix =
+    fixes.find(({ name }) => name === refusal?.fix) ??
     fixes.slice(0, -1).find(({ name }) => key === `diagnosis.${name}`) ??
     fixes.find(({ on }) => on?.some((text) => text.split('…').every((part) => error.includes(part)))) ??
     fixes.at(-1);
@@ -29,7 +31,10 @@ export function selectFix(finding: Finding): {
   const values = valuesOf(finding, error);
   return {
     fix: fixText(fix.name, values),
-    alternatives: (fix.others ?? []).map((name) => fixText(name, values)),
+    alternatives: [
+      ...(alternative ? [alternative] : []),
+      ...(fix.others ?? []).map((name) => fixText(name, values)),
+    ],
   };
 }
 
@@ -43,7 +48,7 @@ function errorOf({ entries, evidence }: Finding): string {
     .slice(0, errorLengthMax);
 }
 
-function valuesOf({ server, values, scope, cause }: Finding, error: string): typeof fixPlaceholders {
+function valuesOf({ server, values, scope, cause, variant }: Finding, error: string): typeof fixPlaceholders {
   const quoted = (pattern: RegExp) => pattern.exec(error)?.[1];
   const logged = (name: string) => values[name] ?? (server && factOf(server, name));
   const stated = (name: string) =>
@@ -76,8 +81,14 @@ function valuesOf({ server, values, scope, cause }: Finding, error: string): typ
     address: serverHost && `${serverHost}:${serverPort}`,
     bytes: String(bufferBytes({ server, values }) ?? ''),
     pid: values['pid'],
-    setting: quoted(/\b(\w{1,40}) is not set/) ?? quoted(/Unable to determine (dataDir)/),
-    value: quoted(/For input string: "(.*)"/) ?? quoted(/Unrecognized (?:VM option|option:) '?([^\s']+)/),
+    setting:
+      variant.refusal?.setting ??
+      quoted(/\b(\w{1,40}) is not set/) ??
+      quoted(/Unable to determine (dataDir)/),
+    value:
+      variant.refusal?.value ??
+      quoted(/For input string: "(.*)"/) ??
+      quoted(/Unrecognized (?:VM option|option:) '?([^\s']+)/),
     variable: quoted(/\b(ZOO(?:KEEPER)?_[A-Z\d_]+)/),
     word: values['word'],
     znode: logged('znode'),

@@ -1,13 +1,15 @@
 /** Reports the last error of each server that ended for a reason that no rule knows. */
 
+import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Entry } from '../input/evidence.ts';
-import { clientCode, serverCode } from '../input/writers.ts';
-import type { Finding } from '../rules/cause-rule.ts';
+import { clientCode, dataCode, serverCode } from '../input/writers.ts';
+import type { Finding, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
-import { evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';
-import { stopsServer } from './ranking.ts';
+import { dataOf, evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';
+import { concernsData, stopsServer } from './ranking.ts';
+import { followsRequestedStop } from './requested-stop.ts';
 
 /** The exit codes 130 and 143 follow SIGINT and SIGTERM. */
 const orderlyExit = /Exiting normally|(?:with code |status=)(?:0|15|130|143)\b/;
@@ -28,7 +30,7 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
       {
         cause: 'unexplainedError',
         scope: 'process',
-        variant: {},
+        variant: variantOf(server, entries, findings),
         isActive: true,
         server,
         member: server.id,
@@ -38,6 +40,15 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
       },
     ];
   });
+}
+
+/** A return to the previous release, which ends many unknown errors, can make a server start with part of its data. */
+function variantOf(server: Participant, errors: readonly Entry[], findings: readonly Finding[]): Variant {
+  const isInDataCode = errors.some(({ text }) => dataCode.test(text));
+  const hasDataFault = findings.some((it) => it.isActive && it.server === server && concernsData(it));
+  if (!isInDataCode && !hasDataFault) return {};
+  // Once its files have been read, their state decides the repair.
+  return { what: messages.unreadableData, ...(dataOf(server) === null ? { needsData: true } : {}) };
 }
 
 /** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */
@@ -53,10 +64,11 @@ const hasRepairedCause = (server: Participant, errors: readonly Entry[], finding
 function lastErrors(server: Participant): readonly Entry[] {
   const exits = signsOf(server, 'exit').map(({ entry }) => entry);
   const last = exits.at(-1);
-  const isRecent = ({ at }: Entry) => at === null || Math.abs((last?.at ?? at) - at) < beforeExitMs;
+  if (last === undefined || followsRequestedStop(server, last)) return [];
+  const isRecent = ({ at }: Entry) => at === null || Math.abs((last.at ?? at) - at) < beforeExitMs;
   // After a critical thread has failed, a standalone server logs that it exits normally.
   const exit = exits.findLast(
-    (entry) => entry.run === last?.run && isRecent(entry) && !orderlyExit.test(entry.text),
+    (entry) => entry.run === last.run && isRecent(entry) && !orderlyExit.test(entry.text),
   );
   if (exit === undefined) return [];
   const errors = server.streams

@@ -1,8 +1,10 @@
 /** Checks the variables of one container against what its image and ZooKeeper accept. */
+import { fixText } from '../../../../api/outage-fixes.ts';
 import { containerMessages as messages } from '../../../../i18n/messages/container.en.ts';
 import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { reusedPortLines, serverLines } from '../rules/deductions.ts';
 import { invalidSettings } from '../rules/invalid-settings.ts';
+import { conflictsOf } from '../rules/refused-configuration.ts';
 import { versionOf } from '../servers/queries.ts';
 import type { ContainerCheck, Problem } from './container-check.ts';
 import { images, namedImage, variablesOf } from './images.ts';
@@ -15,7 +17,7 @@ const hasUnsupportedClientPort = (server: DeclaredServer) =>
   isRelease34(server) && serverLines(server).some(({ value }) => value.includes(';'));
 
 const hasInvalidServerLine = (server: DeclaredServer) =>
-  invalidSettings(server).some((setting) => setting.server !== null);
+  invalidSettings(server).some((setting) => setting.server !== null && setting.fix !== 'samePorts');
 
 export const hasMalformedList = (server: DeclaredServer): boolean =>
   server.strayEntries.length > 0 || hasInvalidServerLine(server) || hasUnsupportedClientPort(server);
@@ -65,6 +67,18 @@ function findInvalidValue(server: DeclaredServer): Problem | null {
     ? fixMessages.serviceVariable
     : messages.invalidValue({ variable: line.text.split(':')[0] });
   return { fix, evidence: [line] };
+}
+
+function findSamePorts(server: DeclaredServer): Problem | null {
+  const evidence = invalidSettings(server).filter(({ fix }) => fix === 'samePorts');
+  return evidence.length === 0 ? null : { fix: fixMessages.samePorts, evidence };
+}
+
+function findConflict(server: DeclaredServer): Problem | null {
+  const [conflict] = conflictsOf(server);
+  return conflict
+    ? { fix: fixText(conflict.fix), evidence: conflict.evidence, isUncertain: !server.hasDefaults }
+    : null;
 }
 
 function findReusedPort(server: DeclaredServer): Problem | null {
@@ -124,6 +138,8 @@ export const variableChecks: Readonly<Record<string, ContainerCheck>> = {
   missingVariable: { effect: preventsStart, find: findMissingVariable },
   malformedList: { effect: preventsStart, find: findMalformedList },
   invalidValue: { effect: preventsStart, find: findInvalidValue },
+  samePorts: { effect: preventsStart, find: findSamePorts },
+  conflictingSettings: { effect: preventsStart, find: findConflict },
   reusedPort: { effect: preventsStart, find: findReusedPort },
   noClientPort: { effect: ['invalidConfiguration', 'request'], find: findMissingClientPort },
   otherImageVariable: { find: findOtherImageVariable },

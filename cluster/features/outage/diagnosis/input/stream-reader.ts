@@ -45,6 +45,8 @@ export class StreamReader {
   readonly #lastRuns = new Map<number, Run>();
   /** Nothing but the start has been observed in the current run. */
   #isStarting = false;
+  /** A standalone server reads its configuration a second time, whatever it logs in between. */
+  #willRepeatStart = false;
   #pid: string | undefined;
   #at: number | null = null;
   #hasDate = false;
@@ -215,11 +217,15 @@ export class StreamReader {
   #startRun(): void {
     if (!this.#isStarting) this.#run = { id: null, firstAt: null, lastAt: null };
     this.#isStarting = true;
+    this.#willRepeatStart = false;
   }
 
   #selectRun({ lines, at }: OpenEntry, matches: readonly Omit<Observation, 'entry'>[]): Run {
-    if (matches.some(({ signature }) => signature.startsProcess)) this.#startRun();
-    else if (matches.some(({ signature }) => !signature.repeatsStart)) this.#isStarting = false;
+    if (matches.some(({ signature }) => signature.startsProcess)) {
+      this.#isStarting ||= this.#willRepeatStart;
+      this.#startRun();
+    } else if (matches.length > 0) this.#isStarting = false;
+    this.#willRepeatStart ||= matches.some(({ signature }) => signature.repeatsStart);
     const found = ownId.exec(lines[0] ?? '') ?? (lines.length > 1 ? ownId.exec(lines[1] ?? '') : null);
     const id = found === null ? this.#run.id : Number(found[1] ?? found[2] ?? found[3]);
     if (id !== null && id !== this.#run.id) {

@@ -17,3 +17,7 @@ export const startScript =
 
 /** The name of a container or file, such as `demo-zookeeper-1`, `zk0` or `zookeeper.out`. */
 export const serverName = /(?:^|[-_/:])(?:zookeeper|zoo|zk)[-_\d]*(?:(?:-\w+-server-[^/]*)?\.out)?$/i;
+
+/** The code that loads, stores or applies data. The constructor of `FileTxnSnapLog` only checks the folders. */
+export const dataCode =
+  /Unable to load database|\bat [\w.]*\b(?:FileTxnSnapLog\.(?!<init>)|(?:FileTxnLog|FileSnap|SnapStream|ZKDatabase|DataTree|SerializeUtils|SyncRequestProcessor)[.$]|\w+\.(?:loadData|loadDataBase|processTxn|applyRequest|syncWithLeader)\()/;

@@ -2,6 +2,7 @@
 
 import type { OutageCause } from '../../../../api/outage-causes.ts';
 import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
+import type { Fix } from '../../../../api/outage-fixes.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Site } from '../../repair-plan/site.ts';
 import type { SettingEdit } from '../../repair-plan/situation.ts';
@@ -40,6 +41,15 @@ export interface Advice {
   readonly edit?: SettingEdit;
 }
 
+/** A reason for which ZooKeeper refuses a configuration. */
+export interface Refusal {
+  readonly fix: Fix['name'];
+  readonly evidence: readonly EvidenceLine[];
+  /** What the fix names. */
+  readonly setting?: string;
+  readonly value?: string;
+}
+
 /** Replaces the rule's own text or steps for one variant of its cause. */
 export interface Variant {
   readonly title?: DisplayText;
@@ -47,6 +57,10 @@ export interface Variant {
   readonly steps?: (situation: Situation) => readonly Advice[];
   /** Replaces the fixes of the cause with one that names the variables of a container. */
   readonly fix?: DisplayText;
+  /** A further explanation that fits only this variant. */
+  readonly alternative?: DisplayText;
+  /** The error that the configuration would produce, if the files show it rather than a log. */
+  readonly refusal?: Refusal;
   readonly drill?: string;
   /** Nothing may be done about it before the servers' data files have been compared. */
   readonly needsData?: true;

@@ -4,7 +4,6 @@ import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
 } from '../../../../i18n/messages/diagnosis.en.ts';
-import { placeholder } from '../containers/container.ts';
 import type { Observation } from '../input/evidence.ts';
 import { cached } from '../servers/cached.ts';
 import { type Ensemble, mostCommon, type Participant } from '../servers/ensemble.ts';
@@ -23,7 +22,7 @@ import {
 } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import type { Deduction } from './cause-rule.ts';
-import { invalidSettings } from './invalid-settings.ts';
+import { findRefusals } from './refused-configuration.ts';
 import { step } from './steps.ts';
 import { connectionRefused } from './system-errors.ts';
 
@@ -136,12 +135,20 @@ export const unlistedIds = ownFiles((server) => {
   return isUnlisted && !hasStarted(server) ? [myid.evidence, ...serverLines(server)] : [];
 });
 
-export const malformedSettings = ownFiles((server) => {
-  // Any later message shows that ZooKeeper has accepted its configuration.
+/** Any later message shows that ZooKeeper has accepted its configuration. */
+export function hasAcceptedConfiguration(server: Participant): boolean {
   const run = server.observations.at(-1)?.entry.run;
-  const wasAccepted = hasStarted(server) || (run !== undefined && run.id !== null);
-  return wasAccepted ? [] : invalidSettings(server).filter(({ value }) => !placeholder.test(value));
-});
+  return isServing(server) || hasStarted(server) || (run !== undefined && run.id !== null);
+}
+
+export const refusedConfigurations: Deduce = ({ servers }) =>
+  servers
+    .filter((server) => !hasAcceptedConfiguration(server))
+    .flatMap((server) =>
+      findRefusals(server).certain.map(
+        (refusal): Deduction => ({ scope: 'startup', server, evidence: refusal.evidence, refusal }),
+      ),
+    );
 
 /** A comment or quotes become part of the path, so ZooKeeper looks for `myid` in a folder that does not exist. */
 export const hasMistypedDataDir = ({ settings }: Participant): boolean =>

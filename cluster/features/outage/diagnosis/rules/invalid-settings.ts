@@ -1,5 +1,8 @@
 /** The values that ZooKeeper rejects when it reads its configuration (`QuorumPeerConfig`). */
+import type { Fix } from '../../../../api/outage-fixes.ts';
+import type { ServerSetting } from '../../../../base/server-setting.ts';
 import type { Participant, Setting } from '../servers/ensemble.ts';
+import { versionOf } from '../servers/queries.ts';
 import { runsAtLeast } from '../servers/running-state.ts';
 
 const between =
@@ -12,41 +15,80 @@ const oneOf =
     words.includes(value.toLowerCase());
 const [isInteger, isPort, isBoolean] = [between(-(2 ** 31)), between(0, 65_535), oneOf('true', 'false')];
 
-const formats: readonly (readonly [name: RegExp, isValid: (value: string) => boolean, since?: string])[] = [
-  [/^tickTime$/, between(1)],
-  [/^clientPort$/, isPort],
-  [/^(?:(?:init|sync)Limit|maxClientCnxns|m(?:in|ax)SessionTimeout|electionAlg|weight\.\d+)$/, isInteger],
-  [/^(?:autopurge\.snapRetainCount|quorum\.cnxn\.threads\.size|cnxTimeout)$/, isInteger],
-  [/^peerType$/, oneOf('observer', 'participant')],
-  [/^group\.\d+$/, (value) => /^\d+(?::\d+)*$/.test(value)],
-  [/^server\.(?!\d+$)/, () => false, '3.4'],
-  [/^secureClientPort$/, isPort, '3.5'],
-  [/^(?:standalone|reconfig)Enabled$/, isBoolean, '3.5'],
-  [/^electionAlg$/, oneOf('3'), '3.6'],
+type Format = readonly [name: RegExp, isValid: (value: string) => boolean, fix: Fix['name'], since?: string];
+
+const formats: readonly Format[] = [
+  [
+    /^(?:tickTime|clientPort|(?:init|sync)Limit|maxClientCnxns|m(?:in|ax)SessionTimeout|electionAlg|weight\.\d+)$/,
+    isInteger,
+    'notANumber',
+  ],
+  [/^(?:autopurge\.snapRetainCount|quorum\.cnxn\.threads\.size|cnxTimeout)$/, isInteger, 'notANumber'],
+  [/^tickTime$/, between(1), 'missingSetting'],
+  [/^clientPort$/, isPort, 'portRange'],
+  [/^peerType$/, oneOf('observer', 'participant'), 'peerType'],
+  [/^group\.\d+$/, (value) => /^\d+(?::\d+)*$/.test(value), 'serverGroups'],
+  [/^server\.(?!\d+$)/, () => false, 'serverLine'],
+  [/^secureClientPort$/, isInteger, 'notANumber', '3.5'],
+  [/^secureClientPort$/, isPort, 'portRange', '3.5'],
+  [/^(?:standalone|reconfig)Enabled$/, isBoolean, 'notABoolean', '3.5'],
+  // ZooKeeper ignores these two if they are not numbers.
+  [/^nio\.numSelectorThreads$/, (value) => !between(-(2 ** 31), 0)(value), 'valueTooLow', '3.5'],
+  [/^intBufferStartingSizeBytes$/, (value) => !between(-(2 ** 31), 31)(value), 'valueTooLow', '3.6'],
+  [/^electionAlg$/, oneOf('3'), 'electionAlgorithm', '3.6'],
   [
     /^(?:observerMasterPort|clientPortListenBacklog|connectToLearnerMasterLimit|jvm\.pause\..*\.ms)$/,
     isInteger,
+    'notANumber',
     '3.6',
   ],
   [
     /^(?:localSessions(?:Upgrading)?Enabled|quorumListenOnAllIPs|syncEnabled|portUnification|jvm\.pause\.monitor)$/,
     isBoolean,
+    'notABoolean',
     '3.7',
   ],
-  [/^(?:sslQuorum(?:ReloadCertFiles)?|quorum\.auth\.\w+Sasl|multiAddress\.\w*[eE]nabled)$/, isBoolean, '3.7'],
+  [
+    /^(?:sslQuorum(?:ReloadCertFiles)?|quorum\.auth\.\w+Sasl|multiAddress\.\w*[eE]nabled)$/,
+    isBoolean,
+    'notABoolean',
+    '3.7',
+  ],
 ];
 
-export const invalidSettings = (server: Participant): readonly Setting[] =>
+/** An unknown release is taken to be a maintained one, which has every check. */
+export const hasChecksOf = (server: Participant, release: string): boolean =>
+  versionOf(server) === undefined || runsAtLeast(server, release);
+
+function fixForServerLine(server: Participant, line: ServerSetting, value: string): Fix['name'] | null {
+  if (/:\d+:\d+:[a-z]+(?:;|$)/i.test(value) && !line.isWellFormed) return 'peerType';
+  if (/:\d+:\d+[\s#"']/.test(value) && !line.isWellFormed) return 'invalidPort';
+  if (!line.isWellFormed) return 'serverLine';
+  const { ports, client } = line;
+  if (![...ports, client?.port ?? 0].map(String).every(isPort)) return 'portRange';
+  const hasEqualPorts = ports.some((port, index) => index % 2 === 1 && port === ports[index - 1]);
+  return hasEqualPorts && hasChecksOf(server, '3.5') ? 'samePorts' : null;
+}
+
+function fixFor(server: Participant, name: string, { value, server: line }: Setting): Fix['name'] | null {
+  if (line !== null) return fixForServerLine(server, line, value);
+  if (name === 'autopurge.purgeInterval') {
+    const number = runsAtLeast(server, '3.10') ? value.replace(/(?:ms|[smhd])$/, '') : value;
+    return isInteger(number) ? null : 'notANumber';
+  }
+  const violated = formats.find(
+    ([names, isValid, , since = '0']) => names.test(name) && !isValid(value) && hasChecksOf(server, since),
+  );
+  return violated?.[2] ?? null;
+}
+
+export interface InvalidSetting extends Setting {
+  readonly name: string;
+  readonly fix: Fix['name'];
+}
+
+export const invalidSettings = (server: Participant): readonly InvalidSetting[] =>
   [...server.settings].flatMap(([name, setting]) => {
-    const { value, server: line } = setting;
-    if (line !== null) return line.isWellFormed && line.ports.map(String).every(isPort) ? [] : setting;
-    if (name === 'autopurge.purgeInterval')
-      return isInteger(runsAtLeast(server, '3.10') ? value.replace(/(?:ms|[smhd])$/, '') : value)
-        ? []
-        : setting;
-    const isInvalid = formats.some(
-      ([names, isValid, since]) =>
-        names.test(name) && !isValid(value) && (!since || runsAtLeast(server, since)),
-    );
-    return isInvalid ? setting : [];
+    const fix = fixFor(server, name, setting);
+    return fix === null ? [] : { ...setting, name, fix };
   });

@@ -8,10 +8,13 @@ import type { KnownMessage } from './cause-rule.ts';
 import { platformMessages } from './platform-messages.ts';
 import { securityMessages, specificSecurityMessages } from './security-messages.ts';
 
-const serverErrors: readonly KnownMessage[] = [
+/** Errors of a running server that can also keep it from starting again. */
+export const serverErrors: readonly KnownMessage[] = [
   [messages.differentData, /Digests are not matching|ACL not available for long/],
   [messages.unwrittenConfiguration, /Error (?:writing next dynamic config|closing file: .*\.dynamic)/],
   [messages.openFiles, /Too many open files/],
+  [messages.reconfigDisabled, /Reconfig is disabled|reconfig feature is disabled|ReconfigDisabled/],
+  [messages.reconfigQuorum, /NewConfigNoQuorum|No quorum of new config/],
 ];
 
 /** Errors that need a fix of their own beside a cause such as a slow disk or a rejected client. */
@@ -34,7 +37,7 @@ export const knownErrors: readonly KnownMessage[] = [
     /(?:NoClassDefFound|ClassNotFound)\w+: (?:com.codahale.metrics|org.xerial.snappy.Snappy(?:In|Out)put)/,
   ],
   [fixText('logFolder'), /FileNotFoundException: \S*zookeeper\S*\.log \(Permission denied/],
-  [fixText('responseTooLarge'), /Too large (?:array|string) size while reading from ZooKeeper/],
+  [messages.clickHouseResponse, /Too large (?:array|string) size while reading from ZooKeeper/],
   [
     fixText('closedByServer'),
     /^(?:[\d/: ]+)?[Aa]uthentication failed: EOF|while receiving handshake from ZooKeeper/,
@@ -98,8 +101,6 @@ export const knownMessages: readonly KnownMessage[] = [
     messages.noNode,
     /KeeperErrorCode = NoNode|NoNodeError|::NoNode\b|NO_NODE|ZNONODE|(?:zk: n|^N)ode does not exist/,
   ],
-  [messages.reconfigDisabled, /Reconfig is disabled|reconfig feature is disabled|ReconfigDisabled/],
-  [messages.reconfigQuorum, /NewConfigNoQuorum|No quorum of new config/],
   [messages.invalidPath, /Path must (?:start|not end) with \/|Invalid path string|Path length must be > 0/],
   [
     messages.concurrentChange,

@@ -1,13 +1,21 @@
 /** Conditions that can lead to an outage, but have not caused one. */
 
 import type { EvidenceLine, OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import { fixPlaceholders, fixText } from '../../../../api/outage-fixes.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
-import { diagnosisRisks as texts } from '../../../../i18n/messages/diagnosis.en.ts';
+import { diagnosisMessages, diagnosisRisks as texts } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { documentsOf, evidenceOf } from '../servers/queries.ts';
 import { skipsFsync } from '../servers/running-state.ts';
-import { deviatingServers, listEvidence, mayAnnounceWildcard, serverLines } from './deductions.ts';
+import {
+  deviatingServers,
+  hasAcceptedConfiguration,
+  listEvidence,
+  mayAnnounceWildcard,
+  serverLines,
+} from './deductions.ts';
 import { measuredRisks } from './measured-risks.ts';
+import { findRefusals } from './refused-configuration.ts';
 import { unknownSettings } from './unknown-settings.ts';
 
 /** Returns the lines that show the risk, or null if the server does not have it. */
@@ -143,4 +151,19 @@ function settingRisks(ensemble: Ensemble): readonly Risk[] {
     const what: DisplayText = texts[risk];
     return [{ risk, member: affected.length === 1 ? first.member : null, what, evidence: first.evidence }];
   });
+}
+
+/** For a server that is not known to have started. One fix is listed once. */
+export function possibleRefusals({ servers }: Ensemble): readonly Risk[] {
+  const refusals = servers.flatMap((server) =>
+    hasAcceptedConfiguration(server) ? [] : findRefusals(server).possible.slice(0, 1),
+  );
+  return [...new Map(refusals.map((it) => [it.fix, it])).values()].map(({ fix, setting, evidence }) => ({
+    risk: 'refusedConfiguration',
+    member: null,
+    what: diagnosisMessages.possibleRefusal({
+      fix: fixText(fix, { ...fixPlaceholders, setting: setting ?? fixPlaceholders.setting }),
+    }),
+    evidence: [...evidence],
+  }));
 }

@@ -40,7 +40,7 @@ import {
   logsWithoutSnapshot,
   loopbackListeners,
   lostQuorum,
-  malformedSettings,
+  refusedConfigurations,
   refusingPeers,
   reusedPorts,
   sharedIds,
@@ -201,17 +201,15 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         pattern: /^\s*(?:Starting zookeeper \.\.\. )?(?!find:)[^\s:]+: /,
         unless: /Exception|(?:\.sh|\/java)[\\"]*: [Pp]ermission/,
       }),
-      ...atStartup(
-        [
-          'Cannot write to data directory',
-          'Cannot write to snap directory',
-          'Unable to create data directory',
-          'Unable to create snap directory',
-        ],
-        {
-          pattern: allOf(optional(dataFile)),
-        },
-      ),
+      ...atStartup(['Cannot write to data directory', 'Cannot write to snap directory'], {
+        pattern: allOf(optional(dataFile)),
+      }),
+      // Java's `mkdirs` does not return the reason.
+      ...atStartup(['Unable to create data directory', 'Unable to create snap directory'], {
+        pattern: allOf(optional(dataFile)),
+        what: messages.uncreatedFolder,
+        alternative: messages.orFullVolume,
+      }),
     ],
     explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
     refine: refineAccess,
@@ -338,7 +336,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
     ],
     deduce: (ensemble) => [
-      ...malformedSettings(ensemble),
+      ...refusedConfigurations(ensemble),
       ...reusedPorts(ensemble).map((found) => ({ ...found, what: messages.reusedPort })),
       ...misplacedFiles(ensemble),
       ...wildcardAddresses(ensemble),
@@ -372,6 +370,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         pattern: allOf(unreasonableLength, /FileTxnLog|readTxnBytes/),
         accepts: (values) => !isPlausibleRecord(values),
       }),
+      // From 3.9.4, a server checks for a gap when it loads its logs and when it applies a leader's transactions.
+      ...inProcess('proposal cached out of order', { what: messages.logGap }),
     ],
     deduce: (ensemble) => [...damagedFiles(/^log\./)(ensemble), ...logGaps(ensemble)],
     isRepaired: hasNewFiles,

@@ -159,7 +159,7 @@ export const signs: readonly Sign[] = [
   { sign: 'fact', keyword: 'Expiring session', event: 'expiry' },
   facts('Client environment:zookeeper.version', /zookeeper\.version=(?<clientVersion>\d+(?:\.\d+)+)/),
   facts('Initiating client connection', /(?:connectString|host)=(?<serverHost>[\w.-]+):(?<serverPort>\d+)/),
-  { ...facts('autopurge.purgeInterval set to', /set to (?<purgeInterval>\d+)/), repeatsStart: true },
+  facts('autopurge.purgeInterval set to', /set to (?<purgeInterval>\d+)/),
   facts(
     'Opening socket connection to server',
     /to server \/?(?<serverHost>[\w.-]+)(?:\/\S*)?:(?<serverPort>\d+)/,

@@ -37,8 +37,14 @@ export async function outageLogs(name: string): Promise<Record<string, string>> 
 /** The output that `cluster/verify/outage-runs/record-clients.sh` recorded, by names such as `accessDenied-kazoo.log`. */
 export const clientLogs = () => archiveTexts(fixturePath('clients.tgz'));
 
-/** The output of `record-refusals.sh` for each release, by names such as `3.9.3/peerType-line.log`. */
-export const refusalLogs = () => archiveTexts(fixturePath('refusals.tgz'));
+/** The output of `record-refusals.sh` for each release, by names such as `3.9.4/peerType-line.log`. */
+export const refusalLogs = () => refusalFiles('.log');
+
+/** The configurations that produced that output, for the newest release. */
+export const refusedConfigurations = () => refusalFiles('.cfg');
+
+const refusalFiles = async (suffix: string) =>
+  new Map([...(await archiveTexts(fixturePath('refusals.tgz')))].filter(([name]) => name.endsWith(suffix)));
 
 /** The output of `record-logins.sh`, by names such as `clockSkew-server.log`. */
 export const loginLogs = () => archiveTexts(fixturePath('logins.tgz'));

@@ -60,6 +60,7 @@ export function sampleDiagnosis(text = 'No space left on device'): OutageDiagnos
     verification: null,
     risks: [{ risk: 'noAutopurge', member: 1, what: text, evidence }],
     activity: [],
+    nextStep: null,
     missing: steps,
     servers: [
       {
