@@ -5,7 +5,7 @@ import { helpWidthMax } from './help.ts';
 import { createProgram } from './program.ts';
 
 /** An option that this many commands describe in the same words is described once. */
-const sharingCommandsMin = 8;
+const sharingCommandsMin = 3;
 
 const optionRow = (option: Option): string =>
   `| \`${option.flags.replace('|', '\\|')}\` | ${new Help().optionDescription(option)} |`;
@@ -32,10 +32,12 @@ function sections(command: Command, name: string, rows: readonly string[]): read
       defaultDataFolder(hostContext()),
       "data in Muster's home",
     );
+  // The sections that follow a group describe its commands. The first section lists the top-level ones by task.
+  const withoutList = command.parent === null ? {} : { visibleCommands: () => [] };
   command
     .usage(command.usage())
     .helpOption(false)
-    .configureHelp({ ...command.configureHelp(), helpWidth: helpWidthMax });
+    .configureHelp({ ...command.configureHelp(), ...withoutList, helpWidth: helpWidthMax });
   const commonLine =
     common.length === 0 ? '' : `\nCommon options: ${common.map(({ long }) => long).join(', ')}\n`;
   return [
