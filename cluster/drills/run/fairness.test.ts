@@ -186,7 +186,9 @@ describe('an unassisted run', () => {
     harness.observe('healthy', 3_000);
     expect(harness.view()).toMatchObject({ isAlertResolved: true, updates: [] });
     harness.observe('healthy', 40_000);
-    expect(updates()).toEqual([expect.stringContaining('/flag has the value off')]);
+    expect(updates()).toEqual([
+      'The incident is still open. This condition is not met: The data that applications depend on is correct.',
+    ]);
     harness.observe('degraded');
     expect(harness.view().isAlertResolved).toBe(false);
   });
