@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { applicationAction } from '../../api/applications.ts';
-import { restoreRequest } from '../../api/backups.ts';
+import { importRequest, restoreRequest } from '../../api/backups.ts';
 import { actionRequest, changeRequest } from '../../api/changes.ts';
 import { type CommandInput, isScoredCommand } from '../../api/commands.ts';
 import type { LocalText } from '../../api/drills.ts';
@@ -129,6 +129,19 @@ const describers = new Map<string, Describer>([
   ['backup.restore', withInput(restoreRequest, describeRestore)],
   ['settings.change', withInput(settingsUpdate, describeSettings)],
   ['tree.begin', withInput(treeOperationRequest, describeTreeJob)],
+  ['tree.setAcls', znodeCommand(drillMessages.setSubtreeAcls)],
+  [
+    'tree.import',
+    withInput(importRequest, ({ path, subtree }) => ({
+      text: drillMessages.importFile({ path: path ?? subtree ?? '/' }),
+    })),
+  ],
+  [
+    'backup.delete',
+    withInput(z.object({ backup: z.string() }), (input) => ({ text: drillMessages.deleteBackup(input) })),
+  ],
+  ['backup.schedule', () => ({ text: drillMessages.scheduleBackups })],
+  ['backup.import', () => ({ text: drillMessages.importBackup })],
 ]);
 
 /** Null for unscored commands. `ensemble` is the state just before the command. */

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
+import { textIn } from '../../../api/drills.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
+import { describeOperatorAction } from '../../../drills/actions/describe-action.ts';
+import { ensembleWith } from '../../../drills/testing/sample.ts';
+import { rawIdentifiers } from '../check-debrief.ts';
 import { playerCommands, sampleInput } from './actions.ts';
 import { findDeviations } from './generated-run.ts';
 import { changedZnodes } from './state.ts';
 
+const scene = { random: createSeededRandom('1'), members: [1, 2, 3], znodes: ['/mail'], zxid: '9' };
+
 it('has a valid input for every command', () => {
-  const scene = { random: createSeededRandom('1'), members: [1, 2, 3], znodes: ['/mail'], zxid: '9' };
   const problems = playerCommands.flatMap((name) => {
     try {
       return sampleInput(name, scene, '1') === undefined ? name : [];
@@ -14,6 +19,17 @@ it('has a valid input for every command', () => {
     }
   });
   expect(problems).toEqual([]);
+});
+
+it('describes every command of a player in words', () => {
+  const texts = playerCommands.flatMap((command) => {
+    const input = sampleInput(command, scene, '1');
+    const executed = { command, input, outcome: 'done', problem: null } as const;
+    const action = describeOperatorAction(executed, ensembleWith({}));
+    return action === null ? [] : textIn(action.text, 'en');
+  });
+  expect(texts.length).toBeGreaterThan(20);
+  expect(rawIdentifiers(texts.join('\n'))).toEqual([]);
 });
 
 it('finds a missing znode, another ACL, and another value that the reference solution does not write', () => {
