@@ -8,24 +8,29 @@ import { parsePlaces } from './places.ts';
 import { parsePreferences } from './preferences.ts';
 import { parseRoute, routeHash } from './route.ts';
 
-describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b'] as const)('version %s', (release) => {
-  const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
-  beforeAll(() => unpackHome(release, home));
-  afterAll(() => rmSync(home, { recursive: true }));
+describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as const)(
+  'version %s',
+  (release) => {
+    const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
+    beforeAll(() => unpackHome(release, home));
+    afterAll(() => rmSync(home, { recursive: true }));
 
-  it('keeps every route with its parameters', () => {
-    const released = readList(home, 'console-routes.txt');
-    expect(released.map((hash) => routeHash(parseRoute(hash)))).toEqual(released);
-  });
-
-  it('reads every setting, shortcut, favourite and recent znode', () => {
-    const { settings, favourites, recent } = JSON.parse(readFileSync(join(home, 'preferences.json'), 'utf8'));
-    // The drill panel opens for every drill, so its stored state has no effect.
-    const { drillOpen: _, ...effective } = settings;
-    expect(parsePreferences(settings)).toMatchObject(effective);
-    expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
-      favourites: [{ path: '/config', name: 'Configuration' }],
-      recent: ['/config/locked'],
+    it('keeps every route with its parameters', () => {
+      const released = readList(home, 'console-routes.txt');
+      expect(released.map((hash) => routeHash(parseRoute(hash)))).toEqual(released);
     });
-  });
-});
+
+    it('reads every setting, shortcut, favourite and recent znode', () => {
+      const { settings, favourites, recent } = JSON.parse(
+        readFileSync(join(home, 'preferences.json'), 'utf8'),
+      );
+      // The drill panel opens for every drill, so its stored state has no effect.
+      const { drillOpen: _, ...effective } = settings;
+      expect(parsePreferences(settings)).toMatchObject(effective);
+      expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
+        favourites: [{ path: '/config', name: 'Configuration' }],
+        recent: ['/config/locked'],
+      });
+    });
+  },
+);

@@ -15,6 +15,7 @@ describe.skipIf(isZooKeeperMissing)('the ZooKeeper engine', () => {
     ['1cc8c8a0', '2026-12-27T215613.988Z-10000000c.gz'],
     ['995096af', '2026-12-30T010558.572Z-100000005.gz'],
     ['55281a1b', '2026-12-31T024302.337Z-10000000a.gz'],
+    ['943dcd8e', '2027-01-01T032631.464Z-100000005.gz'],
   ] as const)('opens the data folder and the backup of version %s', async (release, backup) => {
     const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
     onTestFinished(() => home.cleanUp());

@@ -3,7 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
+import type { IncidentProgress } from '../../api/incidents.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';
+import { unfinishedRestart } from '../../features/outage/incident/restart/restart-incident.ts';
 import { consoleAddress, openConsole } from './testing/instance-console.ts';
 import type { StartedInstance } from './testing/muster-process.ts';
 import { jsonFields, programFlags, publicSurface } from './testing/public-surface.ts';
@@ -62,6 +64,14 @@ const releases = [
     formula: 3,
     score: /100 \/ 100/,
   },
+  {
+    release: '943dcd8e',
+    backup: '2027-01-01T032608.817Z-200000006.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'D01-788bkz',
+    formula: 4,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -71,6 +81,7 @@ const homes = {
   '1cc8c8a0': createHome(),
   '995096af': createHome(),
   '55281a1b': createHome(),
+  '943dcd8e': createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -90,6 +101,7 @@ describe.each([
   { release: '1cc8c8a0', paxosBackup: '2026-12-27T215524.256Z-170000000d.gz', drills: 43 },
   { release: '995096af', paxosBackup: '2026-12-30T010546.230Z-d00000006.gz', drills: 47 },
   { release: '55281a1b', paxosBackup: '2026-12-31T024243.007Z-d00000007.gz', drills: 50 },
+  { release: '943dcd8e', paxosBackup: '2027-01-01T032624.298Z-d00000006.gz', drills: 52 },
 ] as const)('version $release', ({ release, paxosBackup, drills }) => {
   const home = homes[release];
   const { folder } = home;
@@ -160,11 +172,24 @@ it('checks the history of a game day of version 5648160c', async () => {
 
 const pathIn = (release: Release, name: string) => join(homes[release].folder, name);
 const evidence = pathIn('995096af', 'evidence');
-const incident = '20261231T024050.099Z-6NCHd2';
+const incidents = { '55281a1b': '20261231T024050.099Z-6NCHd2', '943dcd8e': '20270101T032524.059Z-W85iOZ' };
+const hosts = [1, 2, 3].map((id) => `local:///srv/zk-${id}/conf/zoo.cfg`);
 
-describe('the remote cluster of version 55281a1b', () => {
-  const home = homes['55281a1b'];
-  const hosts = [1, 2, 3].map((id) => `local:///srv/zk-${id}/conf/zoo.cfg`);
+/** A run that was killed is shown as interrupted. Its phases keep their commands, but their titles were reworded. */
+const afterKill = ({ revision, outage, hasChanges, plan }: IncidentProgress) => ({
+  revision,
+  outage,
+  hasChanges,
+  plan: { summary: plan?.summary, phases: plan?.phases.map(({ name, steps }) => ({ name, steps })) },
+  ending: { outcome: 'interrupted' },
+});
+
+describe.each([
+  { release: '55281a1b', backupIndex: 'a6304273c3e9', wasKilled: false },
+  { release: '943dcd8e', backupIndex: 'a31881d482a0', wasKilled: true },
+] as const)('the remote cluster of version $release', ({ release, backupIndex, wasKilled }) => {
+  const home = homes[release];
+  const incident = incidents[release];
 
   it('keeps the hosts of its connection', async () => {
     expect(await home.json('connect')).toMatchObject({
@@ -174,7 +199,7 @@ describe('the remote cluster of version 55281a1b', () => {
 
   it('lists and reads its backup', async () => {
     // The index has the absolute path of the home in which it was written.
-    const index = join(home.folder, 'backups/index/a6304273c3e9.json');
+    const index = join(home.folder, `backups/index/${backupIndex}.json`);
     const entry = readJson(index);
     const folder = join(home.folder, 'backups', entry.cluster);
     writeFileSync(index, JSON.stringify({ ...entry, folder }));
@@ -188,8 +213,9 @@ describe('the remote cluster of version 55281a1b', () => {
   });
 
   it('shows its unfinished incident with the plan and the diagnosis', async () => {
-    const client = await openConsole(instances['55281a1b']);
-    const { i18n: _keys, ...progress } = readJson(home.folder, 'incidents', incident, 'progress.json');
+    const client = await openConsole(instances[release]);
+    const { i18n: _keys, ...stored } = readJson(home.folder, 'incidents', incident, 'progress.json');
+    const progress = wasKilled ? afterKill(stored) : stored;
     const shown = JSON.parse(JSON.stringify(await client.command('incident.read', { id: incident })));
     expect(shown).toMatchObject({
       value: { state: 'open', origin: 'own', connection: 'shop', sources: hosts, run: 'none', progress },
@@ -210,6 +236,27 @@ describe('the remote cluster of version 55281a1b', () => {
   });
 });
 
+describe('the interrupted rolling restart of version 943dcd8e', () => {
+  const id = '20270101T032404.852Z-ZveNaU';
+  const folder = pathIn('943dcd8e', 'incidents');
+
+  it('is shown with the last check', async () => {
+    const client = await openConsole(instances['943dcd8e']);
+    const { i18n: _keys, ...check } = readJson(pathIn('943dcd8e', 'checks/d84ac8289e04.json'));
+    const shown = JSON.parse(
+      JSON.stringify(await client.command('incident.readRestart', { sources: hosts })),
+    );
+    expect(shown).toMatchObject({ value: { check, incident: { id, run: 'none' } } });
+  });
+
+  it('is continued with the server that it has left stopped', () => {
+    const restart = unfinishedRestart(folder, hosts);
+    expect(restart.id).toBe(id);
+    expect(restart.state).toMatchObject(readJson(folder, id, 'incident.json'));
+    expect(restart.state.restart).toMatchObject({ done: ['local-1'], current: { name: 'local-3' } });
+  });
+});
+
 it.each<[Release, string, string[]]>([
   ['1cc8c8a0', 'du', []],
   ['1cc8c8a0', 'doctor', ['--from', pathIn('1cc8c8a0', 'outage.tar.gz')]],
@@ -218,7 +265,9 @@ it.each<[Release, string, string[]]>([
   ['995096af', 'diagnose', [evidence]],
   ['995096af', 'recover', ['--from', evidence, '--out', pathIn('995096af', 'recovered-again')]],
   ['55281a1b', 'du', []],
-  ['55281a1b', 'diagnose', [pathIn('55281a1b', `incidents/${incident}/evidence-1`)]],
+  ['55281a1b', 'diagnose', [pathIn('55281a1b', `incidents/${incidents['55281a1b']}/evidence-1`)]],
+  ['943dcd8e', 'du', []],
+  ['943dcd8e', 'diagnose', [pathIn('943dcd8e', `incidents/${incidents['943dcd8e']}/evidence-1`)]],
 ])('keeps the JSON fields that version %s printed for %s', async (release, name, args) => {
   const current = jsonFields(
     JSON.parse(String((await homes[release].run([name, '--json', ...args])).stdout)),

@@ -6,13 +6,15 @@
  * `recovered` has the result of `recover --from evidence`, and `output` has the JSON of that and of `diagnose`.
  * In 55281a1b, the connection `shop` has hosts, a backup, and an incident that was interrupted while it started a
  * server. `output` has the JSON of `du`, of `backup list` for it, and of `diagnose` for the incident's evidence.
+ * 943dcd8e has the same, with the incident interrupted after it had moved a server's data aside. It also has a
+ * restart check, and a rolling restart that was killed while its second server was stopped.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b';
+export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b' | '943dcd8e';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
