@@ -1,7 +1,8 @@
 /** Describes each copy and each history in relation to the selected or recommended history. */
 import type { ComparedCopy, ComparedHistory, ZxidRange } from '../../../api/data-copies.ts';
 import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, countIndexes, subtractRanges } from '../../../api/log-ranges.ts';
+import { clipRanges, countIndexes, epochZxids, subtractRanges } from '../../../api/log-ranges.ts';
+import { majorityOf } from '../../../base/majority.ts';
 import { copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
 import { type Copy, listUnread, readNumberIn } from '../../../zookeeper-files/input/group-copies.ts';
 import { epochDamage } from './epoch-damage.ts';
@@ -112,7 +113,10 @@ function findUsable(
     history.snapshots.findLast((snapshot) => snapshot.copy === copy && !wrong.includes(snapshot)) ?? null;
   const from = coveredBy(base, history) + 1;
   const logged = rangesOfRuns(history.runs.filter(({ copies }) => copies.includes(copy)));
-  const gaps = subtractRanges(clipRanges(history.known, { from, to: last }), logged);
+  const needed = clipRanges(history.known, { from, to: last });
+  const gaps = subtractRanges(needed, logged).filter(
+    (gap) => !(gap.from === needed[0]?.from && isDiscardedTail(gap, copy, scan, history)),
+  );
   // ZooKeeper also stops at a record of which only the length is wrong, and skips the rest of that file.
   const stops = scan.logs
     .filter((log) => log.copy === copy && log.last >= from)
@@ -123,6 +127,21 @@ function findUsable(
     );
   const to = Math.max(from - 1, Math.min(last, (gaps[0]?.from ?? last + 1) - 1, ...stops));
   return { gaps, usable: clipRanges(history.known, { from: 0, to }).at(-1)?.to ?? 0 };
+}
+
+/**
+ * Whether `gap`, which follows the copy's snapshot, holds only proposals that no server needs. For example, the first
+ * leader logs a `createSession` and crashes. Its followers have only `snapshot.100000000`, and go on with epoch 2.
+ * No log shows where epoch 1 ended, and no tree shows whether that proposal was applied.
+ */
+function isDiscardedTail(gap: IndexRange, copy: Copy, scan: Scan, { runs }: History): boolean {
+  const proposals = runs.filter(({ first, last }) => first >= gap.from && last <= gap.to);
+  const next = runs.find(({ first }) => first > gap.to);
+  const isLogged = subtractRanges([gap], rangesOfRuns(proposals)).length === 0;
+  const beginsNextEpoch = next?.copies.includes(copy) === true && next.first % epochZxids === 1;
+  const hasWrites = proposals.some(({ writes }) => writes > 0);
+  const isOnMajority = proposals.some(({ copies }) => copies.length >= majorityOf(scan.copies.length));
+  return isLogged && beginsNextEpoch && !hasWrites && !isOnMajority;
 }
 
 function damageOf(copy: Copy, scan: Scan, wrong: readonly Base[], lastZxid: number): ComparedCopy['damage'] {

@@ -100,6 +100,31 @@ describe('a separate branch', () => {
     expect(view).toMatchObject({ plan: null, histories: { length: 2 } });
   });
 
+  it.each([
+    ['a session on one server', 1, 'session', 'intact'],
+    ['a session on a majority', 2, 'session', 'damaged'],
+    ['a write', 1, 'write', 'damaged'],
+  ])(
+    'judges a server that lacks %s between its snapshot and the next epoch',
+    async (_, count, kind, state) => {
+      const proposed = txn(first + 1, opcodes.createSession, (writer) => writer.writeInt32(30_000));
+      const earlier = kind === 'write' ? [shared] : [];
+      const [begun, later] = [1, 2].map((id) => create(second + id, earlier.length + id)) as [Buffer, Buffer];
+      const follower = { ...snapshot(first), ...log(begun, later) };
+      const leader = {
+        ...log(earlier[0] ?? proposed),
+        ...snapshot(second + 1, ...earlier, begun),
+        ...log(later),
+      };
+      const { view } = await compareServers([follower, count === 2 ? leader : follower, leader]);
+      expect(view.copies.map((copy) => copy.state)).toEqual([
+        state,
+        count === 2 ? 'intact' : state,
+        'intact',
+      ]);
+    },
+  );
+
   it('remains a candidate if a snapshot supersedes its writes', async () => {
     const { view } = await compareServers([
       current,
