@@ -56,9 +56,13 @@ export class MeasuredSession {
       connectTimeoutMs,
       onExpiry: 'renew',
     });
+    // Apache ZooKeeper reports an expiry before it is committed. An isolated leader tells a client that its session
+    // has expired, and the next leader keeps that session and its ephemeral znodes for another timeout.
+    const isExpiryCommitted = options.readBarrier === 'sync';
     this.zk.onState((state) => {
       if (state.kind === 'connected') this.#id = sessionNumber(this.zk.exactSessionId);
-      const hasEnded = state.kind === 'expired' || (state.kind === 'closed' && state.ended);
+      const isClosed = state.kind === 'closed' && state.ended;
+      const hasEnded = isClosed || (state.kind === 'expired' && isExpiryCommitted);
       if (state.kind === 'expired') meter.sessionExpired();
       if (!hasEnded || this.#id === 0) return;
       this.note({ f: 'ended', session: this.#id });
