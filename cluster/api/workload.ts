@@ -111,6 +111,8 @@ export const workloadVerdict = z.object({
   resurrected: z.number(),
   /** Values that exist but were never written. */
   phantom: z.number(),
+  /** Those among them whose path no client wrote. Absent in the results of older versions. */
+  foreignZnodes: z.number().optional(),
   /** Writes that were applied more than once. */
   duplicate: z.number(),
   /** `unknown` is never shown as `ok`. */

@@ -107,7 +107,9 @@ async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadV
     ...write,
     acknowledgedAtMs: toRunTime(write.acknowledgedAtMs, sleeps),
   }));
-  return { ...verdict.value, lost };
+  // The operator may keep a copy or a note beside the clients' znodes.
+  const { phantom, foreignZnodes = 0, ...rest } = verdict.value;
+  return { ...rest, phantom: phantom - foreignZnodes, lost };
 }
 
 async function rollBack({ drill, variables, observation, sources, onDefect }: DebriefOptions): Promise<void> {

@@ -72,6 +72,12 @@ describe('writes with an unknown outcome', () => {
 });
 
 describe('final state', () => {
+  it('counts a znode that no client wrote as foreign, unlike another value of a known one', () => {
+    const writes = writesByPath(history().create('/a', 'a1').operations, []);
+    const result = checkDurability(writes, finalState({ '/a': 'other', '/a.bak': 'a1' }));
+    expect(result).toMatchObject({ phantom: 2, foreignZnodes: 1 });
+  });
+
   it('reports values that were never sent or were rejected', () => {
     expect(check(history(), { '/a': 'a1' })).toEqual({ lost: [], phantom: 1 });
     expect(check(history().create('/a', 'a1', 'fail'), { '/a': 'a1' })).toEqual({ lost: [], phantom: 1 });

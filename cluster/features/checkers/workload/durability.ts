@@ -26,6 +26,8 @@ export interface Durability {
   readonly lost: readonly LostWrite[];
   readonly resurrected: number;
   readonly phantom: number;
+  /** The phantom values whose path no client wrote. */
+  readonly foreignZnodes: number;
   readonly duplicate: number;
 }
 
@@ -36,7 +38,7 @@ export function checkDurability(
 ): Durability {
   const persistent = (found ?? []).filter(({ owner }) => owner === 0);
   const znodesByPath = groupBy(persistent, ({ path }) => stripSequenceNumber(path));
-  const result = { lost: [] as LostWrite[], resurrected: 0, phantom: 0, duplicate: 0 };
+  const result = { lost: [] as LostWrite[], resurrected: 0, phantom: 0, foreignZnodes: 0, duplicate: 0 };
   for (const path of new Set([...writes.keys(), ...znodesByPath.keys()])) {
     const known = writes.get(path) ?? [];
     const znodes = znodesByPath.get(path) ?? [];
@@ -45,6 +47,7 @@ export function checkDurability(
     const [current = null] = sources;
     result.duplicate += Math.max(0, serials.length - 1);
     result.phantom += sources.filter((write) => write === undefined).length;
+    if (known.length === 0) result.foreignZnodes += znodes.length;
     result.resurrected += sources.filter((write) => write?.outcome === 'unknown').length;
     const lost = [
       ...rolledBackWrites(known, current),

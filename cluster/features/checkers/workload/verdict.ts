@@ -93,6 +93,7 @@ export function checkWorkload(
     unjudged: trees.length === 0 ? totals.acknowledged - durability.lost.length : unrecorded,
     resurrected: durability.resurrected,
     phantom: durability.phantom,
+    foreignZnodes: durability.foreignZnodes,
     duplicate: durability.duplicate,
     linearizability: linearizabilityOf(truncateAtRollbacks(history.events, rollbacks), {
       monotonicMs,
@@ -165,6 +166,7 @@ function mergeWorstCase(results: readonly Durability[]): Durability {
     lost: [...lost.values()].sort((a, b) => a.zxid - b.zxid),
     resurrected: maxOf((result) => result.resurrected),
     phantom: maxOf((result) => result.phantom),
+    foreignZnodes: maxOf((result) => result.foreignZnodes),
     duplicate: maxOf((result) => result.duplicate),
   };
 }
