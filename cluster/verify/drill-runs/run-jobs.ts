@@ -103,7 +103,8 @@ async function runJob(job: Job, options: RunJobsOptions): Promise<JobResult> {
     ]);
   } catch (error) {
     run.abort(String(error));
-    return toResult(null, [`Internal error: ${String(error)}`]);
+    // With its report, a run that failed after the fault is not repeated.
+    return toResult(await report, [`Internal error: ${String(error)}`]);
   } finally {
     clearTimeout(timer);
   }

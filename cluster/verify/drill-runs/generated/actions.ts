@@ -152,9 +152,10 @@ export const actionsByFamily = {
   copy: [
     ...copyCommands.map(command),
     fileOperation('cp', (file, directory) => cpSync(file, join(directory, `${basename(file)}.bak`))),
-    clientWrite('create a copy of', async ({ client }, path) => {
+    clientWrite('create a copy of', async ({ client, random }, path) => {
       const read = await client.getData(path);
-      return read.ok ? client.create({ path: '/copy', data: read.value.data }) : read;
+      const copy = random.pick(['/copy', `${path}.bak`]);
+      return read.ok ? client.create({ path: copy, data: read.value.data }) : read;
     }),
   ],
   command: commandsWith('write'),

@@ -3,7 +3,7 @@
  * state, so that it does not share a mistake with it. It needs Linux for the open files of a process.
  */
 import { cpSync, existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import type { EnsembleView } from '../../../api/ensemble.ts';
 import { createSupervisor } from '../../../app/create-supervisor.ts';
 import type { ZkClient } from '../../../client/client.ts';
@@ -91,7 +91,8 @@ export function copyEnsemble(dataFolder: string, copy: string): void {
     /^(?:faults|log|backups|archive|aside|process\.json|running\.cfg|proxies\..*)$|\.(?:lock|pid|tmp)$/;
   cpSync(dataFolder, copy, {
     recursive: true,
-    filter: (path) => !omitted.test(basename(path)) || path.includes(`${sep}data${sep}`),
+    filter: (path) =>
+      !omitted.test(basename(path)) || relative(dataFolder, path).includes(`${sep}data${sep}`),
   });
 }
 
