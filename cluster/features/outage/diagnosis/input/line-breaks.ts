@@ -15,8 +15,8 @@ export const otherStart =
   /^(?:\[?(?:INFO|WARN|ERROR|DEBUG)[A-Z]*\]?[ :]|\$ |\[?\w+@[\w.-]+[: ].*[$#] |==>|\{"|\S+ exited with code \d)/;
 /** `mkdir: cannot …`, `Error: …` or the fence of a code block. The rest of a wrapped line can also look like this. */
 const otherOutput = /^(?:[\w./-]+: |```)/;
-/** A command, a comment, a setting, a listing or a table. */
-export const otherText = /^\s*(?:[$#+>{]|[-d][-rwx]{9}|[\w.]+ ?=|==|--- )|\t/;
+/** A command, a comment, a setting, a listing, a table or a frame of Python. */
+export const otherText = /^\s*(?:[$#+>{]|[-d][-rwx]{9}|[\w.]+ ?=|==|--- |File ".*", line \d)|\t/;
 
 /** A terminal gives the tab before a frame eight columns. */
 const columnsOf = (text: string): readonly number[] => [
