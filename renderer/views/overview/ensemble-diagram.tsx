@@ -93,6 +93,12 @@ function Drawing(props: {
       aria-hidden
     >
       <Patterns />
+      {/* The votes come first, so that the labels of the links cover them. */}
+      {votes
+        .filter(({ from, to }) => from !== to)
+        .map(({ from, to }) => (
+          <VoteArrow key={from} layout={layout} ends={{ from: at(from), to: at(to) }} />
+        ))}
       {linksOf(ensemble, evaluatedAtMs).map((link) => (
         <LinkLine
           key={`${link.a}-${link.b}`}
@@ -105,11 +111,6 @@ function Drawing(props: {
           beat={beat}
         />
       ))}
-      {votes
-        .filter(({ from, to }) => from !== to)
-        .map(({ from, to }) => (
-          <VoteArrow key={from} layout={layout} ends={{ from: at(from), to: at(to) }} />
-        ))}
       {members.map((member) => {
         const { id, standing } = member;
         const condition = conditionOf(member, evaluatedAtMs);
