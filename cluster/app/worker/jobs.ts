@@ -93,8 +93,10 @@ const handlers = new Map([
   handle(recoveryJobs.recover, recoverJob),
   handle(recoveryJobs.recoverServers, recoverServersJob),
   handle(recoveryJobs.surveyServers, surveyServersJob),
-  handle(recoveryJobs.judgeServerStarts, async (input) =>
-    (await import('../../features/recovery/worker/judge-server-starts.ts')).judgeServerStartsJob(input),
+  handle(incidentJobs.judgeServerStarts, async (input) =>
+    (await import('../../features/outage/incident/worker/judge-server-starts.ts')).judgeServerStartsJob(
+      input,
+    ),
   ),
   handle(backupJobs.takeBackup, takeBackupJob),
   handle(backupJobs.verifyBackup, verifyBackupJob),

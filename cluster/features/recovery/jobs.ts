@@ -13,7 +13,6 @@ import {
   recoverySurvey,
 } from '../../api/recovery.ts';
 import { rehearsalCheck, rehearsalView } from '../../api/rehearsal.ts';
-import { checkedServer } from '../../api/restart-check.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { replacedServer } from '../backups/jobs.ts';
 
@@ -55,11 +54,6 @@ export const recoveryJobs = defineJobs({
   },
   /** Surveys the directories of ZooKeeper servers, which may be running. */
   surveyServers: { input: z.object({ dataFolder }), output: recoverySurvey },
-  /** Whether these running ZooKeeper servers would start again. `url` and `token` are those of their console. */
-  judgeServerStarts: {
-    input: z.object({ dataFolder, members: z.array(member), url: z.string(), token: z.string() }),
-    output: z.array(checkedServer).readonly(),
-  },
   /** Simulates a manual edit of a stopped member's data directory. */
   actOnDirectory: {
     isUninterruptible: true,

@@ -6,7 +6,7 @@ import type { Result } from '../../../base/result.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
 import { judgeEndState } from '../../../features/outage/diagnosis/next-start/end-state.ts';
-import { recoveryJobs } from '../../../features/recovery/jobs.ts';
+import { incidentJobs } from '../../../features/outage/incident/jobs.ts';
 import { bilingual } from '../../../i18n/chinese.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
@@ -134,7 +134,7 @@ export class EndStateCheck {
       return { ok: false, error: { what: messages.needsShell } } as const;
     const token = new URLSearchParams(new URL(console.openUrl).hash.slice(1)).get('token') ?? '';
     return supervisor.jobs.run(
-      recoveryJobs.judgeServerStarts,
+      incidentJobs.judgeServerStarts,
       { dataFolder: supervisor.dataFolder, members, url: console.url, token },
       { timeoutMs: startCheckTimeoutMs },
     );

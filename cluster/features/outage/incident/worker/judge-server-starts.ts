@@ -1,20 +1,20 @@
 /** Judges whether the running servers of a local ZooKeeper ensemble would start again, as a recovery does at its end. */
 import { join } from 'node:path';
-import { fail, ok } from '../../../base/result.ts';
-import { connectConsole } from '../../../control/console-server/console-client.ts';
-import { apiFailure } from '../../../control/console-server/failures.ts';
-import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';
-import { withRemoval } from '../../../control/jobs/temporary-folder.ts';
-import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
-import { restoreMessages } from '../../../i18n/envelope.ts';
-import { startsInFiles } from '../../outage/diagnosis/next-start/verdicts.ts';
-import { examineCollections } from '../../outage/diagnosis/worker/diagnose.ts';
-import { collectHosts } from '../../outage/hosts/collect-hosts.ts';
-import type { HostOptions } from '../../outage/hosts/host.ts';
-import { memberHost } from '../../outage/incident/worker/member-host.ts';
-import type { recoveryJobs } from '../jobs.ts';
+import { fail, ok } from '../../../../base/result.ts';
+import { connectConsole } from '../../../../control/console-server/console-client.ts';
+import { apiFailure } from '../../../../control/console-server/failures.ts';
+import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
+import { withRemoval } from '../../../../control/jobs/temporary-folder.ts';
+import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
+import { restoreMessages } from '../../../../i18n/envelope.ts';
+import { startsInFiles } from '../../diagnosis/next-start/verdicts.ts';
+import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
+import { collectHosts } from '../../hosts/collect-hosts.ts';
+import type { HostOptions } from '../../hosts/host.ts';
+import type { incidentJobs } from '../jobs.ts';
+import { memberHost } from './member-host.ts';
 
-type JudgeStarts = typeof recoveryJobs.judgeServerStarts;
+type JudgeStarts = typeof incidentJobs.judgeServerStarts;
 
 export async function judgeServerStartsJob(input: JobInput<JudgeStarts>): JobOutcome<JudgeStarts> {
   const { dataFolder, members, url, token } = input;
