@@ -6,7 +6,6 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { commands } from '../cluster/api/commands.ts';
 import { descendantsOf } from '../cluster/control/supervisor/testing/process-tree.ts';
 import { readFileOrEmpty, startDrill, stillRunning, waitForDrillPassed } from './testing/desktop.ts';
 import { type LaunchedApp, launchApp } from './testing/launched-app.ts';
@@ -203,7 +202,7 @@ it('notifies once that a monitored cluster can lose no more servers, and asks be
     login: null,
   } as const;
   const { id } = await muster.command('connection.save', { id: null, connection });
-  await muster.command('connection.open', commands['connection.open'].input.parse({ id }));
+  await muster.command('connection.open', { id, password: null, anew: false });
   await muster.command('member.kill', { member: 3 });
   await expectCall('watched: 再有一台服务器故障');
   await muster.app.evaluate(({ app }) => app.quit());

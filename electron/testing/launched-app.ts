@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { MessageBoxOptions } from 'electron';
 import { _electron } from 'playwright-core';
+import { vi } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import { connectConsole } from '../../cluster/control/console-server/console-client.ts';
@@ -56,8 +57,16 @@ export async function launchApp(home: string, ...args: readonly string[]) {
     native,
     window: await app.browserWindow(page),
     calls: () => native.evaluate(({ calls }) => calls),
-    clickMenu: (id: string) =>
-      app.evaluate(({ Menu }, item) => void Menu.getApplicationMenu()?.getMenuItemById(item)?.click(), id),
+    /** Waits for the item, because the page adds its screens to the menu when it has loaded. */
+    async clickMenu(id: string): Promise<void> {
+      const click = () =>
+        app.evaluate(({ Menu }, name) => {
+          const item = Menu.getApplicationMenu()?.getMenuItemById(name);
+          item?.click();
+          return Boolean(item);
+        }, id);
+      await vi.waitUntil(click, { timeout: 60_000 });
+    },
     /** Sends a command to the app's newest ensemble, which is the drill ensemble during a drill. */
     async command<Name extends CommandName>(
       name: Name,
