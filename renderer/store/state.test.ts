@@ -185,6 +185,7 @@ describe('preferences', () => {
       shortcuts: {},
       tourSeen: false,
       showsDetails: false,
+      finishedLessons: [],
       readOnly: false,
       recent: [],
       metrics: defaultMetricsPreferences,

@@ -174,7 +174,9 @@ it('reads the current tree although the members have taken snapshots after the c
   const live = await supervisor.backups.sources.current();
   for (let round = 0; round < 8; round += 1) {
     await Promise.all(
-      Array.from({ length: 50 }, () => expectSuccess(client.setData({ path: '/busy', data: null }))),
+      Array.from({ length: 50 }, () =>
+        expectSuccess(client.setData({ path: '/busy', data: Buffer.from('x') })),
+      ),
     );
     // A member can delete a file while it is being read.
     await expect.poll(() => openEnsembleTree(live)).toMatchObject({ ok: true });

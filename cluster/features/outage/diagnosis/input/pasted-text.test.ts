@@ -78,9 +78,7 @@ it('does not join the lines of a Python traceback', async () => {
   const paste =
     'Traceback (most recent call last):\n  File "/app/main.py", line 7, in run\nkazoo.exceptions.KazooException: failed';
   const { notes } = await diagnoseFiles({ paste });
-  expect(notes.flatMap(({ evidence }) => evidence.map(({ text }) => text))).toContain(
-    'File "/app/main.py", line 7, in run',
-  );
+  expect(notes.flatMap(({ evidence }) => evidence.map(({ line }) => line))).toEqual([2, 3]);
 });
 
 it('does not join the output of another command to a log', async () => {

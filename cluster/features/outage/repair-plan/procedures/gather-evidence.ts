@@ -50,14 +50,21 @@ export function askForData(unknown: readonly Member[], situation: Situation): Re
 }
 
 /** Files that are still being written cannot be combined. */
-export function stopAll({ members, leaders, stopLoss, recovery, confirmed }: Facts, reason: DisplayText): Repair {
+export function stopAll(
+  { members, leaders, stopLoss, recovery, confirmed }: Facts,
+  reason: DisplayText,
+): Repair {
   const conflicting = (recovery?.branches ?? []).filter(({ paths }) => paths.changedInBoth.length > 0);
   // The consent to the stop includes the choice of a history.
   const alternatives = confirmed.includes(stopLoss.id) ? [] : conflicting;
   const withoutFiles = leaders.filter(({ isIntact }) => !isIntact);
   return {
     kind: 'evidence',
-    reasons: [reason, messages.stopWriters, ...alternatives.map(({ history }) => messages.keepOtherHistory({ history }))],
+    reasons: [
+      reason,
+      messages.stopWriters,
+      ...alternatives.map(({ history }) => messages.keepOtherHistory({ history })),
+    ],
     loss: stopLoss,
     actions: [...act('saveTree', withoutFiles), ...act('stop', leaderLast(members))],
     stopsAll: true,
