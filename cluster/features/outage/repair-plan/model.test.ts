@@ -24,6 +24,9 @@ it('repairs 100,000 states of the model', { tags: ['exhaustive'], timeout: 1_800
   checkStates(100_000),
 );
 
+it('asks for the list if a template has reached all but one of the remaining servers', () =>
+  checkStates(1, 212, runMembershipModel));
+
 it('does not stop and start the same quorum forever', () => checkStates(1, 72_064_887));
 
 it('does not replace a damaged log that was restored after the collection', () =>

@@ -71,7 +71,7 @@ export function findNewestList<Holder extends ListHolder>(holders: readonly Hold
   const established = byPopularity(current.filter((holder) => isEstablished(holder, current)));
   const [holder = mostCommon] = established;
   // The template has reached servers 1 and 2, and server 3 has missed the last election. It has run later than 4 and 5,
-  // so its list shows that they were removed.
+  // so its list shows that they were removed. That also counts if the template has reached a majority of the five.
   const showsRemoval = (other: ListHolder) =>
     holders.some(
       ({ id, epoch }) =>
@@ -81,7 +81,8 @@ export function findNewestList<Holder extends ListHolder>(holders: readonly Hold
         epoch < other.epoch,
     );
   const contenders = [
-    ...(established.length > 0 ? established : [...byPopularity(current), ...holders.filter(showsRemoval)]),
+    ...(established.length > 0 ? established : byPopularity(current)),
+    ...holders.filter(showsRemoval),
     ...holders.filter(({ hasOwnWrites }) => hasOwnWrites),
   ];
   return { holder, rival: contenders.find((other) => !haveSameVoters(other, holder)) };
