@@ -43,12 +43,19 @@ it('treats an unknown end state neither as harm nor as safe', () => {
 
 /** Times are seconds since the injection. */
 const event = (second: number, kind: TimelineEvent['kind'], member: number, facts = {}): TimelineEvent => ({
-  ...{ sequence: 0, level: 'info', kind, member, facts },
+  sequence: 0,
+  level: 'info',
+  kind,
+  member,
+  facts,
   atMs: startedWallMs + injectedAtMs + second * 1_000,
 });
 const action = (second: number, command: string, member: number, disturbed = [member]): OperatorAction => ({
   ...unsafeRestart(injectedAtMs + second * 1_000),
-  ...{ command, members: [member], disturbed, unsafe: [] },
+  command,
+  members: [member],
+  disturbed,
+  unsafe: [],
 });
 const elections = [event(-9, 'leaderElected', 1), event(2, 'leaderElected', 2), event(5, 'leaderElected', 3)];
 const rollingRestart = {

@@ -15,6 +15,7 @@ afterEach(() => {
 
 /** Opens the runbook from the panel of an unassisted drill. */
 async function openRunbook(name: string) {
+  scripted.server.purpose = 'drill';
   scripted.server.drill = sampleRun({ unassisted: true });
   render(scripted.open('#/overview'));
   await scripted.advance(0);

@@ -22,7 +22,7 @@ import { DifferenceCounter } from '../../backups/worker/compare-job.ts';
 import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { cancelled } from './errors.ts';
-import { type NewAcls, prepareNewAcls } from './new-acls.ts';
+import { type NewAcls, prepareNewAcls } from './missing-acls.ts';
 import { MergeReview } from './review-merge.ts';
 import { type Destination, type MergeSource, maskedPaths, type TreeReader } from './target.ts';
 import { hasTemporaryEntry } from './temporary-acl.ts';

@@ -11,7 +11,7 @@ import type { TreeWrite } from '../../../engine/store/requests.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { znodesErrors } from '../../../i18n/messages/znodes.en.ts';
 import type { Reporter } from '../tree-tasks.ts';
-import type { NewAcls } from './new-acls.ts';
+import type { NewAcls } from './missing-acls.ts';
 import { readQuotas } from './quotas.ts';
 import { type MergeSource, maskedPaths, type TreeReader } from './target.ts';
 import { isAuthenticated, needsTemporaryEntry } from './temporary-acl.ts';

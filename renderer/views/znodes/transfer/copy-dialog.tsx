@@ -12,7 +12,7 @@ import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
-import { NewAclField } from './new-acl-field.tsx';
+import { NewAclField } from './missing-acl-field.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
 const planDebounceMs = 400;
