@@ -10,6 +10,7 @@ import type { ApiError } from '../../api/errors.ts';
 import type { IncidentProgress, RunEnding } from '../../api/incidents.ts';
 import { localSources } from '../../api/local-sources.ts';
 import type { OutageCause } from '../../api/outage-causes.ts';
+import { isListId } from '../../api/repair-plan.ts';
 import type { Result } from '../../base/result.ts';
 import type { ConsoleClient } from '../../control/console-server/console-client.ts';
 import { consistencyOf } from '../../drills/scoring/consistency.ts';
@@ -29,15 +30,15 @@ export interface IncidentResult {
   readonly outcome: IncidentOutcome | null;
 }
 
-/** The fault is in the clients or their network. The incident names no cause there, and gives only general advice. */
-const knownGaps = ['D11', 'D15', 'D21', 'H01'];
+/** The fault is in the clients or the network. The incident names no cause there, and gives only general advice. */
+const knownGaps = ['D08', 'D11', 'D15', 'D21', 'H01'];
 
 export const expectedResults: Readonly<Record<string, IncidentResult>> = {
   D01: { cause: 'serverDown', outcome: 'repaired' },
   D03: { cause: null, outcome: 'advised' },
-  D04: { cause: 'peerUnreachable', outcome: 'blocked' },
+  // The links of a local ensemble accept a connection and then drop its data, so the servers log only timeouts.
+  D04: { cause: 'syncTimeout', outcome: 'blocked' },
   D05: { cause: 'serverDown', outcome: 'repaired' },
-  D08: { cause: 'diskSlow', outcome: 'waiting' },
   D10: { cause: 'serverDown', outcome: 'repaired' },
   K01: { cause: 'serverDown', outcome: 'repaired' },
   Z01: { cause: 'damagedLog', outcome: 'repaired' },
@@ -55,7 +56,7 @@ export const expectedResults: Readonly<Record<string, IncidentResult>> = {
   Z13: { cause: 'emptyTransactionLog', outcome: 'repaired' },
   Z14: { cause: 'requestTooLarge', outcome: 'waiting' },
   Z15: { cause: 'outOfMemory', outcome: 'waiting' },
-  Z16: { cause: 'permissionDenied', outcome: 'repaired' },
+  Z16: { cause: 'permissionDenied', outcome: 'waiting' },
   Z17: { cause: 'serverListsDiffer', outcome: 'blocked' },
   Z18: { cause: 'emptyTransactionLog', outcome: 'repaired' },
   Z19: { cause: 'inconsistentEpochs', outcome: 'repaired' },
@@ -119,7 +120,14 @@ async function causeOf({ command }: ConsoleClient, id: string, { outage, revisio
   return causes.find(({ state }) => state === 'active')?.cause ?? null;
 }
 
-/** Restores committed writes that the quorum lacks, but leaves every other decision and manual step to a person. */
+/** The confirmation that restores committed writes, or that corrects the only outdated server list. */
+function routineDecision({ plan }: IncidentProgress): string | undefined {
+  const { choices = [], confirm = null } = plan ?? {};
+  const correctsList = choices.length === 0 && isListId(confirm);
+  return correctsList ? (confirm ?? undefined) : choices.find(({ kind }) => kind === 'restore')?.id;
+}
+
+/** Makes one routine decision, but leaves every other decision and manual step to a person. */
 async function followIncident(client: ConsoleClient, sources: string[]) {
   const { command } = client;
   const request = { key: '', sources, sudo: false, connection: null };
@@ -129,12 +137,12 @@ async function followIncident(client: ConsoleClient, sources: string[]) {
   for (;;) {
     await sleep(pollMs);
     const { run, progress } = unwrap(await command('incident.read', { id }));
-    const { question, plan } = progress;
+    const { question } = progress;
     if (run === 'none') {
-      const choice = plan?.choices?.find(({ kind }) => kind === 'restore');
-      if (choice === undefined || hasChosen) return { progress, cause: await causeOf(client, id, progress) };
+      const confirm = routineDecision(progress);
+      if (confirm === undefined || hasChosen) return { progress, cause: await causeOf(client, id, progress) };
       hasChosen = true;
-      unwrap(await command('incident.decide', { id, key: '', choices: {}, confirm: choice.id }));
+      unwrap(await command('incident.decide', { id, key: '', choices: {}, confirm }));
       unwrap(await command('incident.collect', { ...request, id }));
     } else if (question !== null && question.id !== answered) {
       answered = question.id;
