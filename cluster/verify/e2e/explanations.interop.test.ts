@@ -92,7 +92,10 @@ function acknowledgedAt(historyFile: string): readonly number[] {
     .split('\n')
     .slice(0, -1)
     .map((line) => JSON.parse(line));
-  return records.filter(({ type, f }) => type === 'ok' && f !== 'getData').map(({ timeMs }) => timeMs);
+  // An error response, such as BadVersion, is also recorded as `ok`.
+  return records
+    .filter(({ type, f, value }) => type === 'ok' && f !== 'getData' && value?.error === undefined)
+    .map(({ timeMs }) => timeMs);
 }
 
 function longestGapMs(times: readonly number[], fromMs: number, toMs: number): number {
