@@ -148,7 +148,7 @@ class ZnodeRules {
     const { before, recoverableZxid } = this.#comparison;
     const original = before.get(path);
     const isLostByFault = recoverableZxid !== null && (original?.mzxid ?? 0) > Number(recoverableZxid);
-    // The clients' own check covers the znodes that they write. It does not cover the empty parents that they need.
+    // The workload's checkers judge the znodes that its clients write. Its empty parent znodes are judged here.
     const isFixed = original?.value === emptyValue || nameOf(path) === workloadMarker;
     return (
       isLostByFault ||

@@ -84,7 +84,7 @@ function Sections({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
   const isManual = run.operator === 'person';
-  // The Overview has the same data in its workload charts, unless the terminal is open.
+  // The Overview shows the workload's figures in its charts, unless the terminal is open.
   const showsCharts = useSelect(({ route, frame }) => route.screen === 'overview' && frame.terminal === null);
   return (
     <>

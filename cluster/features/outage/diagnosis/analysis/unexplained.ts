@@ -47,7 +47,7 @@ function variantOf(server: Participant, errors: readonly Entry[], findings: read
   const isInDataCode = errors.some(({ text }) => dataCode.test(text));
   const hasDataFault = findings.some((it) => it.isActive && it.server === server && concernsData(it));
   if (!isInDataCode && !hasDataFault) return {};
-  // Once its files have been read, their state decides the repair.
+  // The plan asks for the server's data files only if the evidence does not already include them.
   return { what: messages.unreadableData, ...(dataOf(server) === null ? { needsData: true } : {}) };
 }
 

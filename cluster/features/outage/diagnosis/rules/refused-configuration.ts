@@ -163,7 +163,7 @@ export function findRefusals(server: Participant): Record<'certain' | 'possible'
   const isWhole = files.every(({ file }) => isConfigurationFile(file));
   return {
     certain: [...invalidValues(server), ...conflictsOf(server), ...(isWhole ? omissions : [])],
-    // A collection has the options of the JVM, which the check of the next start reads.
+    // The output of `muster collect` includes the JVM options, so the restart check judges missing properties there.
     possible: [...(isWhole ? [] : omissions), ...(server.manifest ? [] : missingProperties(server))],
   };
 }
