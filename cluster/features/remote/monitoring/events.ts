@@ -16,9 +16,9 @@ export interface Observation {
 /** After a longer pause between polls, events state the period in which they happened. */
 const pauseMsMin = 15_000;
 
-/** The first poll reports the health as an event. Servers that are all serving then show no change. */
-export const isChange = ({ kind, level, facts }: NewEvent): boolean =>
-  kind !== 'healthChanged' || level !== 'info' || facts['before'] !== null;
+/** The first poll reports the health of serving servers as an event. The first probes confirm it with another. */
+export const isFirstAssessment = ({ kind, level, facts: { before } }: NewEvent): boolean =>
+  kind === 'healthChanged' && level === 'info' && (before === null || before === 'unverified');
 
 export class EventDetector {
   #before: Observation | null = null;

@@ -78,6 +78,15 @@ describe('health', () => {
     expect((await poll()).health).toMatchObject({ level: 'healthy', changedAtMs: 3_000 });
   });
 
+  it('has no time of a change if the first probes only confirm it', async () => {
+    const { monitor, poll } = await monitorOf(three);
+    await monitor.poller.poll();
+    monitor.update();
+    expect(monitor.health.level).toBe('unverified');
+    const { health } = await poll();
+    expect([health.level, health.changedAtMs]).toEqual(['healthy', undefined]);
+  });
+
   it('does not count an observer as a voter', async () => {
     const { server, poll } = await monitorOf([...three, 'observer']);
     await server(4).stop();

@@ -10,7 +10,7 @@ import { MetricHistory } from '../../metrics/history.ts';
 import type { ConnectionTarget } from '../connection-target.ts';
 import type { ServerPoller } from '../server-poller.ts';
 import { epochOf, servingStats } from '../server-stats.ts';
-import { EventDetector, isChange } from './events.ts';
+import { EventDetector, isFirstAssessment } from './events.ts';
 import { diagnose, recentMinutes } from './findings.ts';
 import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
@@ -103,8 +103,10 @@ export class EnsembleMonitor {
       ? this.#unknown('offline')
       : assessHealth({ ...this.matched, votersSeen: this.#votersSeen, haveTreesDiverged });
     const events = this.#detector.next({ servers, health, atMs });
-    const { level, sinceMs } = this.#health;
-    const changedAtMs = events.some(isChange) ? atMs : this.#health.changedAtMs;
+    const { level, sinceMs, changedAtMs: previousChangeMs } = this.#health;
+    const isUnchanged =
+      previousChangeMs === undefined ? events.every(isFirstAssessment) : events.length === 0;
+    const changedAtMs = isUnchanged ? previousChangeMs : atMs;
     const isContinued = health.level === level || (isOutage(health.level) && isOutage(level));
     this.#health = {
       ...health,
