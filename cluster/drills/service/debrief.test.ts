@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import type { WorkloadVerdict } from '../../api/workload.ts';
+import { ok } from '../../base/result.ts';
+import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '../testing/sample.ts';
+import { type DebriefOptions, debrief } from './debrief.ts';
+
+/** Debriefs a recovered run whose workload ends with `verdict`. */
+function debriefWith(verdict: WorkloadVerdict) {
+  const unharmed = async () => ({ harm: [], unknown: [] });
+  return debrief({
+    drill: sampleDrill,
+    ending: { kind: 'recovered' },
+    observation: observationWith(),
+    supervisor: { view: ensembleWith },
+    send: async (command: string) => ok(command === 'workload.stop' ? verdict : []),
+    endStateCheck: { checkTree: unharmed, checkServers: unharmed },
+    recoverableZxid: null,
+    sleeps: [],
+  } as unknown as DebriefOptions);
+}
+
+it.each([
+  [
+    'accepts znodes that the operator created beside those of the clients',
+    { phantom: 2, foreignZnodes: 2 },
+    0,
+  ],
+  ['still counts an unknown value in a znode of the clients', { phantom: 3, foreignZnodes: 2 }, 1],
+])('%s', async (_title, counts, phantom) => {
+  const { verdict } = await debriefWith({ ...cleanVerdict, ...counts });
+  expect(verdict?.phantom).toBe(phantom);
+});
