@@ -122,7 +122,7 @@ describe.skipIf(!findJava().ok)('muster du on Apache ZooKeeper', () => {
       await owner.close();
       await server.kill();
       if (excess === 0) await server.start();
-      else await expect(server.start()).rejects.toThrow('did not start');
+      else await expect(server.start()).rejects.toThrow('exited with 1 before it was serving');
     }
   });
 });
