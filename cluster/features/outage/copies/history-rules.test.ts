@@ -94,11 +94,17 @@ describe('a separate branch', () => {
     },
   );
 
-  it('may have been committed if a server without it truncated its log', async () => {
-    const truncated = { 'log.100000001': Buffer.from(txnLog(shared).subarray(0, -512)), ...log(next) };
-    const { view } = await compareServers([current, truncated, former]);
-    expect(view).toMatchObject({ plan: null, histories: { length: 2 } });
-  });
+  it.each([
+    ['before', former],
+    ['after', { ...former, currentEpoch: Buffer.from('2') }],
+  ])(
+    'may have been committed if a server without it truncated its log, %s its leader rejoined',
+    async (_, leader) => {
+      const truncated = { 'log.100000001': Buffer.from(txnLog(shared).subarray(0, -512)), ...log(next) };
+      const { view } = await compareServers([current, truncated, leader]);
+      expect(view).toMatchObject({ plan: null, histories: { length: 2 } });
+    },
+  );
 
   it.each([
     ['a session on one server', 1, 'session', 'intact'],
