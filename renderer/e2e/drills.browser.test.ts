@@ -124,7 +124,8 @@ async function expectPassingReport(title: string): Promise<void> {
   await page.getByRole('toolbar', { name: 'Report' }).waitFor({ timeout: 180_000 });
   await page.getByRole('heading', { name: title, level: 1 }).waitFor();
   expect(new URL(page.url()).origin).toBe(new URL(live.address).origin);
-  await page.getByText('Passed', { exact: true }).first().waitFor();
+  const reasons = await page.getByRole('main').locator('.why, .takeaways').allInnerTexts();
+  expect(await page.getByText('Passed', { exact: true }).count(), reasons.join('\n')).toBeGreaterThan(0);
   const takeaways = page.getByRole('main').locator('.takeaways');
   expect(await takeaways.innerText()).toMatch(/What happened.*Decisive clue.*Next time/s);
   expect(await partsOutOfView({ takeaways })).toEqual([]);

@@ -70,6 +70,8 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
   });
 
   it('passes the first drill', { tags: ['exhaustive'] }, async () => {
+    await open('#/connect');
+    await page.locator('button[aria-label="Hide terminal"]').click();
     await open('#/drills/D01');
     await click('More options');
     await find('//input[@id=//label[.="Seed"]/@for]').fill('3');
