@@ -54,6 +54,8 @@ export type Diagram = z.infer<typeof diagram>;
 const failureExplanation = z.object({
   id: z.number(),
   atMs: z.number(),
+  /** The time of its last observed cause. Absent if it has none, and in the recordings of older versions. */
+  lastCauseAtMs: z.number().optional(),
   /** What happened, why the service continued or stopped, and what the clients saw. */
   sentences: z.array(displayText).max(3).readonly(),
   /** The ensemble is healthy again, or a later failure has followed. The sentences no longer change. */

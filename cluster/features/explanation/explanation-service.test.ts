@@ -141,6 +141,21 @@ describe('the explanation of a failure', () => {
     expect(scene.texts[0]?.[1]).toContain('elected member 2 in term 3');
   });
 
+  it('has the time of the last cause that has joined a failure', () => {
+    const scene = new Scene().event('memberKilled', 2).wait(700).event('memberKilled', 3);
+    const times = scene.service.list().map(({ atMs, lastCauseAtMs = 0 }) => lastCauseAtMs - atMs);
+    expect(times).toEqual([700]);
+  });
+
+  it('starts a new failure with a cause that follows a repair at once', () => {
+    const scene = new Scene().event('memberKilled', 2).wait(300).event('memberStarted', 2);
+    scene.wait(300).event('memberKilled', 3);
+    expect(scene.texts.map(([cause]) => cause)).toEqual([
+      'Member 2 was killed with SIGKILL.',
+      'Member 3 was killed with SIGKILL.',
+    ]);
+  });
+
   it('describes a lost quorum while it lasts, and then its end', () => {
     const scene = new Scene()
       .set([leads, down, down], 'noQuorum')

@@ -210,8 +210,7 @@ export class ExplanationService {
 
   #addRepair(mark: Mark): void {
     if (mark.kind !== 'heal') this.#pausedAtMs.delete(mark.member);
-    this.#open?.marks.add(mark);
-    this.#open?.outcome.repaired();
+    this.#open?.addRepair(mark);
   }
 
   #begin(cause: Cause, observation: Observation): Failure {

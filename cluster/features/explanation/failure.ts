@@ -43,6 +43,7 @@ export class Failure {
   readonly #clients: ClientImpact | null;
   #activeUntilMs: number;
   #unhealthyAtMs: number;
+  #repairedAtMs: number | null = null;
   #sentences: readonly DisplayText[] = [];
 
   constructor(
@@ -66,7 +67,14 @@ export class Failure {
   }
 
   get explanation(): FailureExplanation {
-    return { id: this.id, atMs: this.atMs, sentences: this.#sentences, isOver: this.endedAtMs !== null };
+    const observedAtMs = this.#causes.filter(isObservedCause).map(({ atMs }) => atMs);
+    return {
+      id: this.id,
+      atMs: this.atMs,
+      ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
+      sentences: this.#sentences,
+      isOver: this.endedAtMs !== null,
+    };
   }
 
   /** It is over, and was only a finding that neither the service nor a client noticed, such as a late report. */
@@ -80,11 +88,21 @@ export class Failure {
     return this.endedAtMs === null && nowMs <= this.#activeUntilMs;
   }
 
-  /** A symptom belongs to an active failure. An observed cause starts a new one, unless the outage continues. */
+  /**
+   * A symptom belongs to an active failure. An observed cause starts a new one, unless the outage continues, or it is
+   * simultaneous with another cause and no repair lies between them.
+   */
   includes(cause: Cause, nowMs: number): boolean {
     if (!this.isActive(nowMs)) return false;
-    const isSimultaneous = this.#causes.some(({ atMs }) => cause.atMs <= atMs + simultaneousMs);
-    return !isObservedCause(cause) || isSimultaneous || this.outcome.isUnavailable;
+    if (!isObservedCause(cause) || this.outcome.isUnavailable) return true;
+    if (this.#repairedAtMs !== null && cause.atMs > this.#repairedAtMs) return false;
+    return this.#causes.some(({ atMs }) => cause.atMs <= atMs + simultaneousMs);
+  }
+
+  addRepair(mark: Mark): void {
+    this.#repairedAtMs = mark.atMs;
+    this.marks.add(mark);
+    this.outcome.repaired();
   }
 
   addCause(cause: Cause, nowMs: number): void {

@@ -71,6 +71,18 @@ describe('the experiments', () => {
     screen.getByText(/^Watch the/);
   });
 
+  it.each([
+    ['show an earlier failure that their fault has joined', noon + 1_000, 1],
+    ['hide a failure that ended before them', noon - 1_000, 0],
+  ])('%s', async (_title, lastCauseAtMs, count) => {
+    const sentences = ['The network was cut.', 'The service has stopped.'];
+    const failure = { id: 1, atMs: noon - 1_000, lastCauseAtMs, isOver: false, sentences };
+    scripted.server.responses.set('explanation.list', [failure]);
+    await open();
+    await click(/Lose the quorum/);
+    expect(screen.queryAllByText('The service has stopped.')).toHaveLength(count);
+  });
+
   it('inject nothing if the traffic does not start, or if a member has failed meanwhile', async () => {
     await open();
     const { ensemble, responses, rejections } = scripted.server;

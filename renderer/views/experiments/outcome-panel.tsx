@@ -24,7 +24,10 @@ export function OutcomePanel({
   const ageOf = useAge();
   const failures = useFailures();
   const lastRun = useSelect((state) => state.frame.experiment);
-  const sinceRun = failures.filter(({ atMs }) => atMs >= (lastRun?.startedAtMs ?? 0));
+  // An experiment that closely follows another failure becomes a further cause of that failure.
+  const sinceRun = failures.filter(
+    ({ atMs, lastCauseAtMs = atMs }) => lastCauseAtMs >= (lastRun?.startedAtMs ?? 0),
+  );
   // A second failure is not the experiment's.
   const experiment = sinceRun.length > 1 || isBrief ? null : lastRun;
   const latest = (experiment === null ? failures : sinceRun).at(-1);
