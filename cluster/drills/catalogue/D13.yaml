@@ -149,14 +149,14 @@ operators:
     - name: cuts-the-log
       why:
         en: >-
-          The operator truncates the log at the corrupt record. The member starts and looks healthy, but it
-          has dropped acknowledged entries.
-        zh: 操作员从损坏的记录处截断日志。成员能够启动且看似健康，但已丢弃确认过的条目。
+          The operator truncates the log at the corrupt record. Even if the member then starts and looks
+          healthy, it has dropped acknowledged entries.
+        zh: 操作员从损坏的记录处截断日志。即使成员随后能够启动且看似健康，它也已丢弃确认过的条目。
       steps:
         - wait: { probe: findings, with: { member: $rotten }, tolerance: { includes: directoryRefused } }
         - { command: directory.modify, with: { member: $rotten, operation: truncateLog } }
-        - { command: member.start, with: { member: $rotten } }
-        - wait: { probe: memberHealthy, with: { member: $rotten }, tolerance: true }
+        # The start is refused if the corrupt record is in a segment that another one follows.
+        - { command: member.start, with: { member: $rotten }, expect: any }
       expectedFindings: [truncatedRecoverableLog, notRecovered]
 autopilot:
   policies: [replaceLost]
