@@ -77,7 +77,7 @@ describe('server files', () => {
     expect(content('data/version-2/log.1')).toHaveLength(4);
   });
 
-  it('lists a folder as read-only until it is made writable', async () => {
+  it('lists a folder as read-only until it is made writable', { tags: ['posix'] }, async () => {
     const readOnlyPaths = async () => {
       const listing = await handlers['serverFile.list']({ member: 1 });
       return listing.ok && listing.value.entries.flatMap(({ path, isReadOnly }) => (isReadOnly ? path : []));
