@@ -1,5 +1,13 @@
 /** Reads users' files, gzipped or not, within limits. Content errors are thrown as `MalformedInput`. */
-import { closeSync, createReadStream, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import {
+  closeSync,
+  createReadStream,
+  fstatSync,
+  openSync,
+  type ReadStream,
+  readSync,
+  statSync,
+} from 'node:fs';
 import { createGunzip, gunzipSync } from 'node:zlib';
 import { MalformedInput } from '../../base/bytes.ts';
 import { InputTooLarge, isGzip, TextFileDecoder } from '../../base/text-format.ts';
@@ -29,9 +37,21 @@ export async function* readChunks(
   file: string,
   unpackedBytesMax = Number.POSITIVE_INFINITY,
 ): AsyncGenerator<Buffer, void> {
-  const [magic = Buffer.of()] = await createReadStream(regularFile(file), { end: 1 }).toArray();
+  const isCompressed = isGzip(readRange(regularFile(file), 0, 2));
   const stored = createReadStream(file);
-  if (!isGzip(magic)) return yield* stored;
+  try {
+    yield* isCompressed ? unpackChunks(stored, unpackedBytesMax) : stored;
+  } finally {
+    await closeFile(stored);
+  }
+}
+
+/** Waits until the descriptor is closed. Windows cannot remove the folder of a file that is still open. */
+export function closeFile(stream: ReadStream): Promise<void> {
+  return new Promise((resolve) => stream.close(() => resolve()));
+}
+
+async function* unpackChunks(stored: ReadStream, unpackedBytesMax: number): AsyncGenerator<Buffer, void> {
   const gunzip = createGunzip({ chunkSize: 64 * 1024 });
   let total = 0;
   try {
@@ -42,8 +62,6 @@ export async function* readChunks(
     }
   } catch (failure) {
     throw gzipFailure(failure);
-  } finally {
-    stored.destroy();
   }
 }
 

@@ -5,6 +5,7 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { closeFile } from '../../engine/runtime/text-file.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../i18n/messages/diagnosis.en.ts';
@@ -93,10 +94,14 @@ export function readFile({ name, path, sizeBytes }: InputFile, visitor: SourceVi
   async function* chunks(): AsyncGenerator<Buffer> {
     // A large buffer for each of many small files would cost more than reading them.
     const highWaterMark = Math.min(chunkBytes, (sizeBytes ?? chunkBytes) + headBytes);
-    const stream = path === standardInput ? process.stdin : createReadStream(path, { highWaterMark });
-    for await (const chunk of stream) {
-      visitor.progress(chunk.length);
-      yield chunk;
+    const stored = path === standardInput ? null : createReadStream(path, { highWaterMark });
+    try {
+      for await (const chunk of stored ?? process.stdin) {
+        visitor.progress(chunk.length);
+        yield chunk;
+      }
+    } finally {
+      if (stored !== null) await closeFile(stored);
     }
   }
   return unpack({ name, path: sizeBytes === null ? null : path, chunks: chunks() }, 0, visitor);
