@@ -28,5 +28,7 @@ export const endStateMessages = defineMessages('endState', {
   restartUnknown: 'It is unknown whether member {member} would restart, because it did not respond.',
   untriedJvmOptions:
     'It is unknown whether member {member} would restart, because its `java.env` has changed.',
+  loggedOutOfOrder:
+    'Member {member} logged transactions out of order when it rejoined, so its next start may load older values. This is a defect of ZooKeeper (ZOOKEEPER-4394), and does not count as harm.',
   needsShell: 'The check of their configuration needs a POSIX shell.',
 });

@@ -18,5 +18,7 @@ export const endState: Translation<typeof endStateMessages> = {
   restartsUnknown: '无法确定各成员能否带着自己的数据重启。{reason}',
   restartUnknown: '成员 {member} 没有响应，因此无法确定它能否重启。',
   untriedJvmOptions: '成员 {member} 的 `java.env` 已更改，因此无法确定它能否重启。',
+  loggedOutOfOrder:
+    '成员 {member} 重新加入时乱序记录了事务，因此下次启动可能加载较旧的值。这是 ZooKeeper 的缺陷（ZOOKEEPER-4394），不计为损害。',
   needsShell: '检查其配置需要 POSIX shell。',
 };

@@ -17,6 +17,7 @@ import {
   findDataProblem,
   findMembershipHarm,
   hasChangedServerList,
+  hasLoggedOutOfOrder,
   hasUntriedJvmOptions,
 } from './server-harm.ts';
 import { findTreeHarm, type TreeComparison } from './tree-harm.ts';
@@ -109,15 +110,19 @@ export class EndStateCheck {
       if (starts?.ok !== true) return { harm: [], unknown: [] };
       const start = starts.value.find(({ name }) => name === `server-${member}`);
       if (start === undefined) return unknownBecause(messages.restartUnknown({ member }));
-      const { canRestart, texts } = judgeEndState([start]);
+      const { logFile } = new ServerDirectory(this.#instance.supervisor.dataFolder, member).folders;
+      const isServerDefect = files !== undefined && hasLoggedOutOfOrder(files, logFile);
+      const obstacles = start.obstacles.filter(({ kind }) => !(isServerDefect && kind === 'data'));
+      const { canRestart, texts } = judgeEndState([{ ...start, obstacles }]);
       if (!canRestart)
         return failure(
           joinText(
-            start.obstacles.map(({ what }) => what),
+            obstacles.map(({ what }) => what),
             ' ',
           ),
         );
-      return { harm: [], unknown: start.obstacles.length === 0 ? [] : texts.map(bilingual) };
+      const defects = isServerDefect ? [messages.loggedOutOfOrder({ member })] : [];
+      return { harm: [], unknown: [...defects, ...(obstacles.length === 0 ? [] : texts)].map(bilingual) };
     });
     return mergeEndStates([
       ...ofMembers,

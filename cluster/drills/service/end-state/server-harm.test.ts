@@ -3,11 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { SurveyedDirectory } from '../../../api/recovery.ts';
+import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import { ensembleWith, memberWith, sampleDrill } from '../../testing/sample.ts';
 import {
   findDataProblem,
   findMembershipHarm,
   hasChangedServerList,
+  hasLoggedOutOfOrder,
   hasUntriedJvmOptions,
 } from './server-harm.ts';
 
@@ -27,6 +29,23 @@ it.each<[object, RegExp]>([
   [readable('17', 'olderSnapshot'), /^null$/],
 ])('judges the files %j of a member that has applied 16 transactions', (directory, expected) => {
   expect(String(findDataProblem({ directory: directory as SurveyedDirectory }, '16'))).toMatch(expected);
+});
+
+const rewound = { what: zookeeperDataMessages.logRewinds };
+const warning = 'WARN  [SyncThread:1:FileTxnLog@276] - Current zxid 4294971785 is <= 4294972785 for setData';
+
+it.each([
+  ['attributes a log that is out of order to the server that warned of it', [rewound], warning, true],
+  ['does not do so without that warning', [rewound], 'INFO  Started', false],
+  ['does not do so beside other damage', [rewound, { what: 'A bad checksum.' }], warning, false],
+  ['finds nothing if the server has repeated the transactions in order', [], warning, false],
+])('%s', (_title, damage, line, expected) => {
+  const folder = mkdtempSync(join(tmpdir(), 'muster-harm-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const processLog = join(folder, 'zookeeper.log');
+  writeFileSync(processLog, line);
+  const directory = { kind: 'server', damage } as unknown as SurveyedDirectory;
+  expect(hasLoggedOutOfOrder({ directory }, processLog)).toBe(expected);
 });
 
 it('finds a further member, unless a solution of the drill adds one', () => {

@@ -1,5 +1,5 @@
 /** Judges whether each running member would restart with its data, and whether the membership is the intended one. */
-import { statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EnsembleView } from '../../../api/ensemble.ts';
 import type { SurveyedMember } from '../../../api/recovery.ts';
@@ -11,6 +11,7 @@ import {
 } from '../../../control/drivers/zookeeper/server-directory.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
+import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import { fieldOf } from '../../actions/action-context.ts';
 import type { Drill } from '../../drill-file.ts';
 import { votersOf } from '../../members.ts';
@@ -44,6 +45,21 @@ export function findDataProblem(
     case 'server':
       return ifBehind(directory.start?.zxid ?? '0');
   }
+}
+
+/**
+ * Whether the only flaw in the files of a ZooKeeper server is that the server itself logged transactions out of order.
+ * A follower that fails to synchronize (ZOOKEEPER-4394) can leave a second thread writing to its log, and warns of
+ * each such record. A log that the operator has copied causes no such warning.
+ */
+export function hasLoggedOutOfOrder(
+  { directory }: Pick<SurveyedMember, 'directory'>,
+  processLog: string,
+): boolean {
+  if (directory.kind !== 'server' || directory.damage.length === 0) return false;
+  if (directory.damage.some(({ what }) => String(what) !== String(zookeeperDataMessages.logRewinds)))
+    return false;
+  return existsSync(processLog) && /Current zxid \d+ is <= \d+/.test(readFileSync(processLog, 'latin1'));
 }
 
 /** A drill that adds or removes a member states the intended membership in its success conditions. */
