@@ -27,10 +27,13 @@ it.skipIf(isZooKeeperMissing)(
   async () => {
     const running = await runningServers();
     const home = mkdtempSync(join(tmpdir(), 'muster-incident-'));
-    let { app, page, calls } = await launchApp(home, '--members', '1');
-    onTestFinished(() =>
-      app.close().then(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 })),
-    );
+    let { app, page, calls, native } = await launchApp(home, '--members', '1');
+    /** The app asks before it stops monitoring a cluster. */
+    async function quit(): Promise<void> {
+      await native.evaluate((state) => Object.assign(state, { button: 1 }));
+      await app.close();
+    }
+    onTestFinished(() => quit().then(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 })));
     await monitorProduction(page, running.connectString);
     // With one intact copy, every step runs inside the app or on a server.
     const servers = await brokenServers([15], running);
@@ -41,8 +44,8 @@ it.skipIf(isZooKeeperMissing)(
     await runPhases(page, ['Stop']);
     await currentPhase(page).getByRole('heading', { name: 'Start' }).waitFor(slowStep);
     expect(await notifications()).toEqual([expect.stringMatching(/quorum/i)]);
-    await app.close();
-    ({ app, page } = await launchApp(home, '--members', '1'));
+    await quit();
+    ({ app, page, native } = await launchApp(home, '--members', '1'));
     await resumeRepair(page, /server 2.*server 3/);
     await runPhases(page, ['Stop', 'Start', 'Bring back']);
     await untilVerified(page);

@@ -15,13 +15,7 @@ import { quoteArgument } from '../cluster/control/console-server/invocation.ts';
 import { descendantsOf } from '../cluster/control/supervisor/testing/process-tree.ts';
 import { connectTerminalClient } from '../cluster/verify/e2e/testing/terminal-client.ts';
 import { watchPageErrors } from '../renderer/testing/page-errors.ts';
-import {
-  electronBinary,
-  runMemberAction,
-  startDrill,
-  stillRunning,
-  waitForDrillPassed,
-} from './testing/desktop.ts';
+import { electronBinary, startDrill, stillRunning, waitForDrillPassed } from './testing/desktop.ts';
 
 const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'muster packaged-')));
 const output = join(folder, 'release');
@@ -232,8 +226,11 @@ describe('the running app', () => {
 
   it('runs a drill', { tags: ['exhaustive'], timeout: 300_000 }, async () => {
     const page = await attach();
-    await startDrill(page);
-    await runMemberAction(page, 'Crashed', /^Start Uses the existing data/);
+    const member = await startDrill(page);
+    await page
+      .getByRole('main')
+      .getByRole('button', { name: `Start member ${member}` })
+      .click();
     await waitForDrillPassed(page);
   });
 

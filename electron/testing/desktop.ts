@@ -19,14 +19,6 @@ export const stillRunning = (pids: readonly number[]): readonly number[] =>
 
 export const readFileOrEmpty = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
 
-export async function runMemberAction(page: Page, state: string, action: RegExp): Promise<void> {
-  await page
-    .getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) })
-    .first()
-    .click();
-  await page.getByRole('menuitem', { name: action }).click();
-}
-
 /** Starts drill D01, diagnoses the crash of the leader and returns its member ID. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
