@@ -49,8 +49,8 @@ export function findDataProblem(
 
 /**
  * Whether the only flaw in the files of a ZooKeeper server is that the server itself logged transactions out of order.
- * A follower that fails to synchronize (ZOOKEEPER-4394) can leave a second thread writing to its log, and warns of
- * each such record. A log that the operator has copied causes no such warning.
+ * A follower that fails to synchronize (ZOOKEEPER-4394) logs some transactions again, and warns of each such record.
+ * A log that the operator has copied causes no such warning.
  */
 export function hasLoggedOutOfOrder(
   { directory }: Pick<SurveyedMember, 'directory'>,
