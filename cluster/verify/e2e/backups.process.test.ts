@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { RestoreRequest } from '../../api/backups.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
@@ -172,16 +172,17 @@ it('reads the current tree although the members have taken snapshots after the c
   const { supervisor, client } = await startWithFrequentCompaction(1);
   const { czxid } = (await expectSuccess(client.createWithStat({ path: '/busy' }))).stat;
   const live = await supervisor.backups.sources.current();
+  // A member can delete a file while it is being read.
+  const readTree = () => vi.waitFor(() => unwrap(openEnsembleTree(live)), { timeout: 30_000 });
   for (let round = 0; round < 8; round += 1) {
     await Promise.all(
       Array.from({ length: 50 }, () =>
         expectSuccess(client.setData({ path: '/busy', data: Buffer.from('x') })),
       ),
     );
-    // A member can delete a file while it is being read.
-    await expect.poll(() => openEnsembleTree(live)).toMatchObject({ ok: true });
+    await readTree();
   }
-  const { zxid, tree } = await unwrap(openEnsembleTree(live));
+  const { zxid, tree } = await readTree();
   expect(zxid).toBeGreaterThan(czxid);
   expect(tree.get('/busy')?.version).toBe(zxid - czxid);
 });
