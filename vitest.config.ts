@@ -12,7 +12,7 @@ process.env['MUSTER_COMMAND'] = 'muster';
 
 // `npm test` must not fail by chance. The longer runs look for new failures.
 const isSearching = ['test:all', 'fuzz'].includes(process.env['npm_lifecycle_event'] ?? '');
-/** Tests pass this seed and those after it to programs, whose integer options have at most nine digits. */
+/** Tests pass seeds to command-line options, which accept at most nine digits. */
 const firstSeedMax = 900_000_000;
 process.env['TEST_SEED'] ??= String(isSearching ? Math.floor(Math.random() * firstSeedMax) : 1);
 

@@ -28,7 +28,7 @@ it.skipIf(isZooKeeperMissing)(
     const running = await runningServers();
     const home = mkdtempSync(join(tmpdir(), 'muster-incident-'));
     let { app, page, calls, native } = await launchApp(home, '--members', '1');
-    /** The app asks before it stops monitoring a cluster. */
+    /** Confirms the dialog that the app shows if it quits while a cluster is monitored. */
     async function quit(): Promise<void> {
       await native.evaluate((state) => Object.assign(state, { button: 1 }));
       await app.close();

@@ -54,7 +54,7 @@ export type Diagram = z.infer<typeof diagram>;
 const failureExplanation = z.object({
   id: z.number(),
   atMs: z.number(),
-  /** The time of its last observed cause. Absent if it has none, and in the recordings of older versions. */
+  /** The time of the last observed cause. It is absent if no cause was observed, and in older recordings. */
   lastCauseAtMs: z.number().optional(),
   /** What happened, why the service continued or stopped, and what the clients saw. */
   sentences: z.array(displayText).max(3).readonly(),

@@ -4,7 +4,7 @@ import { ok } from '../../base/result.ts';
 import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '../testing/sample.ts';
 import { type DebriefOptions, debrief } from './debrief.ts';
 
-/** Debriefs a recovered run whose workload ends with `verdict`. */
+/** Runs the debrief of a recovered drill with the given workload verdict. */
 function debriefWith(verdict: WorkloadVerdict) {
   const unharmed = async () => ({ harm: [], unknown: [] });
   return debrief({

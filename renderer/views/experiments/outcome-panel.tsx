@@ -24,7 +24,7 @@ export function OutcomePanel({
   const ageOf = useAge();
   const failures = useFailures();
   const lastRun = useSelect((state) => state.frame.experiment);
-  // An experiment that closely follows another failure can become a further cause of that failure.
+  // If a failure is still active when an experiment starts, the injected fault may be recorded as part of it.
   const sinceRun = failures.filter(
     ({ atMs, lastCauseAtMs = atMs }) => lastCauseAtMs >= (lastRun?.startedAtMs ?? 0),
   );

@@ -16,7 +16,7 @@ export interface Observation {
 /** After a longer pause between polls, events state the period in which they happened. */
 const pauseMsMin = 15_000;
 
-/** The first poll reports the health of serving servers as an event. The first probes confirm it with another. */
+/** Whether the event reports the initial health of a serving ensemble, or its confirmation by the session probes. */
 export const isFirstAssessment = ({ kind, level, facts: { before } }: NewEvent): boolean =>
   kind === 'healthChanged' && level === 'info' && (before === null || before === 'unverified');
 
