@@ -148,7 +148,7 @@ class ZnodeRules {
     const { before, recoverableZxid } = this.#comparison;
     const original = before.get(path);
     const isLostByFault = recoverableZxid !== null && (original?.mzxid ?? 0) > Number(recoverableZxid);
-    // The workload's checkers judge the znodes that its clients write. Its empty parent znodes are judged here.
+    // The workload verifies the znodes that its clients write, but not their empty parents, which must not change.
     const isFixed = original?.value === emptyValue || nameOf(path) === workloadMarker;
     return (
       isLostByFault ||

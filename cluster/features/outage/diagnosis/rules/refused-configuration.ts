@@ -163,7 +163,7 @@ export function findRefusals(server: Participant): Record<'certain' | 'possible'
   const isWhole = files.every(({ file }) => isConfigurationFile(file));
   return {
     certain: [...invalidValues(server), ...conflictsOf(server), ...(isWhole ? omissions : [])],
-    // The output of `muster collect` includes the JVM options, so the restart check judges missing properties there.
+    // The output of `muster collect` includes the JVM options, so the restart check reports any missing property.
     possible: [...(isWhole ? [] : omissions), ...(server.manifest ? [] : missingProperties(server))],
   };
 }
