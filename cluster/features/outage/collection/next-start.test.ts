@@ -1,6 +1,6 @@
 /** Runs the check of the next start beside a process that stands for the server, under imitations of its supervisors. */
 import { execFile, spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, realpathSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,7 +21,6 @@ const release = (name: string) => ({
   [`${name}/conf/zoo.cfg`]: 'dataDir=/ROOT/data',
 });
 const unit = (...lines: string[]) => ['[Service]', `User=${userInfo().uid}`, ...lines].join('\n');
-const plainUnit = ['EnvironmentFile=/ROOT/variables', 'ExecStart=/ROOT/zk/bin/zkServer.sh start-foreground'];
 
 /** `/ROOT` stands for the folder of the files. The trial is replaced by a line that says it would run. */
 async function runningServer(files: Readonly<Record<string, string>> = {}, settings: CollectSettings = {}) {
@@ -85,48 +84,6 @@ const findings = (values: Readonly<Record<string, string | undefined>>) =>
   findingNames.flatMap((name) => (values[name] ? `${name}=${values[name]}` : [])).join(' ');
 
 describe('the next start', { tags: ['linux'] }, () => {
-  it('follows the link and the script that have started the server', async () => {
-    const { at, write, check } = await runningServer();
-    write('zk-2/conf/java.env', 'mkdir -p /ROOT/new; FLAGS="-Xmx1g -Xloggc:/ROOT/new/gc.log"');
-    rmSync(at('zk'));
-    symlinkSync('zk-2', at('zk'));
-    const switched = await check();
-    expect(switched).toMatchObject({
-      startScript: '/ROOT/zk/bin/zkServer.sh',
-      startConfig: '/ROOT/zk/conf/zoo.cfg',
-      nextFlags: '-Xmx1g -Xloggc:/ROOT/new/gc.log',
-      editedConfig: 'yes',
-    });
-    expect(findings(switched)).toBe('trial=needed');
-    write('zk-2/conf/java.env', 'FLAGS="-javaagent:/ROOT/absent.jar -Xloggc:/ROOT/absent/gc.log"\nif');
-    expect(findings(await check())).toBe(
-      'untestedFiles=/ROOT/zk/conf/java.env unusableFiles=/ROOT/absent\t/ROOT/absent.jar untriedFlags=-javaagent:/ROOT/absent.jar trial=needed',
-    );
-    write('zk-2/conf/java.env', 'echo No licence >&2; exit 1');
-    expect(findings(await check())).toBe('startFailure=No licence');
-  });
-
-  it('reads a unit and its variables from their files', async () => {
-    const { at, write, check } = await runningServer({ 'zk.service': unit(...plainUnit) }, { unit: 'zk' });
-    expect(findings(await check())).toBe('');
-    write('zk.service', unit(...plainUnit, 'ExecStop=/bin/true', `Group=${userInfo().gid}`));
-    write('variables', '# The heap.\nOPTIONS="-Xms8m -Xmx2g"');
-    const larger = await check();
-    expect([larger['nextFlags'], findings(larger)]).toEqual(['-Xmx64m -Xms8m -Xmx2g', '']);
-    const prepared = [...plainUnit, 'ExecStartPre=/ROOT/prepare'];
-    write('zk.service', unit(...prepared));
-    write('prepare', '#!/bin/sh\ntest -d /ROOT/absent');
-    expect(findings(await check())).toBe('untestedFiles=/ROOT/absent\t/ROOT/prepare\t/ROOT/zk.service');
-    write('prepare', '#!/bin/sh\ntest -d /ROOT/data');
-    expect(findings(await check())).toBe('untestedFiles=/ROOT/zk.service');
-    write('zk.service', unit(...plainUnit, 'ProtectSystem=strict', 'ExecStartPre=/ROOT/absent'));
-    write('loaded', 'FragmentPath=/ROOT/zk.service\nNeedDaemonReload=yes');
-    renameSync(at('variables'), at('moved'));
-    expect(findings(await check())).toBe(
-      'untestedFiles=/ROOT/zk.service unusableFiles=/ROOT/absent\t/ROOT/variables reloadPending=zk.service',
-    );
-  });
-
   it('names a changed input of a wrapper that it cannot follow, unless its content is the same', async () => {
     const wrapper =
       '#!/bin/sh\nCONF=/ROOT/etc\nchown zk data\n. $CONF/inner\nexec /ROOT/zk/bin/zkServer.sh start';
@@ -135,9 +92,8 @@ describe('the next start', { tags: ['linux'] }, () => {
     const before = await check();
     const fingerprints = before['inputFingerprints']?.split(' ') ?? [];
     write('etc/inner', 'A=1');
-    write('zk/conf/java.env', 'FLAGS=-Xmx1g');
     const rewritten = await check({ fingerprints });
-    expect([findings(before), findings(rewritten), rewritten['nextFlags']]).toEqual(['', '', '-Xmx1g']);
+    expect([findings(before), findings(rewritten)]).toEqual(['', '']);
     write('etc/inner', 'A=2');
     chmodSync(at('wrapper'), 0o700);
     expect(findings(await check({ fingerprints }))).toBe('untestedFiles=/ROOT/etc/inner\t/ROOT/wrapper');

@@ -4,7 +4,6 @@ import { shellQuote } from '../../../base/command-text.ts';
 import { secretSettingPattern } from '../../../base/secrets.ts';
 import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
-import { asUser } from '../repair-plan/steps/shell-script.ts';
 import units from '../repair-plan/steps/units.sh?raw';
 import body from './collect.sh?raw';
 import credentials from './credentials.sh?raw';
@@ -17,7 +16,6 @@ import startFacts from './start-facts.sh?raw';
 import startInputs from './start-inputs.sh?raw';
 import startUnit from './start-unit.sh?raw';
 import textLogs from './text-logs.sh?raw';
-import traceStart from './trace-start.sh?raw';
 import trialServer from './trial-server.sh?raw';
 
 /** A file of a container whose source on the host may have been replaced. */
@@ -113,8 +111,6 @@ export function collectScript(settings: CollectSettings): string {
     ['checked_start', startCheck?.supervisor],
     ['known_inputs', startCheck?.fingerprints.join(' ')],
     ['mounted_files', startCheck?.mountedFiles?.map(mountedLine).join('\n')],
-    ['trace_program', startCheck && traceStart.replace(/^ *#.*\n/gm, '')],
-    ['as_user', asUser],
     ['with_data', withData ? 'yes' : ''],
     ['newest_snapshots', settings.newestSnapshots?.toString()],
     ['start_snapshots', settings.startSnapshots?.toString()],

@@ -126,26 +126,6 @@ check_unit_rest() {
   for program in $(for name in ExecCondition ExecStartPre ExecStartPost; do unit_values "$name"; done | sed -En 's/^[+!]*(\/[^ ]*).*/\1/p'); do
     [ -x "$program" ] || unusable=$unusable$newline$program
   done
-  while IFS= read -r line; do check_preparation "$line"; done <<END
-$(unit_values ExecStartPre)
-END
   opaque_text="$opaque_text
 $(printf '%s\n' "$unit_settings" | grep -E '^(Exec(Condition|StartPre|StartPost)|(Condition|Assert)[A-Za-z]*)=')"
-}
-
-# An edited script that only makes tests, and passes them now, does not keep the server from starting.
-check_preparation() {
-  case $outcome:$1 in launched:/*) is_edited "${1%% *}" || return 0 ;; *) return 0 ;; esac
-  judged=$judged$newline$(
-    trace_start clean_environment unit "$start_environment" "$start_directory" "$(printf '%s\n' "$1" | split_words)"
-    [ "$(traced exit)" != 0 ] || [ -n "$(traced opaque)" ] || traced_scripts
-  )
-}
-
-# With the wrong Type, systemd waits for a command that never returns, or ends a server whose command has returned.
-fits_unit_type() {
-  case $(unit_values Type | tail -n 1):$(unit_values RemainAfterExit | tail -n 1):$(traced daemon | wc -l) in
-    forking:*:1 | oneshot:[yt]*:1 | simple:*:0 | exec:*:0 | :*:0 | simple:[yt]*:1 | :[yt]*:1) ;;
-    *) return 1 ;;
-  esac
 }

@@ -53,7 +53,6 @@ is_usable_jmx_flag() {
 check_log_flag() {
   trial_flags=$trial_flags$newline$(printf '%s\n' "$1" | sed -E 's#([=:])[^:=]*/[^:]*#\1gc.log#')
   case $1 in -Xlog*[=:]/*) file=/${1#*[=:]/} && file=${file%%:*} ;; *) return 0 ;; esac
-  ! is_listed "${file%/*}" "$(traced created)" || return 0
   [ -d "${file%/*}" ] && as_server test -w "${file%/*}" || unusable=$unusable$newline${file%/*}
 }
 

@@ -23,6 +23,7 @@ import { checkStarts } from './check-starts.ts';
 
 const sasl = '-Dzookeeper.sessionRequireClientSASLAuth=true';
 const script = `#!/bin/sh
+: >"$HOME/ran"
 case $1 in print-cmd) echo "\\"$JAVA_HOME/java\\" $FLAGS" ;; start) echo "$FLAGS" >"$HOME/started" ;; esac`;
 const profile = `export JAVA_HOME=$HOME FLAGS=${sasl}`;
 
@@ -48,7 +49,10 @@ async function install(profileText: string, facts: Partial<StartFacts> = {}) {
   return {
     path,
     supervisor: supervisorFor(site),
-    obstacles: async () => (await checkStarts([{ kind: 'stop', member }], [host])).join(),
+    member,
+    host,
+    obstacles: async (isApproved = true) =>
+      (await checkStarts([{ kind: 'stop', member }], [host], { isApproved })).join(),
     run: (command: string | null) =>
       host.run({ script: shellScript([`${command}`], { site }), place: 'files' }),
   };
@@ -73,6 +77,20 @@ describe('a server with a start script', { tags: ['posix'] }, () => {
     const { obstacles, run, supervisor, path } = await install(text);
     expect(await obstacles()).toContain(reason);
     expect([(await run(supervisor.start.command)).exitCode, existsSync(path('started'))]).toEqual([3, false]);
+  });
+
+  it('runs neither its script nor the login profile before the approval', async () => {
+    const { obstacles, path } = await install(`${profile}; : >"$HOME/ran"`);
+    expect([await obstacles(false), existsSync(path('ran'))]).toEqual(['', false]);
+    chmodSync(path('bin/zkServer.sh'), 0o644);
+    expect(await obstacles(false)).toContain('cannot run');
+  });
+
+  it('is not stopped if Muster cannot change its files as its user', async () => {
+    const { member, host } = await install(profile);
+    const other = { ...member, site: { ...member.site, user: 'no-such-user' } };
+    const actions = (['stop', 'install'] as const).map((kind) => ({ kind, member: other }));
+    expect(String(await checkStarts(actions, [host]))).toContain('cannot run commands as no-such-user');
   });
 
   it('is not stopped without permissions or space', async () => {

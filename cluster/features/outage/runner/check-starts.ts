@@ -5,6 +5,7 @@ import { controlOf } from '../hosts/control.ts';
 import type { Host } from '../hosts/host.ts';
 import { problemOf } from '../hosts/program-runner.ts';
 import type { Action } from '../repair-plan/actions.ts';
+import type { Site } from '../repair-plan/site.ts';
 import type { Member } from '../repair-plan/situation.ts';
 import { type StartProblem, startProblems } from '../repair-plan/start-check.ts';
 import { changesFiles } from '../repair-plan/steps/file-changes.ts';
@@ -12,10 +13,14 @@ import { shellScript } from '../repair-plan/steps/shell-script.ts';
 import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import { hostOf } from './step-runner.ts';
 
-/** Returns the obstacles, each with its next step. */
+/**
+ * Returns the obstacles, each with its next step. Asking a start script for its command runs that script, so it is done
+ * only once the operator has approved the plan.
+ */
 export async function checkStarts(
   actions: readonly Action[],
   hosts: readonly Host[],
+  { isApproved } = { isApproved: false },
 ): Promise<readonly DisplayText[]> {
   const members = new Set(
     actions.flatMap(({ kind, member }) => (kind === 'stop' || kind === 'start' ? member : [])),
@@ -27,7 +32,7 @@ export async function checkStarts(
       isObstacle(it, member, own),
     );
     if (known.length > 0 || host.container !== null) return known.map(({ text }) => text);
-    return tryOnHost(member, own, host);
+    return isApproved ? askScript(member, host) : checkAccess(member, own, host);
   });
   return (await Promise.all(obstacles)).flat();
 }
@@ -42,27 +47,33 @@ function isObstacle({ kind }: StartProblem, { site, state }: Member, own: readon
   return state === 'serving' || (state === 'running' && !own.some((it) => it.kind === 'advice'));
 }
 
-async function tryOnHost(
-  { site, data }: Member,
+/** Returns the parameters of a message about the failure, or null. */
+async function attempt(host: Host, site: Site, step: { command: string; user: string | undefined }) {
+  const script = shellScript([], { checks: [`${step.command} || exit`], site });
+  const result = await controlOf(host).run({ script, place: 'files', user: step.user });
+  return result.exitCode === 0 ? null : { server: site.name, user: step.user, problem: problemOf(result) };
+}
+
+async function checkAccess(
+  { site }: Member,
   own: readonly Action[],
   host: Host,
 ): Promise<readonly DisplayText[]> {
   const { start, checkStart } = supervisorFor(site);
-  const attempt = async (command: string, user: string | undefined) => {
-    const result = await controlOf(host).run({
-      script: shellScript([], { checks: [`${command} || exit`], site }),
-      place: 'files',
-      user,
-    });
-    return result.exitCode === 0 ? null : { server: site.name, user, problem: problemOf(result) };
-  };
+  const [denied, failure] = await Promise.all([
+    own.some(changesFiles) && attempt(host, site, { command: ':', user: site.user }),
+    checkStart !== undefined && attempt(host, site, { command: checkStart, user: start.user }),
+  ]);
+  if (denied) return [messages.cannotActAs(denied)];
+  return failure ? [messages.cannotStart(failure)] : [];
+}
+
+async function askScript({ site, data }: Member, host: Host): Promise<readonly DisplayText[]> {
+  const { start, previewStart } = supervisorFor(site);
   // Apache's script can print its command only with folders that an earlier step may have yet to create or correct.
   const isPrepared =
     site.pid !== undefined || (data.kind !== 'empty' && site.start?.failed.permissions === undefined);
-  const [denied, failure] = await Promise.all([
-    own.some(changesFiles) && attempt(':', site.user),
-    checkStart !== undefined && isPrepared && attempt(checkStart, start.user),
-  ]);
-  if (denied) return [messages.cannotActAs(denied)];
+  if (previewStart === undefined || !isPrepared) return [];
+  const failure = await attempt(host, site, { command: previewStart, user: start.user });
   return failure ? [messages.cannotStart(failure)] : [];
 }

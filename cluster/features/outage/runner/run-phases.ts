@@ -36,8 +36,14 @@ export async function runPhases(
   const operations = operationsOf(actions, context).filter(
     (it) => it.kind !== 'advice' || isAutomatic(it.step, it.fault, hostOf(it.target, hosts)),
   );
-  const obstacles = environment.areStartsChecked ? [] : await checkStarts(actions, hosts);
-  if (obstacles.length > 0) return { outcome: 'waiting', texts: [...obstacles, messages.repeatCommand] };
+  const findObstacles = async (isApproved: boolean): Promise<RunResult | null> => {
+    const obstacles = environment.areStartsChecked ? [] : await checkStarts(actions, hosts, { isApproved });
+    return obstacles.length > 0
+      ? { outcome: 'waiting', texts: [...obstacles, messages.repeatCommand] }
+      : null;
+  };
+  const refusal = await findObstacles(false);
+  if (refusal !== null) return refusal;
   const runner = new StepRunner(environment, operations);
   for (const phase of phases) {
     const own = operations.filter(({ action }) => phase.actions.includes(action));
@@ -49,6 +55,8 @@ export async function runPhases(
     const isTicked = answer === 'ticked';
     incident.record('decision', { phase: phase.name, isApproved, isTicked, confirmed: context.confirmed });
     if (!isApproved) return { outcome: 'declined', texts: [messages.declined] };
+    const scriptRefusal = phase === phases[0] ? await findObstacles(true) : null;
+    if (scriptRefusal !== null) return scriptRefusal;
     incident.keepEvidence();
     incident.progress.setPhase(phase.name, 'running');
     if (isTicked) for (const action of phase.actions) environment.onDone?.(action);

@@ -28,10 +28,14 @@ preview_start() {
   "$1" sh -c 'j=$(command -v "$0") && [ -x "$j" ]' "$java" >/dev/null
 }
 
+check_script() {
+  [ -x "$1" ] || refuse "The user $(id -un) cannot run $1."
+}
+
 # choose_launcher SCRIPT REQUIRED EXPECTED [WAY] sets $launcher to the environment that gives the required flags, and most of
 # the expected ones. If none are known, the profile is preferred, because it may turn on authentication.
 choose_launcher() {
-  [ -x "$1" ] || refuse "The user $(id -un) cannot run $1."
+  check_script "$1"
   launcher='' fewest=999
   set -f
   if [ -n "$3" ]; then ways='env with_profile'; else ways='with_profile env'; fi

@@ -30,8 +30,10 @@ export interface Supervisor {
   readonly start: Command;
   /** The part of `start` that an interrupted run can have left undone although the server runs. */
   readonly finishStart?: string;
-  /** Runs in the same place as `start`, and fails if that would. */
+  /** Runs in the same place as `start`, and fails if that is missing or forbidden. It runs none of the server's scripts. */
   readonly checkStart?: string | undefined;
+  /** Runs the start script to have it print its command, and fails if that command would not work. */
+  readonly previewStart?: string | undefined;
   /** The unit, script or container that `stop` and `start` use. */
   readonly name?: string;
   /** Tests for the place where `stop` and `start` run. By default, a server that is not running is stopped. */
@@ -114,26 +116,28 @@ function withScripts(site: Site): Supervisor {
   const name = filled(scripts.start.replace(/ .*/, ''));
   // Relative paths in its settings depend on the folder in which it was started.
   const enterFolder = startPaths?.folder ? `cd ${quote(startPaths.folder)} 2>/dev/null || cd /; ` : '';
-  const checkStart = site.start && `${enterFolder}${chooseLauncher(name, site.start)}`;
+  const previewStart = site.start && `${enterFolder}${chooseLauncher(name, site.start)}`;
+  const checkStart = site.start && `check_script ${name}`;
   const cleanUp = site.dataDir === undefined ? [] : ['remove_stale_pid_file'];
   const kill = (signal: string) =>
     host.isSameProcess ? `! ${host.isSameProcess} || kill ${signal}${site.pid}` : ':';
   // Without its pid file, `zkServer.sh stop` does nothing and exits with 0. A frozen JVM ignores its signal.
   const stop = [
-    ...(checkStart && site.pid ? [checkStart] : []),
+    ...(previewStart && site.pid ? [previewStart] : []),
     ...cleanUp,
-    `${checkStart && site.pid ? '$launcher ' : ''}${filled(scripts.stop)}`,
+    `${previewStart && site.pid ? '$launcher ' : ''}${filled(scripts.stop)}`,
     kill(''),
     `n=0; while ${host.isRunning}; do [ $((n += 1)) -lt 30 ] || exit; [ $n != 10 ] || ${kill('-9 ')}; sleep 1; done`,
   ];
-  const launch = `${checkStart ? `${checkStart}; $launcher ` : ''}${filled(scripts.start)}`;
+  const launch = `${previewStart ? `${previewStart}; $launcher ` : ''}${filled(scripts.start)}`;
   const start = host.onFiles([...createFolders(site), ...cleanUp, launch].join('; '));
-  if (sharesHost && scripts.stopsAll) return { ...host, name, start, checkStart };
+  if (sharesHost && scripts.stopsAll) return { ...host, name, start, checkStart, previewStart };
   return {
     ...host,
     name,
     start,
     checkStart,
+    previewStart,
     stop: host.onFiles(stop.join('; ')),
     stopNote: messages.stopScript,
   };
