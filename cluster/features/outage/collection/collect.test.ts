@@ -2,13 +2,14 @@
 import { spawnSync } from 'node:child_process';
 import { realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { secretRemover } from '../../../base/secrets.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
 import { judgeCollection } from '../../../zookeeper-files/input/collection.ts';
 import { unknownReasons } from '../../../zookeeper-files/input/data-state.ts';
 import { archiveTexts } from '../diagnosis/testing/archive-texts.ts';
 import { type Files, writeEvidence } from '../diagnosis/testing/outages.ts';
+import { diagnosePaths } from '../diagnosis/worker/diagnose.ts';
 import { collectScript } from './script.ts';
 
 /** `ROOT` stands for the folder of the files. */
@@ -40,7 +41,11 @@ async function collect({ files = dataIn('data'), ...host }: Host) {
     texts,
     files: [...texts.keys()].map((name) => basename(name)),
   });
-  return { texts, outcome: `${status} ${state.kind} ${unknownReasons(state)}`.replaceAll(root, 'ROOT') };
+  return {
+    root,
+    texts,
+    outcome: `${status} ${state.kind} ${unknownReasons(state)}`.replaceAll(root, 'ROOT'),
+  };
 }
 
 const secrets = [
@@ -157,4 +162,34 @@ it("is not affected by the login's variables", { tags: ['posix'] }, async () => 
   const { outcome, texts } = await collect({ config: 'dataDir=ROOT/data', env });
   expect([outcome, texts.get('data/version-2/log.1')]).toEqual(['0 known ', 'ZKLG']);
   expect(texts.get('listing.txt')).toMatch(/ 4 \w{3} +\d+ [\d:]+ log\.1$/m);
+});
+
+describe('the diagnosis of a collection', { tags: ['posix'] }, () => {
+  async function recognize(path: string) {
+    const diagnosis = await diagnosePaths([path], {});
+    assert(diagnosis.ok);
+    const { inputs, unrecognized } = diagnosis.value;
+    return { known: inputs.map(({ file }) => basename(file)), unknown: unrecognized.map(({ file }) => file) };
+  }
+
+  it('recognizes each of its files, in the archive and after it was extracted', async () => {
+    const log =
+      '2026-01-02 03:04:05,006 [myid:1] - INFO  [main:QuorumPeerConfig@1] - Reading configuration from: a\n';
+    const { root, texts } = await collect({
+      config: 'dataDir=ROOT/data\nclientPort=1\n',
+      files: { ...dataIn('data'), 'data/myid': '1\n', 'zookeeper.log': log },
+    });
+    const entries = [...texts].filter(([name]) => !name.includes('version-2'));
+    const extracted = writeEvidence(Object.fromEntries(entries.map(([name, text]) => [`zk/${name}`, text])));
+    for (const path of [join(root, 'zk.tar.gz'), extracted]) {
+      const { known, unknown } = await recognize(path);
+      expect(known).toEqual(expect.arrayContaining(entries.map(([name]) => basename(name))));
+      expect(unknown).toEqual([]);
+    }
+  });
+
+  it.each(['-Pk', '-h'])('recognizes a pasted `df %s` with its heading', async (option) => {
+    const folder = writeEvidence({ 'pasted.txt': spawnSync('df', [option, '/']).stdout });
+    expect(await recognize(folder)).toEqual({ known: ['pasted.txt'], unknown: [] });
+  });
 });

@@ -1,5 +1,6 @@
 /** Joins the wrapped lines that `joinWrapped` leaves. A short excerpt shows no width, so the words have to decide. */
 import { parseHeader, traceLineKind } from '../../../process-logs/layouts.ts';
+import { isTableRow } from './documents.ts';
 import type { NumberedLine } from './evidence.ts';
 import { otherStart, otherText } from './line-breaks.ts';
 import { splitsPhrase, splitsWord, type Vocabulary } from './word-breaks.ts';
@@ -23,7 +24,12 @@ function continuesMessage(previous: string, text: string, next: string, words: V
   // Only the rest of its message can lie between an exception and its first frame.
   if (isException && /^\s*at \S+\(/.test(next)) return true;
   const isOutput = sentence.test(previous) && !otherText.test(previous);
-  if (otherText.test(text) || !(isException || isOutput || parseHeader(previous) !== null)) return false;
+  if (
+    otherText.test(text) ||
+    isTableRow(text) ||
+    !(isException || isOutput || parseHeader(previous) !== null)
+  )
+    return false;
   if (unfinished.test(previous)) return true;
   if (splitsWord(previous, text, words) || splitsPhrase(previous, text, words)) return true;
   return middleOfSentence.test(text) && !/[.!=]$/.test(previous);

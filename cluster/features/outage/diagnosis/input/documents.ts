@@ -63,6 +63,9 @@ const mode =
   /^\s*(?:Mode:|zk_server_state|"server_state" *:) *\s"?(leader|follower|observer|standalone|read-only)\b/;
 const notServing = /not currently serving requests|^Error contacting service\. It is probably not running/;
 
+/** Such a line is whole, even after a heading that looks like a broken sentence, such as `… Mounted on`. */
+export const isTableRow = (line: string): boolean => volume.test(line) || listedFile.test(line);
+
 /** Reads a size such as `1.5G`, as `ls`, `df` and the JVM write it. `unitBytes` applies without a suffix. */
 export function parseSize(text: string, unitBytes = 1): number {
   const power = [...'KMGTP'].indexOf(text.slice(-1).toUpperCase()) + 1;

@@ -6,9 +6,23 @@ import type { Source } from '../../../../zookeeper-files/input/input-files.ts';
 import type { Evidence, Manifest } from './evidence.ts';
 
 const lengthMax = 2 ** 20;
+const ownEntry = /^(?:(?:conf|data|logs)\/[^/]+|(?:df|listing|srvr)\.txt)$/;
 
 export const isManifest = ({ name, head }: Source): boolean =>
   /(?:^|[/:])(?:manifest|result)\.txt$/.test(name) && head.toString().startsWith('# muster collect\n');
+
+/** The folders among these files into which a collection was extracted. */
+export const collectionFolders = (files: readonly string[]): readonly string[] =>
+  files
+    .filter((file) => /(?:^|\/)manifest\.txt$/.test(file))
+    .map((file) => file.slice(0, -'manifest.txt'.length))
+    .filter((folder) => files.includes(`${folder}result.txt`));
+
+/** Such a file has the lines that its program wrote. An archive begins with its manifest, but a folder does not. */
+export const isCollected = (file: string, { manifests }: Evidence, folders: readonly string[]): boolean =>
+  [...folders, ...manifests.keys()].some(
+    (folder) => file.startsWith(folder) && ownEntry.test(file.slice(folder.length)),
+  );
 
 /** The first and the last entry of an archive form one manifest. */
 export async function readManifest({ name: file, chunks }: Source, evidence: Evidence): Promise<void> {

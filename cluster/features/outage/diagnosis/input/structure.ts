@@ -28,21 +28,23 @@ export interface Structure {
 const sampleLinesMax = 2_000;
 const frame = new RegExp(framePattern);
 
-export function readStructure(content: string, words: Vocabulary): Structure {
+/** `words` help to join lines that a paste has broken. They are null for a file that has its original lines. */
+export function readStructure(content: string, words: Vocabulary | null): Structure {
   const text = content.replace(/^\ufeff/, '');
   const exported = exportedLines(text);
   const stored =
     exported ?? text.split(/\r?\n/).map((line, index) => ({ text: line, label: '', number: index + 1 }));
-  const joined = exported ?? joinWrapped(stored, words);
+  const joined = exported ?? (words === null ? stored : joinWrapped(stored, words));
   const unwrapped = exported ?? joined.map((line) => ({ ...unwrap(line.text), number: line.number }));
   const step = Math.ceil(unwrapped.length / sampleLinesMax);
   const removePrefix = learnPrefix(unwrapped.filter((_, index) => index % step === 0));
   const plain = (removePrefix === null ? unwrapped : unwrapped.map(removePrefix)).map(splitJoined);
-  const lines = exported === null ? labelUnitStatus(joinMessages(plain, words)) : plain;
+  const lines =
+    exported === null ? labelUnitStatus(words === null ? plain : joinMessages(plain, words)) : plain;
   const hasOwnTimes = lines.some((line) => /\d:\d\d:\d\d/.test(line.text));
   const isReversed = hasOwnTimes ? isNewestFirst(lines) : isCollectedNewestFirst(joined);
   const reverse = () => (hasOwnTimes ? oldestFirst(lines) : lines.toReversed());
-  const shortened = firstShortened(joined);
+  const shortened = words === null ? undefined : firstShortened(joined);
   const stray = lines.filter(
     (line) =>
       traceLineKind(line.text) === null &&

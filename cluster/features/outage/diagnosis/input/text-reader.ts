@@ -41,7 +41,7 @@ interface Writer {
 export class TextReader {
   readonly #file: string;
   readonly #search: KeywordSearch<Signature>;
-  readonly #words: Vocabulary;
+  readonly #words: Vocabulary | null;
   #blockSearch: KeywordSearch<Signature>;
   readonly #writers = new Map<string, Writer>();
   #unread: Buffer[] = [];
@@ -64,7 +64,7 @@ export class TextReader {
   /** The label of the last heading or shell command, in a file that holds the output of several commands. */
   #section = '';
 
-  constructor(file: string, search: KeywordSearch<Signature>, words: Vocabulary) {
+  constructor(file: string, search: KeywordSearch<Signature>, words: Vocabulary | null) {
     this.#words = words;
     this.#file = file;
     this.#search = search;

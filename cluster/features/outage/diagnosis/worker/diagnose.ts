@@ -39,7 +39,7 @@ import {
   type StatusResponse,
 } from '../input/evidence.ts';
 import { KeywordSearch } from '../input/keywords.ts';
-import { isManifest, readManifest } from '../input/manifest.ts';
+import { collectionFolders, isCollected, isManifest, readManifest } from '../input/manifest.ts';
 import { TextReader } from '../input/text-reader.ts';
 import { serverName } from '../input/writers.ts';
 import { knownMessageIn } from '../rules/known-messages.ts';
@@ -200,12 +200,14 @@ async function readEvidence(
       yield chunk;
     }
   }
+  const collections = collectionFolders(files.map(({ name }) => name));
   const read = (stored: Source) => {
     fileCount += 1;
     if (fileCount > inputLimits.files) throw new TooMuchInput();
     const source = dataFolders.observe({ ...stored, chunks: counted(stored.chunks) });
     if (isManifest(source)) return readManifest(source, evidence);
-    return isDataFile(source) ? dataFolders.add(stored) : readText(source, evidence);
+    if (isDataFile(source)) return dataFolders.add(stored);
+    return readText(source, evidence, isCollected(source.name, evidence, collections));
   };
   for (const file of files) {
     const end = done + (file.sizeBytes ?? Number.POSITIVE_INFINITY);
@@ -219,7 +221,11 @@ async function readEvidence(
   return files.every(({ sizeBytes }) => sizeBytes !== null);
 }
 
-async function readText({ name: file, head, chunks }: Source, evidence: Evidence): Promise<void> {
+async function readText(
+  { name: file, head, chunks }: Source,
+  evidence: Evidence,
+  isExact: boolean,
+): Promise<void> {
   // Windows PowerShell redirects output as UTF-16.
   const isUtf16 = head[0] === 0xff && head[1] === 0xfe;
   // A log that was truncated while its writer kept the offset starts with zeros.
@@ -229,7 +235,7 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
     evidence.unrecognized.push({ file, reason: isBinary ? messages.binaryFile : messages.emptyFile });
     return;
   }
-  const reader = new TextReader(file, search, vocabulary);
+  const reader = new TextReader(file, search, isExact ? null : vocabulary);
   const utf16 = isUtf16 ? new StringDecoder('utf16le') : null;
   try {
     for await (const chunk of chunks) reader.write(utf16 === null ? chunk : Buffer.from(utf16.write(chunk)));
