@@ -139,7 +139,7 @@ export const layers = [
       // A repair logs in with the credentials of a saved connection.
       ...inGroup('features/remote', ['connection-store.ts', 'connection-target.ts']),
     ],
-    ['yaml', 'zod'],
+    ['unbash', 'yaml', 'zod'],
   ),
   // Workers run in separate processes. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>

@@ -35,6 +35,7 @@ export const consoleWording = new Map<
   ['incident.repeatCommand', messages.thenContinue],
   ['membershipPlan.confirm', membershipPlanMessages.confirmInConsole],
   ['verdict.repeated', verdictMessages.repeatedInConsole],
+  ['restart.afterLoss', restartMessages.afterLossInConsole],
   ['restart.offerWithout', restartMessages.offerWithoutInConsole],
   ['restart.finishing', restartMessages.finishingInConsole],
   ['restart.noBackup', restartMessages.noBackupInConsole],

@@ -40,6 +40,10 @@ export const restartSelection = z.object({
   onlyPending: z.boolean().optional(),
   /** These are not restarted, and need not be serving. */
   without: incidentChoices.shape.without,
+  /** The check starts no trial server, so a changed command or setting is unknown. */
+  withoutTrial: z.boolean().optional(),
+  /** Each server may lose what one has lost in the previous run. */
+  acceptsLosses: z.boolean().optional(),
 });
 export type RestartSelection = z.infer<typeof restartSelection>;
 
@@ -91,6 +95,8 @@ export const runEnding = z.object({
   texts: z.array(displayText).readonly(),
   /** A refused rolling restart can continue without the servers with these ids. */
   without: z.array(z.number()).optional(),
+  /** A rolling restart has ended at a server that lost something, and can continue if that is accepted. */
+  hasLosses: z.boolean().optional(),
 });
 export type RunEnding = z.infer<typeof runEnding>;
 

@@ -20,6 +20,8 @@ export const checkedServer = z.object({
   safe: z.enum(['yes', 'no', 'unknown']),
   obstacles: z.array(restartObstacle).readonly(),
   pendingChanges: z.array(displayText).readonly(),
+  /** What a "yes" rests on. */
+  basis: displayText.optional(),
 });
 export type CheckedServer = z.infer<typeof checkedServer>;
 

@@ -22,7 +22,7 @@ import { type SourceOptions, withHosts } from './diagnose-hosts.ts';
 
 export async function printRestartCheck(
   sources: readonly string[],
-  options: SourceOptions & FormatOptions,
+  options: SourceOptions & FormatOptions & { readonly trial?: boolean },
 ): Promise<Result<null, CliFailure>> {
   const saved =
     options.connection === undefined ? ok(null) : selectConnection({ connection: options.connection }, false);
@@ -42,6 +42,7 @@ export async function printRestartCheck(
             home,
             sources,
             connection,
+            withTrial: options.trial,
             operator: { report: (text) => printError(String(text)) },
             onProgress,
             signal,

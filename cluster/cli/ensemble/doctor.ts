@@ -27,8 +27,9 @@ import { pagesForErrors, printRunbook } from './runbook-pages.ts';
 
 const help = `
 Without a page, lists findings by severity; the exit code is 1 if there is a problem.
-With servers, it reads their files, says whether each is safe to restart, and lists the risks. It changes nothing,
-and the exit code is 0 only if every server is safe to restart.
+With servers, it reads their files, says whether each is safe to restart, and lists the risks. It changes no file
+and runs no start script. After a change, it starts an empty trial server on the host for a few seconds, unless you
+pass --no-trial. The exit code is 0 only if every server is safe to restart.
 With --from, it is the same as "muster diagnose". With a page, it is the same as "muster runbook".
 
 Examples:
@@ -67,6 +68,7 @@ interface DoctorOptions
   readonly from?: readonly string[];
   readonly all?: true;
   readonly hosts?: true;
+  readonly trial?: boolean;
 }
 
 const planOptions = () => [
@@ -129,6 +131,7 @@ export function addDoctorCommands(program: Command): void {
     .argument('[page]', 'a server such as ssh://HOST, a runbook page, or "pages" to list them')
     .argument('[words...]', 'further servers; after "pages": words or a log line to search for')
     .option('--hosts', 'with --connection: check whether its saved hosts are safe to restart')
+    .option('--no-trial', 'with servers: only read, and start no trial server')
     .addOption(
       new Option(
         '--from <paths...>',

@@ -37,6 +37,8 @@ export interface HostsOptions extends FormatOptions, ConnectionOptions {
   readonly without?: readonly number[];
   readonly only?: readonly string[];
   readonly pending?: boolean;
+  readonly trial?: boolean;
+  readonly acceptLosses?: boolean;
   readonly verify?: readonly string[];
 }
 

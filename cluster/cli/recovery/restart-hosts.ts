@@ -37,6 +37,8 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
           selection: {
             only: options.only,
             onlyPending: options.pending,
+            withoutTrial: options.trial === false,
+            acceptsLosses: options.acceptLosses,
             without: options.without && [...options.without],
           },
           accept: async (id) =>

@@ -9,7 +9,9 @@ import type { HostsOptions } from './recover-hosts.ts';
 
 const help = `
 All servers are checked as by "muster doctor". If one is not safe to restart, none is stopped and the exit code is 1.
-They are restarted one at a time, the leader last. Ctrl-C first starts a stopped server, and the same command continues.
+After a change, that check starts an empty trial server on each host for a few seconds.
+They are restarted one at a time, the leader last. If a new process has lost an address, a flag or its user, the
+restart ends before the next stop. Ctrl-C first starts a stopped server, and the same command continues.
 
 Examples:
   $ muster restart 2
@@ -38,6 +40,8 @@ export function addRestartCommand(program: Command): void {
     .option('--dry-run', 'with servers: check them and show the order')
     .option('--yes', 'with servers: do not ask')
     .option('--confirm <id>', 'with servers: accept an interruption or an untested change')
+    .option('--accept-losses', 'with servers: accept what a server has lost in the previous run')
+    .option('--no-trial', 'with servers: start no trial server')
     .option('--sudo', 'with ssh:// or local://: work as root')
     .option('--new', 'with servers: also restart those that an unfinished run has restarted')
     .addHelpText('after', help)
@@ -47,7 +51,9 @@ export function addRestartCommand(program: Command): void {
         return (await import('./restart-hosts.ts')).restartHosts(words, options);
       }
       const [member, other] = words;
-      const hasServerOption = Object.keys(options).some((name) => name !== 'json' && name !== 'data');
+      const hasServerOption = Object.entries(options).some(([name, value]) =>
+        name === 'trial' ? !value : name !== 'json' && name !== 'data',
+      );
       if (member !== undefined && other === undefined && !hasServerOption)
         return controlMember({ command: 'member.restart', done: 'restarted' }, parseTarget(member), options);
       const todo = 'Run `muster restart 2`, or `muster restart ssh://zk-1 ssh://zk-2 ssh://zk-3`.';

@@ -2,11 +2,12 @@
 import type { CheckedServer, RestartCheck } from '../../api/restart-check.ts';
 import { escapeControls } from '../../base/command-text.ts';
 
-function verdictLine({ name, id, mode, safe, obstacles }: CheckedServer): string {
+function verdictLine({ name, id, mode, safe, obstacles, basis }: CheckedServer): string {
   const details = [id !== null && `server ${id}`, mode].filter(Boolean).join(', ');
   return [
     `  ${escapeControls(name)}${details && ` (${details})`}: ${safe}.`,
     ...obstacles.map(({ what }) => what),
+    ...(basis === undefined ? [] : [basis]),
   ].join(' ');
 }
 

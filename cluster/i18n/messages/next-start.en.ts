@@ -40,4 +40,25 @@ export const nextStartMessages = defineMessages('nextStart', {
   pendingJars: 'Its libraries have changed.',
   addedFlag: 'The flag `{flag}` is added.',
   removedFlag: 'The flag `{flag}` is removed.',
+  stopsListening: 'It stops listening on {running}.',
+  mayStopListening:
+    'It listens on {running}, but Muster finds no setting or flag with which its next start would. Check whether the edit of the configuration has removed one.',
+  onlyLoopback:
+    'It listens on {running}, but its next start would listen only on {next}, which no other host can reach. Correct `{setting}`, or the address of that name on its host.',
+  foreignAddress:
+    'Its next start would listen on {next} instead of {running}, but its host does not have that address. Correct `{setting}`.',
+  otherAddress:
+    'Its next start would listen on {next} instead of {running}. Check that its clients and peers use that address, or correct `{setting}`.',
+  unfollowedInputs:
+    'Muster cannot work out which further files these read, so it cannot tell whether those have changed: {files}. `muster restart` can try the start on one follower first.',
+  startingTrial:
+    '{name}: Starting an empty trial server on loopback ports for a few seconds, to try the changes.',
+  trialSkipped:
+    'Its Java, flags, libraries or settings have changed, and the trial server was left out. Repeat the check with it, or let `muster restart` try them on one follower first.',
+  trialInconclusive:
+    'The trial server does not start with the changes, but neither without them, so they are untested: {output}',
+  basisUnchanged: 'Nothing that its start reads has changed.',
+  basisNotFollowed: 'Muster cannot follow its whole start, but none of the files that it names has changed.',
+  basisUnderstood: 'Muster has understood each change, and none needs a trial.',
+  basisTried: 'Muster has understood each change, and a trial server started with them.',
 });

@@ -36,4 +36,22 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   pendingJars: '它的库已更改。',
   addedFlag: '将新增参数 `{flag}`。',
   removedFlag: '将移除参数 `{flag}`。',
+  stopsListening: '它将不再监听 {running}。',
+  mayStopListening:
+    '它正在监听 {running}，但 Muster 找不到让它下次启动时继续监听的设置或参数。请检查对配置的编辑是否删除了相关设置。',
+  onlyLoopback:
+    '它正在监听 {running}，但下次启动时只会监听 {next}，其他主机无法访问。请更正 `{setting}`，或更正该名称在其主机上的地址。',
+  foreignAddress: '它下次启动时会监听 {next} 而不是 {running}，但其主机没有该地址。请更正 `{setting}`。',
+  otherAddress:
+    '它下次启动时会监听 {next} 而不是 {running}。请确认客户端和其他服务器使用该地址，或更正 `{setting}`。',
+  unfollowedInputs:
+    'Muster 无法确定这些文件还会读取哪些文件，因此无法判断后者是否已更改：{files}。`muster restart` 可以先在一台跟随者上尝试启动。',
+  startingTrial: '{name}：正在回环端口上启动一台空的试用服务器，用几秒钟试用这些更改。',
+  trialSkipped:
+    '它的 Java、参数、库或设置已更改，但本次未启动试用服务器。请带试用服务器重新检查，或让 `muster restart` 先在一台跟随者上尝试。',
+  trialInconclusive: '无论是否应用这些更改，试用服务器都无法启动，因此这些更改未经测试：{output}',
+  basisUnchanged: '它启动时读取的内容均未更改。',
+  basisNotFollowed: 'Muster 无法跟踪它的整个启动过程，但其中提到的文件均未更改。',
+  basisUnderstood: 'Muster 已理解每项更改，且均无需试用。',
+  basisTried: 'Muster 已理解每项更改，且试用服务器已用这些更改成功启动。',
 };

@@ -26,7 +26,7 @@ export const restartMessages = defineMessages('restart', {
   untestedSetting:
     'The configuration was edited after the start, and Muster cannot tell whether the server rejoins with `{line}`. Check that setting.',
   untestedFiles:
-    'These files changed after the start, and Muster cannot predict the effect: {files}. Check them.',
+    'These files changed after the start, and Muster cannot tell the effect: {files}. `muster restart` can try them on one follower first, and ends if that server does not return as it was.',
   smallHeap:
     'The next start would have a heap of {heap}, but needs at least {needed} for its tree and `-Xms`. Raise `-Xmx`.',
   largeHeap: 'The next start would have a heap of {heap}, but the host has {memory} of memory. Lower `-Xmx`.',
@@ -111,4 +111,14 @@ export const restartMessages = defineMessages('restart', {
   otherVersion:
     '{server} runs {program} {actual}, but the check predicted {expected}. Check which script or unit starts it.',
   stalled: 'Its requests make no progress. Run `muster recover`.',
+  lostAddress: '{server} no longer listens on {address}.',
+  lostAccess: 'The other servers can no longer reach the client port of {server}.',
+  lostFlag: '{server} now runs without the flag `{flag}`.',
+  lostSecurity: '{server} may now admit clients that it rejected, because the flag `{flag}` has changed.',
+  lostHeap: '{server} now has a heap of {actual}, and not of {expected}.',
+  olderVersion: '{server} now runs {program} {actual}, which is older than {expected}.',
+  afterLoss:
+    'No further server was stopped. Undo the change and repeat the command, which restarts {servers} first. If the change is intended, repeat the command with `--accept-losses`.',
+  afterLossInConsole:
+    'No further server was stopped. Undo the change and begin the restart again, which restarts {servers} first. If the change is intended, accept these losses.',
 });

@@ -21,7 +21,8 @@ export const restart: Translation<typeof restartMessages> = {
   wildcard:
     '它自己的服务器行使用了 `0.0.0.0`，此版本可能无法重新加入（ZOOKEEPER-2164）。请改用其主机名并设置 `quorumListenOnAllIPs=true`。',
   untestedSetting: '配置在启动后被修改过，Muster 无法判断服务器使用 `{line}` 能否重新加入。请检查该设置。',
-  untestedFiles: '这些文件在启动后发生了变化，Muster 无法预测其影响：{files}。请检查它们。',
+  untestedFiles:
+    '这些文件在启动后发生了变化，Muster 无法判断其影响：{files}。`muster restart` 可以先在一台跟随者上尝试；如果该服务器未能恢复原状，重启即告结束。',
   smallHeap: '下次启动的堆为 {heap}，但它的树和 `-Xms` 至少需要 {needed}。请调高 `-Xmx`。',
   largeHeap: '下次启动的堆为 {heap}，但主机只有 {memory} 内存。请调低 `-Xmx`。',
   dataUnknown: '无法检查它的数据文件。{reason}',
@@ -93,4 +94,14 @@ export const restart: Translation<typeof restartMessages> = {
   otherVersion:
     '{server} 运行的是 {program} {actual}，而检查预计为 {expected}。请检查由哪个脚本或单元启动它。',
   stalled: '它的请求没有进展。请运行 `muster recover`。',
+  lostAddress: '{server} 不再监听 {address}。',
+  lostAccess: '其他服务器已无法访问 {server} 的客户端端口。',
+  lostFlag: '{server} 现在运行时没有参数 `{flag}`。',
+  lostSecurity: '由于参数 `{flag}` 已更改，{server} 现在可能接纳之前被拒绝的客户端。',
+  lostHeap: '{server} 现在的堆为 {actual}，而不是 {expected}。',
+  olderVersion: '{server} 现在运行 {program} {actual}，比 {expected} 更旧。',
+  afterLoss:
+    '没有再停止其他服务器。请撤销该更改并重复此命令，它会先重启 {servers}。如果该更改是有意的，请加上 `--accept-losses` 重复此命令。',
+  afterLossInConsole:
+    '没有再停止其他服务器。请撤销该更改并重新开始重启，届时会先重启 {servers}。如果该更改是有意的，请接受这些损失。',
 };

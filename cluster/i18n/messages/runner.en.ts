@@ -14,6 +14,7 @@ export const runnerMessages = defineMessages('runner', {
   exited: 'The process of {server} has exited.',
   noTlsResponse: 'The process of {server} is running, but does not answer `srvr` over TLS. {reason}',
   lastError: 'Its last error: {error}',
+  lastOutput: 'Its log has no error. The last output of its start was: {output}',
   noError: 'No error was found in its log since its start.',
 });
 

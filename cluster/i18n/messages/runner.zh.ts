@@ -15,6 +15,7 @@ export const runner: Translation<typeof runnerMessages> & ErrorTranslation<typeo
   exited: '{server}的进程已退出。',
   noTlsResponse: '{server}的进程正在运行，但未通过 TLS 响应 `srvr`。{reason}',
   lastError: '最后一条错误：{error}',
+  lastOutput: '其日志中没有错误。其启动的最后输出为：{output}',
   noError: '其启动以来的日志中未发现错误。',
   needsTls: {
     what: '{server} 只接受 TLS 客户端连接。',

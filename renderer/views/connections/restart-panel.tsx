@@ -44,6 +44,7 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
   );
   const [excluded, setExcluded] = useState<readonly string[]>([]);
   const [onlyPending, setOnlyPending] = useState(false);
+  const [withTrial, setWithTrial] = useState(true);
   if (sources.length === 0) return null;
   const { check, incident } = query.last?.value ?? {};
   const isBusy = state.kind === 'running' || (incident?.run ?? 'none') !== 'none';
@@ -53,11 +54,16 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
   const isNoneChosen = names.length > 0 && chosen.length === 0;
   const request = { sources, sudo, connection };
   const start = (onlyChecks: boolean, selection?: RestartSelection) =>
-    void send({ ...request, key: readTerminalKey(), onlyChecks, selection }).then(refetch);
-  const restart = (without?: number[]) =>
-    start(false, { only: chosen.length < names.length ? chosen : undefined, onlyPending, without });
+    void send({
+      ...request,
+      key: readTerminalKey(),
+      onlyChecks,
+      selection: { ...selection, withoutTrial: !withTrial },
+    }).then(refetch);
+  const restart = (more?: RestartSelection) =>
+    start(false, { only: chosen.length < names.length ? chosen : undefined, onlyPending, ...more });
   const isVoid = check != null && isOutdated(check, remote.health);
-  const without = incident?.progress.ending?.without;
+  const { without, hasLosses } = incident?.progress.ending ?? {};
   return (
     <Panel
       title={t('restart.title')}
@@ -95,11 +101,17 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
           disabled={isBusy}
           onChange={setOnlyPending}
         />
+        <Checkbox
+          label={t('restart.withTrial')}
+          checked={withTrial}
+          disabled={isBusy}
+          onChange={setWithTrial}
+        />
         {incident && <Run incident={incident} />}
-        {without && !isBusy && (
+        {(without || hasLosses) && !isBusy && (
           <div>
-            <Button disabled={isNoneChosen} onClick={() => restart(without)}>
-              {t('restart.without', { ids: without.join(', ') })}
+            <Button disabled={isNoneChosen} onClick={() => restart({ without, acceptsLosses: hasLosses })}>
+              {without ? t('restart.without', { ids: without.join(', ') }) : t('restart.acceptLosses')}
             </Button>
           </div>
         )}
@@ -141,7 +153,7 @@ function Verdicts({ servers, isVoid, choice: { excluded, setExcluded, isBusy } }
   const t = useIncidentTranslate();
   return (
     <ul aria-label={t('restart.title')} className="border-b border-line">
-      {servers.map(({ name, id, mode, safe, obstacles, pendingChanges }) => (
+      {servers.map(({ name, id, mode, safe, obstacles, pendingChanges, basis }) => (
         <li key={`${name} ${id}`} className="flex flex-col gap-1 border-t border-line py-2">
           <p className="flex flex-wrap items-center gap-x-2">
             {isVoid ? (
@@ -169,7 +181,10 @@ function Verdicts({ servers, isVoid, choice: { excluded, setExcluded, isBusy } }
             </span>
           </p>
           <Texts texts={obstacles.map(({ what }) => what)} />
-          <Texts texts={pendingChanges} className="text-xs text-ink-2" />
+          <Texts
+            texts={basis === undefined || isVoid ? pendingChanges : [basis, ...pendingChanges]}
+            className="text-xs text-ink-2"
+          />
         </li>
       ))}
     </ul>

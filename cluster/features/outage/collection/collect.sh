@@ -4,7 +4,9 @@
 newline='
 '
 
-have() { command -v "$1" >/dev/null 2>&1; }
+have() {
+  command -v "$1" >/dev/null 2>&1
+}
 
 # Variables of the login, such as TIME_STYLE, BLOCK_SIZE, GREP_OPTIONS or GZIP, change the output of these tools.
 configurable_tools='ls df du grep gzip ps stat'

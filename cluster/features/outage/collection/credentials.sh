@@ -1,5 +1,8 @@
 # Describes the key stores, trust stores and JAAS file of a running server's next start. It prints no secret.
 
+# Until the next start has been inspected, its flags are taken to be those of the process.
+next_property() { last_value "${next_flags:-$(java_arguments)}" "-D$1="; }
+
 # A setting in the configuration overrides the system property.
 next_setting() { configured=$(setting "$1") && printf %s "${configured:-$(next_property "zookeeper.$1")}"; }
 

@@ -6,20 +6,34 @@ jvm_start_time() {
   [ -z "$ticks" ] || echo $(($(sed -n 's/^btime //p' /proc/stat) + ticks / 100 + 1))
 }
 
-# listening_ports FILTER... prints the ports whose lines in the socket table pass the filter.
-listening_ports() {
-  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" | grep ' 0A ' | "$@" | while read -r _ bound _; do
-    printf '%d ' "0x${bound#*:}"
+# listening_sockets FILTER prints the addresses, as the kernel writes them, whose lines in the socket table pass the filter.
+listening_sockets() {
+  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" | grep ' 0A ' | "$1" | while read -r _ bound _; do printf '%s ' "$bound"; done
+}
+
+listening_ports() { for bound in $(listening_sockets "$1"); do printf '%d ' "0x${bound#*:}"; done; }
+
+# group_memory_kib limit|left prints the limit of the server's control group, or what is left of it beside the page cache.
+group_memory_kib() {
+  group=$(sed -En 's/^[0-9]+:(memory)?://p' "/proc/$pid/cgroup" | head -n 1)
+  for folder in "/sys/fs/cgroup$group" "/sys/fs/cgroup/memory$group" /sys/fs/cgroup /sys/fs/cgroup/memory; do
+    limit=$(cat "$folder/memory.max" "$folder/memory.limit_in_bytes" | grep -E '^[0-9]{1,15}$') || continue
+    used=$(sed -En 's/^(anon|total_rss) //p' "$folder/memory.stat")
+    case $1 in limit) echo $((limit / 1024)) ;; left) echo $(((limit - ${used:-$limit}) / 1024)) ;; esac
+    return
   done
+}
+
+# memory_kib MemTotal|MemAvailable limit|left
+memory_kib() {
+  { sed -n "s/^$1: *\([0-9]*\).*/\1/p" /proc/meminfo && group_memory_kib "$2"; } | sort -n | head -n 1
 }
 
 is_denied() { [ "${user_id:-0}" -ne 0 ] && [ -n "$(denied_path r "$1")" ]; }
 
 find_server_ids() {
   check_permissions >/dev/null
-  set -- $group_ids
-  own_id=$(id -u) group_id=$1 other_groups=$(echo "$@" | tr ' ' ,)
-  process_key=$(as_server cat "/proc/$pid/auxv" | od -An -tx1)
+  process_key=$(as_owner cat "/proc/$pid/auxv" | od -An -tx1)
   have sha256sum || process_key=
 }
 
@@ -31,27 +45,36 @@ is_rewritten_by_server() {
 }
 
 print_changed_files() {
-  edited='' untested='' unusable='' unread_inputs='' fingerprints='' is_config_changed='' judged=$config$newline$dynamic
+  edited='' fingerprints='' is_config_changed='' judged=$config$newline$dynamic
   judged=$judged$newline$(data_folder "$(property jdk.net.hosts.file)")
   for file in "$start_config" "$dynamic"; do
     if [ -n "$file" ] && has_changed "$file"; then
       is_config_changed=yes
-      is_rewritten_by_server || add_edited "$file"
+      is_rewritten_by_server || edited=$edited$newline$file
     fi
   done
   # This text is what a replaced mount will show.
-  if [ -n "$config_text" ]; then add_edited "$config" && is_config_changed=yes; fi
+  if [ -n "$config_text" ]; then edited=$edited$newline$config is_config_changed=yes; fi
   if has_changed "$data_dir/myid"; then echo editedMyid=yes; fi
+  # A standalone server needs no such file, but reads one that exists.
+  [ ! -e "$data_dir/myid" ] || echo hasMyid=yes
   # ZooKeeper does not trim the line.
   if head -n 1 "$data_dir/myid" | grep -q '[[:blank:]]\|^$'; then echo paddedMyid=yes; fi
   open_log=$(printf '%s\n' "$descriptors" | grep -E '/version-2/log[.][0-9a-f]+$' | head -n 1)
   [ -z "$open_log" ] || [ "${open_log%/*}" -ef "$data_log_dir/version-2" ] || echo "otherLogFolder=${open_log%/*/*}"
-  print_next_start
+  print_credentials
   echo "editedConfig=$is_config_changed"
   print_list editedFiles "$edited"
-  print_list untestedFiles "$untested"
-  print_list unusableFiles "$unusable"
-  print_list unreadFiles "$unread_inputs"
+  [ -z "$checks_start" ] || print_start_clues
+}
+
+print_list() { [ -z "$2" ] || printf '%s=%s\n' "$1" "$(printf '%s\n' "$2" | grep . | sort -u | tr '\n' '\t')"; }
+
+# The inspection of the next start begins with these.
+print_start_clues() {
+  print_list judgedFiles "$judged"
+  printf '%s\n' "inputFingerprints=$fingerprints" "innerScript=$inner_script" "expectedScript=$expected_script"
+  (supervisor='' && find_supervisor_file && echo "supervisorFile=$supervisor")
 }
 
 # With this property, Java resolves names only from that file.
@@ -79,6 +102,7 @@ running_state() {
   echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
   echo "listeningPorts=$(listening_ports cat)"
   echo "ownPorts=$(listening_ports own_sockets)"
+  echo "ownSockets=$(listening_sockets own_sockets)"
   echo "memoryKiB=$(memory_kib MemTotal limit)"
   echo "unresolvedHosts=$(unresolved_hosts)"
   if [ -n "$zxid_before" ]; then

@@ -5,44 +5,21 @@ import { secretSettingPattern } from '../../../base/secrets.ts';
 import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
 import units from '../repair-plan/steps/units.sh?raw';
+import changedFiles from './changed-files.sh?raw';
 import body from './collect.sh?raw';
 import credentials from './credentials.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
-import nextStart from './next-start.sh?raw';
 import runningServer from './running-server.sh?raw';
 import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
-import startInputs from './start-inputs.sh?raw';
-import startUnit from './start-unit.sh?raw';
 import textLogs from './text-logs.sh?raw';
-import trialServer from './trial-server.sh?raw';
-
-/** A file of a container whose source on the host may have been replaced. */
-export interface MountedFile {
-  readonly path: string;
-  /** Null if it cannot be read from the host. */
-  readonly next: {
-    readonly text: string;
-    readonly mode: number;
-    readonly uid: number;
-    readonly gid: number;
-  } | null;
-  /** The running container sees the same content. */
-  readonly isSame: boolean;
-}
-
-/** Also traces and tries the next start of a running server. */
-export interface StartCheck {
-  /** `host` if the evidence must show the supervisor. */
-  readonly supervisor: 'host' | 'script' | 'other';
-  /** Of the files that an earlier check has seen in use. */
-  readonly fingerprints: readonly string[];
-  readonly mountedFiles?: readonly MountedFile[];
-}
 
 export interface CollectSettings {
-  readonly startCheck?: StartCheck | undefined;
+  /** For the check before a restart: the fingerprints of the files that earlier checks have seen in use. */
+  readonly seenInputs?: readonly string[] | undefined;
+  /** The flags of the next start, if they name other credentials than those of the process. */
+  readonly nextFlags?: readonly string[] | undefined;
   readonly withData?: boolean;
   /**
    * For a backup: only this many snapshots and the transaction logs that they need. It also omits the text logs and the
@@ -85,13 +62,30 @@ const functionsOf = (script: string, names: readonly string[]) =>
  */
 const comparisonKey = randomUUID();
 
-const mountedLine = ({ path, next, isSame }: MountedFile) =>
-  [isSame ? 'same' : 'other', next?.mode ?? 0o777, next?.uid ?? 0, next?.gid ?? 0, path].join(' ');
+/** Other scripts for a server's host reuse these. */
+export const collectionFunctions = (names: readonly string[]): string =>
+  functionsOf([body, startFacts, runningServer, changedFiles].join('\n'), names);
+
+/** Only the properties of ZooKeeper, Java and JMX, switches and sizes keep their values. It is a POSIX pattern. */
+const shownFlag =
+  '-(D(zookeeper|jute|javax?|com[.]sun[.]management)[.][^ ]*|[^=]*=(true|false)|X[^=]*=[0-9.]+[kKmMgG]?)';
+
+/** The flags as `without_secrets` in the script reports them. */
+export function withoutSecrets(flags: readonly string[]): readonly string[] {
+  const secret = new RegExp(
+    secretSettingPattern().replaceAll('[:alnum:]', 'a-z\\d').replaceAll('[:space:]', '\\s'),
+    'i',
+  );
+  const shown = new RegExp(`^${shownFlag}$`);
+  return flags
+    .filter((flag) => /^-(?:D|X|javaagent:)/.test(flag))
+    .map((flag) => (shown.test(flag) && !secret.test(flag) ? flag : flag.replace(/[= ].*/s, '=[removed]')));
+}
 
 export function collectScript(settings: CollectSettings): string {
   const { withData, name, config, configText, dataDir, dataLogDir, unit, knownFiles = [] } = settings;
   const usual = Object.values(deployments).flatMap(({ configurations }) => configurations);
-  const { seen, peer, startCheck } = settings;
+  const { seen, peer, seenInputs } = settings;
   const variables = [
     ['has_source', settings.hasSource ? 'yes' : ''],
     ['volumes', settings.volumes?.join('\n')],
@@ -108,9 +102,9 @@ export function collectScript(settings: CollectSettings): string {
       [`${prefix}_logs`, values?.get('dataLogDir')],
       [`${prefix}_log_folder`, values?.get('logFolder')],
     ]),
-    ['checked_start', startCheck?.supervisor],
-    ['known_inputs', startCheck?.fingerprints.join(' ')],
-    ['mounted_files', startCheck?.mountedFiles?.map(mountedLine).join('\n')],
+    ['checks_start', seenInputs && 'yes'],
+    ['known_inputs', seenInputs?.join(' ')],
+    ['next_flags', settings.nextFlags && `\n${settings.nextFlags.join('\n')}`],
     ['with_data', withData ? 'yes' : ''],
     ['newest_snapshots', settings.newestSnapshots?.toString()],
     ['start_snapshots', settings.startSnapshots?.toString()],
@@ -129,6 +123,7 @@ export function collectScript(settings: CollectSettings): string {
     ['strimzi_data', deployments.strimzi.image?.dataDir],
     ['compared_settings', comparedSettings.join(' ')],
     ['comparison_key', settings.hasSource ? comparisonKey : ''],
+    ['shown_flag', shownFlag],
     ['secret_setting', secretSettingPattern()],
   ];
   return [
@@ -144,10 +139,7 @@ export function collectScript(settings: CollectSettings): string {
     functionsOf(units, ['unit_property', 'dependent_units']),
     startFacts,
     runningServer,
-    startInputs,
-    startUnit,
-    nextStart,
-    trialServer,
+    changedFiles,
     credentials,
     '# The shell reads this script from standard input, which no command may consume.',
     'main "$@" </dev/null\n',

@@ -1,10 +1,9 @@
 # Records how the server was started, and what would keep it from starting. It runs none of the server's programs.
 
-# Only the properties of ZooKeeper and Java keep their values, unless those may be secret.
+# Only a flag that matches `shown_flag` keeps its value, unless that may be secret.
 without_secrets() {
   flags=$(grep -E '^-(D|X|javaagent:)')
-  kept=$(printf '%s\n' "$flags" | grep -Einv -e "$secret_setting" |
-    sed -En 's/^([0-9]+):-(D(zookeeper|jute|javax?)\.[^ ]*|[^=]*=(true|false)|X[^=]*=[0-9.]+[kKmMgG]?)$/\1b/p')
+  kept=$(printf '%s\n' "$flags" | grep -Einv -e "$secret_setting" | sed -En "s/^([0-9]+):$shown_flag\$/\1b/p")
   printf '%s\n' "$flags" | sed "$kept${newline}s/[= ].*/=[removed]/" | tr '\n' ' '
 }
 

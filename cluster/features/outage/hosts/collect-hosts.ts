@@ -8,17 +8,11 @@ import { sizeText } from '../../../base/size-text.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
 import { dataFilesIn } from './archive.ts';
+import { collectionsOf, listedFiles, manifestsIn, readEntry, valuesOf } from './collection-files.ts';
 import type { Host } from './host.ts';
 import type { ServerFacts } from './identity.ts';
 import { listedServers } from './other-servers.ts';
-import {
-  type CollectRequest,
-  collectionsOf,
-  listedFiles,
-  manifestsIn,
-  readEntry,
-  valuesOf,
-} from './run-collection.ts';
+import type { CollectRequest } from './run-collection.ts';
 
 export interface HostFailure {
   readonly host: Host;

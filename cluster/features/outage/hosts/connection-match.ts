@@ -5,13 +5,13 @@ import type { ConnectionSettings } from '../../../api/connections.ts';
 import { shellQuote as quote } from '../../../base/command-text.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
+import { readEntry, valuesOf } from './collection-files.ts';
 import { controlOf } from './control.ts';
 import type { Host, PublishedPort } from './host.ts';
 import type { ServerFacts } from './identity.ts';
 import { lookUpHere, resolveMsMax } from './look-up.ts';
 import { listedServers } from './other-servers.ts';
 import type { ProgramRunner } from './program-runner.ts';
-import { readEntry, valuesOf } from './run-collection.ts';
 import { mayShareServer, type Source, validSources } from './sources.ts';
 
 const otherServerExitCode = 7;

@@ -7,7 +7,6 @@ import { fail, ok } from '../../../base/result.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
-import type { MountedFile } from '../collection/script.ts';
 import { deployments } from '../repair-plan/deployments.ts';
 import { type Arguments, printCommand, printSteps } from '../repair-plan/steps/command-sequence.ts';
 import {
@@ -16,6 +15,7 @@ import {
   folderVariables,
   stoppedStatuses,
 } from '../repair-plan/steps/docker.ts';
+import type { MountedFile } from '../start-inspection/inspect-start.ts';
 import { archiveEntries } from './archive.ts';
 import type { HostOptions, PublishedPort } from './host.ts';
 import { lookUpHere } from './look-up.ts';

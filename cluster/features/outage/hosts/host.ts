@@ -2,6 +2,7 @@
 import type { ApiError } from '../../../api/errors.ts';
 import type { Result } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import type { StartCheck } from '../start-inspection/inspect-start.ts';
 
 export interface CommandResult {
   /** Null if the command was cancelled, timed out or could not be started. */
@@ -57,8 +58,8 @@ export interface Host {
     readonly newestSnapshots?: number | undefined;
     readonly startSnapshots?: number | undefined;
     readonly logSeconds?: number | undefined;
-    /** Also checks the next start. These are the `fingerprints` of `StartCheck`. */
-    readonly seenInputs?: readonly string[] | undefined;
+    /** Also inspects the next start. */
+    readonly startCheck?: StartCheck | undefined;
     readonly peer?: ReadonlyMap<string, string> | undefined;
     /** Whether the operator has given this server up, so that it must not delay the others. */
     readonly isGivenUp?: () => boolean;

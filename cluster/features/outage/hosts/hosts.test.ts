@@ -26,11 +26,11 @@ import { type CommandSequence, printSteps } from '../repair-plan/steps/command-s
 import { dockerCommands } from '../repair-plan/steps/docker.ts';
 import { dataFilesIn } from './archive.ts';
 import { collectHosts } from './collect-hosts.ts';
+import { valuesOf } from './collection-files.ts';
 import { openHosts } from './open-hosts.ts';
 import { otherServers } from './other-servers.ts';
 import { ProgramRunner } from './program-runner.ts';
 import type { CollectRequest } from './run-collection.ts';
-import { valuesOf } from './run-collection.ts';
 import { runSequence } from './run-sequence.ts';
 import { formatSource, mayShareServer, parseSource } from './sources.ts';
 import { testHosts, testOptions } from './testing/test-hosts.ts';

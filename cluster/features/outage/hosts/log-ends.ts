@@ -5,11 +5,11 @@ import { shellQuote as quote } from '../../../base/command-text.ts';
 import { parseDataFileName } from '../../../base/data-file-name.ts';
 import { parseStatus } from '../../../base/server-status.ts';
 import { findLastRecord } from '../../../zookeeper-files/log/last-record.ts';
+import { listedFiles, readEntry, valuesOf } from './collection-files.ts';
 import { controlOf } from './control.ts';
 import type { Host } from './host.ts';
 import functions from './log-ends.sh?raw';
 import { afterMarker, withMarker } from './marker.ts';
-import { listedFiles, readEntry, valuesOf } from './run-collection.ts';
 
 /** A server with its collection, which has no data files. */
 interface Collected {

@@ -7,6 +7,8 @@ import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
+import { StartInspector } from '../start-inspection/inspect-start.ts';
+import { valuesOf } from './collection-files.ts';
 import type { ControlledHost } from './control.ts';
 import { currentDockerContext, openContainer } from './docker-container.ts';
 import { forward } from './forward.ts';
@@ -15,7 +17,7 @@ import { identityOf } from './identity.ts';
 import { openMachine } from './machine.ts';
 import type { Container, Platform } from './platform.ts';
 import { currentKubernetesContext, openPods } from './pod.ts';
-import { collectHost, valuesOf } from './run-collection.ts';
+import { collectHost } from './run-collection.ts';
 import { refused } from './run-sequence.ts';
 import { formatSource, parseSource, type Source } from './sources.ts';
 
@@ -105,6 +107,7 @@ export function createHost(platform: Platform, name: string): ControlledHost {
   const { source, runner, container } = platform;
   let folders: readonly string[] = [];
   let identity: string | undefined;
+  const inspector = new StartInspector();
   const refusal = () => container && refusalOf(container, folders);
   return {
     id: formatSource(source),
@@ -139,7 +142,7 @@ export function createHost(platform: Platform, name: string): ControlledHost {
     ...(container && { publishedPorts: () => container.publishedPorts() }),
     forward: (client) => forward(platform, client),
     async collect(request) {
-      const result = await collectHost(platform, name, request);
+      const result = await collectHost(platform, name, { ...request, inspector });
       const values = valuesOf(join(request.folder, name));
       identity = identityOf(values) ?? identity;
       if (values.has('dataDir'))

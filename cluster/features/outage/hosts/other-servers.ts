@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { parseServerSetting } from '../../../base/server-setting.ts';
 import { normalName } from '../diagnosis/servers/owners.ts';
+import { readEntry, valuesOf } from './collection-files.ts';
 import type { Host } from './host.ts';
-import { readEntry, valuesOf } from './run-collection.ts';
 import { formatSource, parseSource, type Source } from './sources.ts';
 
 function sourceFor(host: string, known: Source, knownHost: string): Source {

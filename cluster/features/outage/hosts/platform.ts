@@ -1,8 +1,9 @@
 /** What differs between a machine, a Docker container and a pod. */
 import type { Outcome } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
-import type { CollectSettings, MountedFile } from '../collection/script.ts';
+import type { CollectSettings } from '../collection/script.ts';
 import type { Arguments } from '../repair-plan/steps/command-sequence.ts';
+import type { MountedFile } from '../start-inspection/inspect-start.ts';
 import type { ContainerControl } from './control.ts';
 import type { HostOptions, PublishedPort } from './host.ts';
 import type { ProgramRunner } from './program-runner.ts';

@@ -1,5 +1,5 @@
 /** Runs the collection script on one server, and stores its evidence with what the platform knows. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { join, posix, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,10 +11,13 @@ import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { renameDurably } from '../../../engine/runtime/durable-file.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { manifestLines } from '../../../zookeeper-files/input/collection.ts';
-import { type CollectSettings, collectScript, type StartCheck } from '../collection/script.ts';
+import { type CollectSettings, collectScript } from '../collection/script.ts';
 import type { Arguments } from '../repair-plan/steps/command-sequence.ts';
+import type { StartInspector } from '../start-inspection/inspect-start.ts';
 import { type KnownFiles, readKnownFiles, unpack } from './archive.ts';
+import { collectionsOf, linesOf, readEntry, valuesOf } from './collection-files.ts';
 import type { Host } from './host.ts';
+import { inspectNextStart } from './inspect-host.ts';
 import { afterMarker, withMarker } from './marker.ts';
 import type { Container, Platform } from './platform.ts';
 import { type ProgramRunner, problemOf } from './program-runner.ts';
@@ -22,42 +25,11 @@ import { SilenceWatch } from './silence-watch.ts';
 import { formatSource } from './sources.ts';
 
 export type CollectRequest = Parameters<Host['collect']>[0];
+type HostRequest = CollectRequest & { readonly inspector: StartInspector };
 
 const progressBytes = 2 ** 24;
 const statusPollsMax = 15;
 const heading = '# muster collect';
-
-/** Empty if the collection lacks that file. */
-export const readEntry = (collection: string, entry: string): string =>
-  existsSync(join(collection, entry)) ? readFileSync(join(collection, entry), 'utf8') : '';
-
-const linesOf = (collection: string) =>
-  ['manifest.txt', 'result.txt'].flatMap((entry) => manifestLines(readEntry(collection, entry)));
-
-export const valuesOf = (collection: string): ReadonlyMap<string, string> => new Map(linesOf(collection));
-
-/** The snapshots and transaction logs on the server, whether or not they were transferred. */
-export const listedFiles = (
-  collection: string,
-): readonly { readonly name: string; readonly bytes: number }[] =>
-  [
-    ...readEntry(collection, 'listing.txt').matchAll(/ (\d+) \w{3} +\d+ +[\d:]+ ((?:log|snapshot)\.\S+)$/gm),
-  ].map(([, bytes, name = '']) => ({ name, bytes: Number(bytes) }));
-
-/** Those of all servers that were collected into these folders. */
-export const manifestsIn = (folders: readonly string[]) =>
-  folders.flatMap((folder) =>
-    existsSync(folder) ? readdirSync(folder).map((name) => valuesOf(join(folder, name))) : [],
-  );
-
-/** The existing collections of a server in these folders, the oldest first. */
-export function collectionsOf(name: string, folders: readonly string[]): readonly string[] {
-  const timeOf = (collection: string) => statSync(join(collection, 'manifest.txt')).mtimeMs;
-  return folders
-    .map((folder) => join(folder, name))
-    .filter((it) => existsSync(join(it, 'manifest.txt')))
-    .sort((a, b) => timeOf(a) - timeOf(b));
-}
 
 /** The files of earlier checks, with the versions that their server reported. Neither side has to read them again. */
 const recordedVersions = (collections: readonly string[]): KnownFiles =>
@@ -73,7 +45,7 @@ const recordedVersions = (collections: readonly string[]): KnownFiles =>
     ),
   );
 
-export async function collectHost(platform: Platform, name: string, request: CollectRequest): Outcome<null> {
+export async function collectHost(platform: Platform, name: string, request: HostRequest): Outcome<null> {
   const error = await tryFileOperation(async () => {
     const earlier = collectionsOf(name, [...request.earlier, request.folder]);
     const withFiles = request.withData ? earlier : [];
@@ -88,14 +60,14 @@ export async function collectHost(platform: Platform, name: string, request: Col
 class Collection {
   readonly #platform: Platform;
   readonly #name: string;
-  readonly #request: CollectRequest;
+  readonly #request: HostRequest;
   /** It is outside the requested folder, so that an interrupted transfer is never diagnosed. */
   readonly #staging: string;
   readonly #earlier: readonly string[];
   readonly #known: KnownFiles;
   readonly #watch: SilenceWatch;
 
-  constructor(platform: Platform, name: string, request: CollectRequest & { readonly known: KnownFiles }) {
+  constructor(platform: Platform, name: string, request: HostRequest & { readonly known: KnownFiles }) {
     this.#watch = new SilenceWatch(name, platform.runner.options, request.isGivenUp);
     this.#platform = { ...platform, runner: platform.runner.until(this.#watch.signal) };
     this.#name = name;
@@ -136,19 +108,20 @@ class Collection {
   }
 
   async #transfer(): Promise<ApiError | null> {
-    const { container, source, shell, runner } = this.#platform;
+    const { container, source, runner } = this.#platform;
     // Only a process shows an unusual configuration path or unit, and a repair ends that process.
     const seen = this.#earlier
       .map(valuesOf)
       .findLast((it) => it.has('pid') || it.get('foldersFrom') === 'volumes');
     const { config, unit, dataDir, dataLogDir } = source;
     const located = { config, unit, dataDir, dataLogDir, seen, peer: this.#request.peer, hasSource: true };
-    const settings = { ...located, startCheck: this.#startCheck() };
-    if (container === null) return this.#runScript(shell([]), settings);
+    const { startCheck, withData } = this.#request;
+    const settings = { ...located, seenInputs: withData ? startCheck?.fingerprints : undefined };
+    if (container === null) return this.#collectRunning(settings);
     const before = await container.status(runner);
     if (!before.ok) return before.error;
     if (before.value.startedAt !== null) {
-      const error = (await this.#runScript(shell([]), settings)) ?? (await this.#applyMounts(settings));
+      const error = await this.#collectRunning(settings);
       if (error === null) return null;
       // A helper reports the server as stopped, which is true only if a crash has ended the script.
       if (!(await hasEnded(container, before.value.startedAt, runner))) return error;
@@ -163,29 +136,19 @@ class Collection {
     return this.#runScript([...helper.value, '-s', 'volumes'], { ...settings, ...copied, volumes });
   }
 
-  #startCheck(): StartCheck | undefined {
-    const { seenInputs: fingerprints, withData } = this.#request;
-    const { container, source } = this.#platform;
-    if (fingerprints === undefined || !withData) return undefined;
-    if (container !== null || source.supervisor === 'manual') return { fingerprints, supervisor: 'other' };
-    return { fingerprints, supervisor: source.supervisor === 'script' ? 'script' : 'host' };
-  }
-
-  /** Repeats a check with the files that the next start will mount, if those are not the ones that it has read. */
-  async #applyMounts({ startCheck, ...settings }: CollectSettings): Promise<ApiError | null> {
-    const { container, shell } = this.#platform;
-    if (startCheck === undefined) return null;
-    const values = valuesOf(this.#staging);
-    const inputs = values.get('startInputs')?.match(/[^\t]+/g) ?? [];
-    const mountedFiles = (await container?.readMountedFiles?.(inputs)) ?? [];
-    const stale = values.get('staleMounts')?.split('\t') ?? [];
-    if (mountedFiles.every(({ isSame, path }) => isSame && !stale.includes(path))) return null;
-    const configText = mountedFiles.find(({ path, isSame }) => path === values.get('config') && !isSame)?.next
-      ?.text;
-    return this.#runScript(shell([]), {
-      ...settings,
-      ...(configText && { configText }),
-      startCheck: { ...startCheck, mountedFiles },
+  async #collectRunning(settings: CollectSettings): Promise<ApiError | null> {
+    const { startCheck: check, withData, inspector } = this.#request;
+    const collect = (more?: CollectSettings) =>
+      this.#runScript(this.#platform.shell([]), { ...settings, ...more });
+    const error = await collect();
+    if (error !== null || check === undefined || !withData) return error;
+    return inspectNextStart(this.#platform, {
+      name: this.#name,
+      folder: this.#staging,
+      check,
+      inspector,
+      collect,
+      onScript: () => this.#watch.restart('transferring'),
     });
   }
 

@@ -5,11 +5,11 @@ import type { ConnectionSettings } from '../../../api/connections.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
+import { manifestsIn, readEntry, valuesOf } from '../hosts/collection-files.ts';
 import { connectionsOf } from '../hosts/connection-match.ts';
 import type { Host, HostOptions } from '../hosts/host.ts';
 import { identityOf, isSameServer, type ServerFacts } from '../hosts/identity.ts';
 import { ProgramRunner } from '../hosts/program-runner.ts';
-import { manifestsIn, readEntry, valuesOf } from '../hosts/run-collection.ts';
 import { Incident } from './incident-folder.ts';
 
 export interface Protection {

@@ -2,9 +2,10 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { collectHosts } from '../hosts/collect-hosts.ts';
+import { readEntry, valuesOf } from '../hosts/collection-files.ts';
 import type { Host } from '../hosts/host.ts';
 import { isOnlyBehind } from '../hosts/log-ends.ts';
-import { type CollectRequest, readEntry, valuesOf } from '../hosts/run-collection.ts';
+import type { CollectRequest } from '../hosts/run-collection.ts';
 
 /** Returns false unless there is one leader, and every server that is not serving is stopped. */
 export async function collectForStart(

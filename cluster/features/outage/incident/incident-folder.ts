@@ -24,7 +24,18 @@ import { Progress } from './progress.ts';
 
 const texts = z.array(z.string()).default([]);
 /** A value is absent if it is unknown. */
-export const serverVersions = z.object({ release: z.string().optional(), java: z.string().optional() });
+export const processFacts = z
+  .object({
+    release: z.string(),
+    java: z.string(),
+    listeners: z.array(z.object({ address: z.string(), port: z.number() })),
+    flags: z.array(z.string()),
+    user: z.string(),
+    supervisor: z.string(),
+    /** Another server can reach its client port. */
+    isReachable: z.boolean(),
+  })
+  .partial();
 const baseline = z.object({
   /** What the verification compares with, by an id of its content. The paths are relative to the folder. */
   earlier: z.record(z.string(), z.string()).default({}),
@@ -69,11 +80,14 @@ const incidentState = baseline.extend({
       current: z.object({ name: z.string(), process: z.string(), hasReturned: z.boolean() }).nullable(),
       /** The choice of servers to which `done` belongs. It is absent for all servers. */
       selection: z.string().optional(),
+      /** The server whose new process has ended the restart, and the keys of what it has lost. */
+      loss: z.object({ name: z.string(), keys: texts }).optional(),
+      acceptedLosses: z.array(z.string()).optional(),
       /** By the name of each server that was stopped. */
       versions: z
         .record(
           z.string(),
-          z.object({ before: serverVersions, expected: serverVersions, after: serverVersions.optional() }),
+          z.object({ before: processFacts, expected: processFacts, after: processFacts.optional() }),
         )
         .optional(),
     })

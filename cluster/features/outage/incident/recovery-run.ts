@@ -13,7 +13,7 @@ import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { restartMessages } from '../../../i18n/messages/restart.en.ts';
 import { verdictMessages } from '../../../i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
-import { valuesOf } from '../hosts/run-collection.ts';
+import { valuesOf } from '../hosts/collection-files.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';

@@ -5,7 +5,7 @@ import { fail } from '../../../base/result.ts';
 import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';
 import { incidentErrors } from '../../../i18n/messages/incident.en.ts';
-import { readEntry } from '../hosts/run-collection.ts';
+import { readEntry } from '../hosts/collection-files.ts';
 import { isDown, isServing } from '../repair-plan/predicates.ts';
 import type { Member } from '../repair-plan/situation.ts';
 import { readProgress } from '../runner/commit-test.ts';

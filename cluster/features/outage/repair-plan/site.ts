@@ -18,7 +18,7 @@ export interface StartFacts {
       | string
       | undefined;
   };
-  /** The environment in which the check has traced its start script. */
+  /** The environment in which the check has found the flags of its start script. */
   readonly launcher?: 'env' | 'with_profile' | undefined;
   readonly freeBytes: number | undefined;
   readonly process: ServerProcess | undefined;

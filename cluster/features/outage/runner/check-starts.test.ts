@@ -89,7 +89,7 @@ describe('a server with a start script', { tags: ['posix'] }, () => {
   it('is not stopped if Muster cannot change its files as its user', async () => {
     const { member, host } = await install(profile);
     const other = { ...member, site: { ...member.site, user: 'no-such-user' } };
-    const actions = (['stop', 'install'] as const).map((kind) => ({ kind, member: other }));
+    const actions = (['stop', 'setAside'] as const).map((kind) => ({ kind, member: other }));
     expect(String(await checkStarts(actions, [host]))).toContain('cannot run commands as no-such-user');
   });
 

@@ -2,11 +2,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { escapeControls } from '../../../base/command-text.ts';
+import { secretRemover } from '../../../base/secrets.ts';
 import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { runnerMessages as messages } from '../../../i18n/messages/runner.en.ts';
 import { diagnoseStart, type StartDiagnosis } from '../diagnosis/analysis/failed-start.ts';
+import { collectionsOf } from '../hosts/collection-files.ts';
 import type { Host } from '../hosts/host.ts';
-import { collectionsOf } from '../hosts/run-collection.ts';
 import type { RunnerEnvironment } from './environment.ts';
 
 export interface Start {
@@ -14,13 +16,15 @@ export interface Start {
   readonly atMs: number;
   /** The folders of the collections before it. */
   readonly earlier: readonly string[];
-  /** What the start command has printed, if it has failed. */
+  /** What the start command has printed. */
   readonly output?: string | undefined;
 }
 
 export interface StartReport extends StartDiagnosis {
   /** The line with which a synchronization began, if it has not ended. */
   readonly synchronization?: string | undefined;
+  /** The last lines that the start of an exited process has printed. */
+  readonly output?: string | undefined;
   /** Why the logs could not be read. */
   readonly problem?: DisplayText | undefined;
 }
@@ -36,6 +40,7 @@ interface Question {
 const synchronizationStart = /Getting a (?:snapshot|diff) from|Truncating log to get in sync/;
 const synchronizationEnd = /\bLOOKING\b|Exception when (?:following|observing)|shutdown (?:called|Follower)/;
 const processStart = 'Reading configuration from';
+const outputFile = /\.out$|^(?:stdout|journal)\.log/;
 const timestamp = /\d\d:\d\d:\d\d/;
 /** The end of an earlier copy of a log identifies its place in a later one, also after a rotation. */
 const anchorLength = 4_096;
@@ -68,8 +73,7 @@ export function addedText(file: string, text: string, earlier: readonly string[]
 
 /** The old process went on logging after the last collection. If the new JVM has failed, its log has nothing else. */
 function isFromOldProcess(file: string, added: string): boolean {
-  const hasOutputOfJvm = /\.out$|^(?:stdout|journal)\.log/.test(file);
-  return !hasOutputOfJvm && /\bINFO\b/.test(added) && !added.includes(processStart);
+  return !outputFile.test(file) && /\bINFO\b/.test(added) && !added.includes(processStart);
 }
 
 function removeEarlierLines(folder: string, name: string, { earlier }: Start, wasStarted: boolean): void {
@@ -90,6 +94,16 @@ function findSynchronization(collection: string): string | undefined {
   return [...logsIn(collection).values()]
     .map((text) => text.split('\n').findLast(isBoundary) ?? '')
     .find((line) => synchronizationStart.test(line));
+}
+
+/** A script or a JVM can print a flag together with its password. */
+function lastOutput(collection: string): string | undefined {
+  const text = [...logsIn(collection)]
+    .flatMap(([file, content]) =>
+      outputFile.test(file) ? (content.match(/\S.{0,300}/g)?.slice(-3) ?? []) : [],
+    )
+    .join(' | ');
+  return escapeControls(secretRemover([text]).fromText(text)) || undefined;
 }
 
 export async function inspectStart(
@@ -121,6 +135,7 @@ export async function inspectStart(
     return {
       ...diagnoseStart(examined.value.ensemble, host.name, hasExited),
       synchronization: findSynchronization(join(folder, host.name)),
+      output: hasExited ? lastOutput(join(folder, host.name)) : undefined,
       problem: own.ok ? undefined : own.error.what,
     };
   } finally {
@@ -138,8 +153,9 @@ async function readablePeers(host: Host, hosts: readonly Host[]): Promise<readon
   });
 }
 
-export function reportText({ cause, lines, problem }: StartReport): DisplayText {
+export function reportText({ cause, lines, problem, output }: StartReport): DisplayText {
   const quoted = joinText(lines, ' | ');
+  if (cause === null && lines.length === 0 && output !== undefined) return messages.lastOutput({ output });
   if (cause === null)
     return lines.length > 0 ? messages.lastError({ error: quoted }) : (problem ?? messages.noError);
   const explanation = concatText`${cause.what} ${cause.fix}`;

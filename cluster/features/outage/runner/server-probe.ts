@@ -8,7 +8,6 @@ import type { CommandResult, Host } from '../hosts/host.ts';
 import { checkName, isMet, type PeerCondition } from '../repair-plan/checks.ts';
 import { memberName } from '../repair-plan/names.ts';
 import type { Member } from '../repair-plan/situation.ts';
-import { isStoppedTest } from '../repair-plan/steps/check-commands.ts';
 import { refusedExitCode, shellScript } from '../repair-plan/steps/shell-script.ts';
 import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
@@ -83,11 +82,12 @@ export class ServerProbe {
   async #observe(goal?: Goal): Promise<Result<Probed, Problem>> {
     const { site } = this.#member;
     const ask = `read_response 'ask ${site.client.host} ${site.client.port}' ${goal ? `${goal.pattern} ${probeSeconds}` : ''}`;
+    const { isRunning, isStarting = 'false' } = supervisorFor(site);
     const needsTls = site.secureClient?.isOnly === true;
     const statements = [
       needsTls ? `sleep ${goal ? probeSeconds : 0}` : `${ask}; printf '\\n%s\\n' "$response"`,
       this.#host.container === null
-        ? `if ${supervisorFor(site).isRunning}; then :; elif ${isStoppedTest(site)}; then echo process=absent; else echo process=pending; fi`
+        ? `if ${isRunning}; then :; elif ${isStarting}; then echo process=pending; else echo process=absent; fi`
         : ':',
     ];
     const result = await this.runBesideProcess(shellScript(statements, { site }));

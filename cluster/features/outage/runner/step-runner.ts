@@ -61,6 +61,7 @@ export class StepRunner {
   /** The checksum of each server's files when they were copied. */
   readonly #copied = new Map<Member, string>();
   readonly #starts = new Map<Member, Start>();
+  #lastOutput = '';
 
   constructor(environment: RunnerEnvironment, operations: readonly Operation[]) {
     this.#environment = environment;
@@ -204,6 +205,7 @@ export class StepRunner {
   }
 
   #report(result: CommandResult, request?: DisplayText): Problem | null {
+    this.#lastOutput = result.output;
     this.#environment.incident.progress.addOutput(result.output);
     return commandProblem(result, request);
   }
@@ -230,6 +232,7 @@ export class StepRunner {
     const start = this.#starts.get(target) ?? { atMs: performance.now(), earlier: incident.collections };
     this.#starts.set(target, start);
     const problem = await this.#control(operation);
+    if (problem === null) this.#starts.set(target, { ...start, output: this.#lastOutput });
     if (problem?.kind !== 'failed' || signal.aborted) return problem;
     const report = await inspectStart(this.#environment, {
       host: this.#host(target),

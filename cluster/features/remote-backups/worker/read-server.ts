@@ -23,8 +23,8 @@ import {
   type ServerFiles,
   type ServerTree,
 } from '../../../zookeeper-files/tree/server-tree.ts';
+import { valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
-import { valuesOf } from '../../outage/hosts/run-collection.ts';
 
 interface ReadRequest {
   readonly folder: string;

@@ -7,8 +7,8 @@ import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
+import { readEntry, valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
-import { readEntry, valuesOf } from '../../outage/hosts/run-collection.ts';
 
 export interface SurveyedServer {
   readonly host: Host;

@@ -3,7 +3,7 @@ import { judgeFirst, type ServerEvidence } from '../testing/serving-ensemble.ts'
 import { commandObstacles } from './command.ts';
 import { upgradeObstacles } from './upgrade.ts';
 
-const traced = ['nextStart=launched', 'nextFlags=-Xmx96m', `memoryKiB=${2 ** 22}`];
+const inspected = ['nextStart=launched', 'nextFlags=-Xmx96m', `memoryKiB=${2 ** 22}`];
 const jaas = '-Djava.security.auth.login.config=/jaas.conf';
 
 it.each<[RegExp, ...string[]]>([
@@ -26,10 +26,13 @@ it.each<[RegExp, ...string[]]>([
   [/^unknown.*\/wrapper/, 'untestedFiles=/wrapper'],
   [/^unknown.*\/env.*--sudo/, 'unreadFiles=/env'],
   [/^unknown.*-javaagent/, 'untriedFlags=-javaagent:/a.jar'],
+  [/^unknown.*further files.*\/wrapper/, 'unfollowedFiles=/wrapper'],
+  [/^unknown.*left out/, 'trial=skipped'],
+  [/^unknown.*neither without/, 'trial=inconclusive', 'trialOutput=Error'],
   [/^unknown.*memory/, 'trial=noMemory'],
   [/^unknown.*could not try/, 'trial=impossible'],
 ])('judges a start command as %s (%#)', (verdict, ...facts) => {
-  expect(judgeFirst(commandObstacles, [{ facts: [...traced, ...facts] }])).toMatch(verdict);
+  expect(judgeFirst(commandObstacles, [{ facts: [...inspected, ...facts] }])).toMatch(verdict);
 });
 
 const withoutSnapshot: ServerEvidence = { data: { predatesSnapshots: true } };

@@ -2,6 +2,7 @@
 import { escapeControls } from '../../../../base/command-text.ts';
 import { secretRemover } from '../../../../base/secrets.ts';
 import { sizeText } from '../../../../base/size-text.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
 import { nextStartMessages as messages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages } from '../../../../i18n/messages/restart.en.ts';
 import {
@@ -34,10 +35,16 @@ export const commandObstacles = (server: Participant): Obstacles =>
     (check) => check(server),
   );
 
+export function basisOfYes(server: Participant, changes: readonly DisplayText[]): DisplayText {
+  if (collected(server, 'trial') === 'passed') return messages.basisTried;
+  if (changes.length > 0) return messages.basisUnderstood;
+  return collected(server, 'nextStart') === 'launched' ? messages.basisUnchanged : messages.basisNotFollowed;
+}
+
 /** A script or a JVM can print a flag together with its password. */
 const shownOutput = (text: string) => escapeControls(secretRemover([text]).fromText(text));
 
-const flagsIn = (server: Participant, list: 'jvmFlags' | 'nextFlags') =>
+export const flagsIn = (server: Participant, list: 'jvmFlags' | 'nextFlags') =>
   effectiveFlags(collectedWords(server, list).map(escapeControls));
 
 /** Empty unless the next start is known. */
@@ -52,12 +59,10 @@ export function changedFlags(server: Participant) {
 
 function checkStartCommand(server: Participant): Obstacles {
   const failure = collected(server, 'startFailure');
+  // A script may fail only because this server runs, so a person can still have it tried.
   if (failure !== undefined) {
-    const output = shownOutput(failure);
-    if (collected(server, 'launcher') !== undefined) return unsafe(messages.scriptFails({ output }));
-    // An unchanged wrapper may fail only because this server runs, for example at the sight of its pid file.
-    const mayBeFalse = collected(server, 'editedFiles') === undefined;
-    return (mayBeFalse ? unavoidable : unsafe)(messages.startFails({ output }));
+    const describe = collected(server, 'launcher') === undefined ? messages.startFails : messages.scriptFails;
+    return unavoidable(describe({ output: shownOutput(failure) }));
   }
   const unit = collected(server, 'reloadPending');
   return unit === undefined ? [] : untested(messages.reloadPending({ unit: escapeControls(unit) }));
@@ -71,10 +76,12 @@ function checkInputs(server: Participant): Obstacles {
     return unsafe(restartMessages.portInUse({ name: 'JMX', port: escapeControls(port) }));
   const unread = collectedPaths(server, 'unreadFiles');
   const changed = collectedPaths(server, 'untestedFiles');
+  const unfollowed = collectedPaths(server, 'unfollowedFiles');
   const flags = collected(server, 'untriedFlags');
   return [
     ...(unread ? untested(messages.unreadInputs({ files: unread })) : []),
     ...(changed ? untested(restartMessages.untestedFiles({ files: changed })) : []),
+    ...(unfollowed ? untested(messages.unfollowedInputs({ files: unfollowed })) : []),
     ...(flags ? untested(messages.untriedFlags({ flags: escapeControls(flags) })) : []),
   ];
 }
@@ -87,6 +94,12 @@ function checkTrial(server: Participant): Obstacles {
       return [];
     case 'failed':
       return unsafe(messages.trialFailed({ output: shownOutput(collected(server, 'trialOutput') ?? '') }));
+    case 'inconclusive':
+      return untested(
+        messages.trialInconclusive({ output: shownOutput(collected(server, 'trialOutput') ?? '') }),
+      );
+    case 'skipped':
+      return untested(messages.trialSkipped);
     case 'noMemory':
       return untested(messages.trialNeedsMemory);
     default:

@@ -81,7 +81,8 @@ function checkMyid(server: Participant, { servers }: Ensemble): Obstacles {
   const [myid] = documentsOf(server, 'myid');
   const isEdited = collected(server, 'editedMyid') !== undefined;
   if (myid === undefined)
-    return collected(server, 'startedAt') && (isReplicated(server) || isEdited)
+    return collected(server, 'startedAt') &&
+      (isReplicated(server) || (isEdited && collected(server, 'hasMyid')))
       ? unsafe(messages.invalidMyid)
       : [];
   if (collected(server, 'paddedMyid')) return unsafe(messages.invalidMyid);

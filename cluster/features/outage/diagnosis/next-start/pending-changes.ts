@@ -6,6 +6,7 @@ import { nextStartMessages } from '../../../../i18n/messages/next-start.en.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
 import { flagName } from '../../repair-plan/start-check.ts';
 import type { Participant } from '../servers/ensemble.ts';
+import { listenerText } from '../servers/listeners.ts';
 import { versionOf } from '../servers/queries.ts';
 import {
   collected,
@@ -15,6 +16,7 @@ import {
   runningList,
   runningSettings,
 } from '../servers/running-state.ts';
+import { givenUpListeners } from './addresses.ts';
 import { changedFlags } from './command.ts';
 
 /** `conf` reports these in another form than the configuration has. */
@@ -46,6 +48,7 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
     ),
     ...(collected(server, 'changedJars') ? [nextStartMessages.pendingJars] : []),
     ...pendingFlags(server),
+    ...givenUpListeners(server).map((it) => nextStartMessages.stopsListening({ running: listenerText(it) })),
   ];
 }
 

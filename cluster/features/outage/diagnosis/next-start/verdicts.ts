@@ -10,7 +10,8 @@ import { startProblems } from '../../repair-plan/start-check.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { dataOf, hasResponded, statusOf } from '../servers/queries.ts';
 import { collected } from '../servers/running-state.ts';
-import { commandObstacles } from './command.ts';
+import { addressObstacles } from './addresses.ts';
+import { basisOfYes, commandObstacles } from './command.ts';
 import { configurationObstacles } from './configuration.ts';
 import { dataObstacles, epochObstacles } from './data.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
@@ -42,6 +43,7 @@ function ownObstacles(server: Participant, diagnosed: Servers): Obstacles {
   const leader = leadersOf(ensemble).find((it) => statusOf(it)?.mode === 'leader');
   return [
     ...configurationObstacles(server, ensemble),
+    ...addressObstacles(server),
     ...commandObstacles(server),
     ...upgradeObstacles(server),
     ...securityObstacles(server, ensemble),
@@ -69,7 +71,11 @@ const isInspected = (server: Participant, servers: Servers) =>
 function obstaclesOf(server: Participant, servers: Servers, further: () => Obstacles): Obstacles {
   const { ensemble } = servers;
   if (statusOf(server) === undefined)
-    return [...configurationObstacles(server, ensemble), ...state.unknown(messages.noAnswer)];
+    return [
+      ...configurationObstacles(server, ensemble),
+      ...addressObstacles(server),
+      ...state.unknown(messages.noAnswer),
+    ];
   if (!hasResponded(server)) return state.unsafe(messages.notServing);
   return withFirstCertain(
     [...ownObstacles(server, servers), ...membershipObstacles(server, ensemble)],
@@ -79,13 +85,15 @@ function obstaclesOf(server: Participant, servers: Servers, further: () => Obsta
 
 function describeServer(server: Participant, all: Obstacles): CheckedServer {
   const obstacles = [...new Map(all.map((it) => [String(it.what), it])).values()];
+  const changes = pendingChanges(server);
   return {
     name: collected(server, 'name') ?? server.name,
     id: server.id,
     mode: statusOf(server)?.mode ?? null,
     safe: obstacles.some(({ safe }) => safe === 'no') ? 'no' : obstacles.length > 0 ? 'unknown' : 'yes',
     obstacles,
-    pendingChanges: pendingChanges(server),
+    pendingChanges: changes,
+    ...(obstacles.length === 0 && collected(server, 'nextStart') && { basis: basisOfYes(server, changes) }),
   };
 }
 
@@ -123,7 +131,7 @@ export function judgeStart(
   return describeServer(server, obstaclesOf(server, servers, further));
 }
 
-/** For evidence without a trace of the next start. With `areOwnServers`, Muster itself has the command of that start. */
+/** For evidence without an inspection of the next start. With `areOwnServers`, Muster itself has the command of that start. */
 export function startsInFiles(
   ensemble: Ensemble,
   members: readonly Member[],

@@ -79,7 +79,7 @@ export const flagOf = (
     .findLast((flag) => flag.startsWith(prefix))
     ?.slice(prefix.length);
 
-/** Only the check before a restart traces the next start. Without it, the flags are taken to stay as they are. */
+/** Only the check before a restart inspects the next start. Without it, the flags are taken to stay as they are. */
 export const isNextStartKnown = (server: Participant): boolean =>
   collected(server, 'nextStart') !== undefined && collected(server, 'startFailure') === undefined;
 

@@ -106,11 +106,12 @@ export async function describeData(
       oversized && !isRefused && wrongTree === null ? { ...oversized, file: nameOf(oversized.file) } : null,
     lacks: new Map(),
   };
-  const damage = refusals.map(({ file: name, offset, what }): FileDamage => {
+  const damage = refusals.map(({ file: name, offset, what: local }): FileDamage => {
+    const what = withHostFolders(String(local), found);
     const line = {
       file: nameOf(name),
       line: null,
-      text: offset === null ? String(what) : `at byte ${offset}: ${what}`,
+      text: offset === null ? what : `at byte ${offset}: ${what}`,
     };
     return { kind: 'damage', file, label, name, evidence: line };
   });
@@ -186,6 +187,15 @@ async function findWrongTree(
   return start?.isConsistent || (copy.snapshots.length === 0 && state === null)
     ? null
     : { isGap: false, text: String(damage.at(-1)?.what ?? '') };
+}
+
+/** The survey names the folders of Muster's copy, but the operator must act on those of the host. */
+function withHostFolders(text: string, { server, files }: FoundCopy): string {
+  const { dataDir, dataLogDir } = server?.manifest?.values ?? {};
+  return [...new Set([...files.values()].map(({ folder }) => folder))].reduce((result, folder) => {
+    const onHost = folder.endsWith('/datalog/version-2') ? dataLogDir : dataDir;
+    return onHost === undefined ? result : result.replaceAll(folder, () => `${onHost}/version-2`);
+  }, text);
 }
 
 /** The collected files that are in the folder of the other kind, where ZooKeeper does not read them. */

@@ -13,6 +13,7 @@ import {
   sketchMembers,
 } from '../../repair-plan/testing/sample-situation.ts';
 import { DeferredInterruption } from '../deferred-interruption.ts';
+import type { ProcessFacts } from './compare-processes.ts';
 import { unfinishedRestart } from './restart-incident.ts';
 import { type RestartEnvironment, RollingRestart } from './rolling-restart.ts';
 
@@ -23,6 +24,14 @@ const obstacle: RestartObstacle = {
   isConfirmable: false,
 };
 const whole = ['stop 1', 'start 1', 'stop 3', 'start 3', 'stop 2', 'start 2'];
+const oldProcess: ProcessFacts = {
+  release: '3.8.4',
+  java: '17.0.9',
+  listeners: [2181, 2281].map((port) => ({ address: '0.0.0.0', port })),
+  flags: ['-Xmx4g', '-Djute.maxbuffer=9000000'],
+  user: 'zookeeper',
+  supervisor: 'zookeeper.service',
+};
 
 /** Server 2 is the leader. */
 class Servers {
@@ -37,12 +46,14 @@ class Servers {
   ids = [1, 2, 3];
   /** Called after each change. */
   onChange: (change: string) => unknown = () => undefined;
-  /** The release of a server after its restart. The check predicts 3.9.4. */
-  newRelease = '3.9.4';
+  /** How a server differs after its restart from what the check has predicted. */
+  newProcess: ProcessFacts = {};
   /** Overrides what the check finds on a server. */
   sketchOf: (id: number) => Sketch = () => ({});
   /** The number of calls that succeed before one fails. */
   callsLeft = Number.POSITIVE_INFINITY;
+
+  readonly #started = new Map<number | null, ProcessFacts>();
 
   #count = (change: string) => this.changes.filter((it) => it === change).length;
 
@@ -69,7 +80,15 @@ class Servers {
     return ok({
       check: { checkedAtMs: 0, isSafe: servers.every(({ safe }) => safe === 'yes'), servers, risks: [] },
       context: sampleSituation(members) as PlanContext,
-      processes: new Map(members.map(({ id, site }) => [site.name, String(this.#count(`start ${id}`))])),
+      processes: new Map(
+        members.map(({ id, site }) => {
+          const starts = this.#count(`start ${id}`);
+          const next = { ...oldProcess, release: '3.9.4' };
+          if (starts === 0) return [site.name, { identity: '0', running: oldProcess, next }];
+          const running = this.#started.get(id) ?? next;
+          return [site.name, { identity: String(starts), running, next: { ...running, release: '3.9.4' } }];
+        }),
+      ),
     });
   };
 
@@ -81,13 +100,8 @@ class Servers {
       signal,
       interruption: new DeferredInterruption(signal),
       selection: {},
-      versionsOf: (name) => ({
-        running: {
-          release: this.#count(`start ${name.at(-1)}`) > 0 ? this.newRelease : '3.8.4',
-          java: '17.0.9',
-        },
-        next: { release: '3.9.4', java: '17.0.9' },
-      }),
+      isReachable: async ({ id }) =>
+        this.#count(`start ${id}`) === 0 || this.newProcess.isReachable !== false,
       isDryRun: false,
       check: this.#check,
       checkStarts: async () => [],
@@ -107,6 +121,12 @@ class Servers {
           actions.flatMap(({ kind, member }) => (kind === 'wait' ? `${member?.id}` : [])).join(''),
         );
         for (const action of actions) {
+          if (action.kind === 'start')
+            this.#started.set(action.member?.id ?? null, {
+              ...oldProcess,
+              release: '3.9.4',
+              ...this.newProcess,
+            });
           control.onDone?.(action);
           this.onChange(`${action.kind} ${action.member?.id}`);
         }
@@ -305,15 +325,53 @@ it('tests before each stop that the server can be started', async () => {
 
 it('shows the release and Java before and after, and fails if the check predicted others', async () => {
   const servers = new Servers();
-  servers.newRelease = '3.8.4';
+  servers.newProcess = { release: '3.8.4' };
   const { outcome, texts } = await servers.restart();
   expect([outcome, servers.changes]).toEqual(['failed', whole.slice(0, 2)]);
   expect(String(texts)).toContain('zk-1 runs ZooKeeper 3.8.4, but the check predicted 3.9.4');
-  servers.newRelease = '3.9.4';
+  servers.newProcess = {};
   expect(String((await servers.restart()).texts)).toContain(
     'zk-3: ZooKeeper 3.8.4 → 3.9.4, Java 17.0.9 (unchanged).',
   );
   expect(servers.changes).toEqual([...whole.slice(0, 2), ...whole]);
+});
+
+it.each<[RegExp, ProcessFacts]>([
+  [
+    /no longer listens on 0.0.0.0:2181/,
+    { listeners: [2181, 2281].map((port) => ({ address: '127.0.0.1', port })) },
+  ],
+  [/no longer listens on 0.0.0.0:2281/, { listeners: [{ address: '0.0.0.0', port: 2181 }] }],
+  [/can no longer reach/, { isReachable: false }],
+  [/runs as root/, { user: 'root' }],
+  [/not run under zookeeper.service/, { supervisor: undefined }],
+  [/without the flag `-Djute.maxbuffer`/, { flags: ['-Xmx4g'] }],
+  [/heap of/, { flags: ['-Xmx1000m', '-Djute.maxbuffer=9000000'] }],
+  [/admit clients/, { flags: ['-Xmx4g', '-Djute.maxbuffer=9000000', '-Dzookeeper.skipACL=yes'] }],
+  [/Java 11/, { java: '11.0.2' }],
+])('takes the loss %s to no second server, until it is undone', async (reason, newProcess) => {
+  const servers = new Servers();
+  servers.newProcess = newProcess;
+  for (const selection of [{}, {}, { onlyPending: true }]) {
+    const { outcome, texts } = await servers.restart({ selection });
+    expect([outcome, String(texts)]).toEqual(['failed', expect.stringMatching(reason)]);
+    // The check of a real host predicts the Java that the next start will have, so only the first run is surprised.
+    if (newProcess.java) break;
+  }
+  expect(stopsIn(servers)).toMatch(/^1+$/);
+  servers.newProcess = {};
+  if (!newProcess.java) expect((await servers.restart()).outcome).toBe('verified');
+});
+
+it('accepts only the losses that the previous run has shown', async () => {
+  const servers = new Servers();
+  const accepting = { selection: { acceptsLosses: true } };
+  servers.newProcess = { user: 'root' };
+  expect((await servers.restart(accepting)).hasLosses).toBe(true);
+  servers.newProcess = { user: 'root', isReachable: false };
+  expect([(await servers.restart(accepting)).outcome, stopsIn(servers)]).toEqual(['failed', '11']);
+  servers.newProcess = { user: 'root' };
+  expect([(await servers.restart(accepting)).outcome, stopsIn(servers)]).toEqual(['verified', '11132']);
 });
 
 it('names the dependent units in its plan', async () => {

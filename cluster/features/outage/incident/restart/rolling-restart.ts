@@ -11,20 +11,25 @@ import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/predicates.ts';
 import type { Member } from '../../repair-plan/situation.ts';
-import { startDifferences } from '../../repair-plan/start-check.ts';
 import { dependentUnitTexts } from '../../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from '../../runner/environment.ts';
 import type { RunResult } from '../../runner/run-phases.ts';
 import type { DeferredInterruption } from '../deferred-interruption.ts';
 import type { Incident } from '../incident-folder.ts';
-import { type readVersions, unexpectedVersions, versionsText } from './releases.ts';
+import {
+  expectedAgain,
+  furtherFlagsText,
+  lossesOf,
+  type ServerProcesses,
+  versionsText,
+} from './compare-processes.ts';
 import { idsToLeaveOut, isLeftOut, isSelected, selectionError } from './selection.ts';
 
 export interface CheckedEnsemble {
   readonly check: RestartCheck;
   readonly context: PlanContext;
-  /** By name: a value that changes with the server's process. In a container, the pid alone does not. */
-  readonly processes: ReadonlyMap<string, string>;
+  /** By the name of the server. */
+  readonly processes: ReadonlyMap<string, ServerProcesses>;
 }
 
 /** No step begins after `signal`. */
@@ -38,8 +43,8 @@ export interface RestartEnvironment {
   readonly selection: RestartSelection;
   /** It does not contact the hosts with these names, whose servers are then unknown. */
   check(skipped: readonly string[]): Outcome<CheckedEnsemble>;
-  /** According to the last check. */
-  versionsOf(name: string): ReturnType<typeof readVersions>;
+  /** Whether the first of these peers can reach its client port. Undefined if that cannot be tested. */
+  isReachable(member: Member, peers: readonly Member[]): Promise<boolean | undefined>;
   /** Why Muster could not carry out these stops and starts, such as a missing permission. */
   checkStarts(actions: readonly Action[]): Promise<readonly DisplayText[]>;
   show(check: RestartCheck): void;
@@ -127,6 +132,18 @@ export class RollingRestart {
     this.#save({ versions: { ...this.#state.versions, [name]: versions } });
   }
 
+  #expectAgain(name: string, next: ServerProcesses['next']): void {
+    const { before = {}, expected = {} } = this.#state.versions?.[name] ?? {};
+    this.#saveVersions(name, { before, expected: expectedAgain(next, { before, expected }) });
+  }
+
+  #isReachable(member: Member, { members }: PlanContext): Promise<boolean | undefined> {
+    return this.#environment.isReachable(
+      member,
+      members.filter((it) => it !== member && isServing(it)),
+    );
+  }
+
   #saveReturn(hasReturned: boolean): void {
     const { current } = this.#state;
     this.#save({ current: current && { ...current, hasReturned } });
@@ -165,13 +182,18 @@ export class RollingRestart {
 
   /** What an interrupted run has restarted does not count after an edit, or for another choice of servers. */
   #forgetOutdated(check: RestartCheck): void {
-    const { only, onlyPending } = this.#environment.selection;
+    const { only, onlyPending, acceptsLosses } = this.#environment.selection;
     const selection =
       only || onlyPending ? JSON.stringify([only?.toSorted(), onlyPending === true]) : undefined;
     const isUpToDate = (name: string) =>
       check.servers.some((it) => it.name === name && it.pendingChanges.length === 0);
     const done = selection === this.#state.selection ? this.#state.done.filter(isUpToDate) : [];
-    this.#save({ done, selection });
+    const { loss, acceptedLosses = [] } = this.#state;
+    this.#save({
+      done,
+      selection,
+      acceptedLosses: [...acceptedLosses, ...((acceptsLosses && loss?.keys) || [])],
+    });
     this.#hasReviewedDone = true;
   }
 
@@ -203,9 +225,15 @@ export class RollingRestart {
     if (refusal !== null || this.#approved === null) show(check);
     if (refusal !== null) return refusal;
     const context = this.#withoutAbsent(checked.context);
-    const remaining = leaderLast(context.members).filter(
-      (member) => isSelected(member, selection, check) && !done.includes(member.site.name),
-    );
+    // A server that has lost something comes first, also without a pending change, so that no second one loses it.
+    const hasLoss = ({ site }: Member) => site.name === this.#state.loss?.name;
+    const remaining = leaderLast(context.members)
+      .filter(
+        (it) =>
+          isSelected(it, hasLoss(it) ? { ...selection, onlyPending: false } : selection, check) &&
+          !done.includes(it.site.name),
+      )
+      .sort((a, b) => Number(hasLoss(b)) - Number(hasLoss(a)));
     const [next] = remaining;
     if (next === undefined) return this.#conclude(checked.context);
     const waiting = check.servers.filter(({ name }) => remaining.some(({ site }) => site.name === name));
@@ -287,13 +315,15 @@ export class RollingRestart {
     { context, processes }: CheckedEnsemble,
     total: number,
   ): Promise<RestartEnd | null> {
-    const { signal, report, versionsOf } = this.#environment;
+    const { signal, report } = this.#environment;
+    const isReachable = await this.#isReachable(member, context);
     if (signal.aborted) return null;
     const { name } = member.site;
     report(messages.restarting({ server: name, number: this.#state.done.length + 1, total }));
-    const { running, next } = versionsOf(name);
-    this.#saveVersions(name, { before: running, expected: next });
-    this.#save({ current: { name, process: processes.get(name) ?? '', hasReturned: false } });
+    const { identity = '', running = {}, next = {} } = processes.get(name) ?? {};
+    if (this.#state.loss?.name === name) this.#expectAgain(name, next);
+    else this.#saveVersions(name, { before: running, expected: { ...next, isReachable } });
+    this.#save({ current: { name, process: identity, hasReturned: false } });
     const failure = await this.#withoutInterruption(async () => {
       let hasStopped = false;
       const stopFailure = await this.#run(act('stop', [member]), context, {
@@ -341,9 +371,7 @@ export class RollingRestart {
     const refusal = await this.#approve(plan, actions, context);
     if (refusal !== null) return refusal;
     // The operator may have undone the change since the stop.
-    const { name } = member.site;
-    const { before = {} } = this.#state.versions?.[name] ?? {};
-    this.#saveVersions(name, { before, expected: this.#environment.versionsOf(name).next });
+    this.#expectAgain(member.site.name, {});
     return this.#withoutInterruption(() => this.#start(actions, context));
   }
 
@@ -363,34 +391,40 @@ export class RollingRestart {
 
   async #confirmReturn(
     member: Member,
-    { processes }: CheckedEnsemble,
+    { processes, context }: CheckedEnsemble,
     isFirst: boolean,
   ): Promise<RestartEnd | null> {
-    const { report, versionsOf } = this.#environment;
+    const { report, warn } = this.#environment;
     const { name } = member.site;
     const { process = '' } = this.#state.current ?? {};
-    if (processes.get(name) === process) {
+    const { identity, running = {} } = processes.get(name) ?? {};
+    if (identity === process) {
       this.#save({ current: null });
       // An earlier run may have ended before the stop.
       return isFirst ? null : end('failed', messages.sameProcess({ server: name }));
     }
     this.#saveReturn(true);
     const { before = {}, expected = {} } = this.#state.versions?.[name] ?? {};
-    const after = versionsOf(name).running;
+    // One failed connection is no loss.
+    const isReachable =
+      expected.isReachable &&
+      ((await this.#isReachable(member, context)) || (await this.#isReachable(member, context)));
+    const after = { ...running, isReachable };
     this.#saveVersions(name, { before, expected, after });
-    const unexpected = unexpectedVersions(name, expected, after);
-    if (unexpected.length > 0) {
-      // The next run restarts this server again.
-      this.#save({ current: null });
-      return end('failed', ...unexpected, versionsText(name, before, after));
+    const losses = lossesOf(name, { before, expected, after });
+    const texts = losses.map(({ text }) => text);
+    if (losses.some(({ key }) => !this.#state.acceptedLosses?.includes(key))) {
+      this.#save({ current: null, loss: { name, keys: losses.map(({ key }) => key) } });
+      return {
+        ...end('failed', ...texts, versionsText(name, before, after), messages.afterLoss({ servers: name })),
+        hasLosses: true,
+      };
     }
-    const differences = startDifferences(member.site);
-    if (differences.some(({ losesSecurity }) => losesSecurity))
-      return end('failed', ...differences.map(({ text }) => text));
-    for (const { text } of differences) this.#environment.warn(text);
+    for (const text of [...texts, ...furtherFlagsText(name, expected, after)]) warn(text);
     const failure = await this.#testCommit(member);
     if (failure !== null) return failure;
-    this.#save({ current: null, done: [...this.#state.done, name] });
+    const { done, loss } = this.#state;
+    this.#save({ current: null, done: [...done, name], loss: loss?.name === name ? undefined : loss });
     report(messages.caughtUp({ server: name }));
     return null;
   }

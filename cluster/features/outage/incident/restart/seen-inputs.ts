@@ -7,7 +7,8 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { parseProperties } from '../../../../control/drivers/zookeeper/properties.ts';
 import { clusterIdOf } from '../../../remote-backups/backup-folders.ts';
-import { readEntry, valuesOf } from '../../hosts/run-collection.ts';
+import { readEntry, valuesOf } from '../../hosts/collection-files.ts';
+import type { StartCheck } from '../../start-inspection/inspect-start.ts';
 import { readDerived, writeDerived } from '../progress.ts';
 
 const seenInputs = z.record(
@@ -15,7 +16,7 @@ const seenInputs = z.record(
   z.object({ process: z.string(), fingerprints: z.array(z.string()), settings: z.array(z.string()) }),
 );
 
-const fingerprintsMax = 200;
+const fingerprintsMax = 1_000;
 
 export class SeenInputs {
   readonly #file: string;
@@ -30,6 +31,11 @@ export class SeenInputs {
   /** Each one matches only on the host and for the process that gave it. */
   get fingerprints(): readonly string[] {
     return Object.values(this.#seen).flatMap(({ fingerprints }) => fingerprints);
+  }
+
+  get settings(): StartCheck['settings'] {
+    const recorded = Object.entries(this.#seen).filter(([, { settings }]) => settings.length > 0);
+    return new Map(recorded.map(([name, { settings }]) => [name, parseProperties(settings.join('\n'))]));
   }
 
   /** Records these collections, and adds the recorded settings to each whose configuration was edited since. */

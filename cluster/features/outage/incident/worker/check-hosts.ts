@@ -1,4 +1,4 @@
-/** Collects the hosts of an ensemble, and decides whether each server is safe to restart. It changes nothing. */
+/** Collects the hosts of an ensemble, and decides whether each server is safe to restart. It changes none of their files. */
 import type { Outcome } from '../../../../api/errors.ts';
 import type { CheckedServer } from '../../../../api/restart-check.ts';
 import { ok } from '../../../../base/result.ts';
@@ -14,10 +14,12 @@ import { collectHosts, type HostFailure } from '../../hosts/collect-hosts.ts';
 import type { Host } from '../../hosts/host.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
 import type { Credentials } from '../../runner/member-client.ts';
+import { processesOf } from '../restart/compare-processes.ts';
 import { saveCheck } from '../restart/last-check.ts';
 import type { CheckedEnsemble } from '../restart/rolling-restart.ts';
 import { SeenInputs } from '../restart/seen-inputs.ts';
 import { addTlsResponses } from '../use-connection.ts';
+import { addQuorumTransport } from './quorum-transport.ts';
 import { addRunningLists } from './running-lists.ts';
 
 interface CheckRequest extends Credentials {
@@ -28,6 +30,8 @@ interface CheckRequest extends Credentials {
   readonly folder: string;
   readonly earlier: readonly string[];
   readonly signal: AbortSignal;
+  /** False keeps the check from starting a trial server. */
+  readonly withTrial?: boolean | undefined;
   readonly operator: { report(text: DisplayText): void };
   readonly onProgress?: (text: DisplayText) => void;
 }
@@ -75,10 +79,14 @@ async function checkOnce(
   const { folder, earlier, signal, onProgress } = request;
   const checkedAtMs = Date.now();
   const seen = new SeenInputs(request.home, request.sources);
-  const seenInputs = seen.fingerprints;
+  const startCheck = {
+    fingerprints: seen.fingerprints,
+    settings: seen.settings,
+    withTrial: request.withTrial !== false,
+  };
   // A problem with data leads to another attempt, in which the leader is collected last.
   const extent = { withData: true, startSnapshots, isAtOnce: startSnapshots === 1 };
-  const failures = await collectHosts(hosts, { folder, earlier, seenInputs, ...extent });
+  const failures = await collectHosts(hosts, { folder, earlier, startCheck, ...extent });
   seen.update(
     folder,
     hosts.map(({ name }) => name),
@@ -89,6 +97,7 @@ async function checkOnce(
   if (examined.ok && (await addTlsResponses(folder, examined.value.context.members, { ...request, hosts })))
     examined = await examine();
   if (examined.ok && (await addRunningLists(examined.value, hosts, request))) examined = await examine();
+  if (examined.ok && (await addQuorumTransport(examined.value, hosts, folder))) examined = await examine();
   if (!examined.ok) return examined;
   const { ensemble, context } = examined.value;
   const examination = examined.value;
@@ -102,10 +111,7 @@ async function checkOnce(
   const servers = [...named, ...unnamed.map(({ id, site }) => unchecked(site.name, id, messages.notNamed))];
   const risks = findRisks(ensemble).map(({ evidence: _, ...risk }) => risk);
   const processes = new Map(
-    ensemble.servers.map((it) => [
-      collected(it, 'name') ?? it.name,
-      `${collected(it, 'pid')} ${collected(it, 'startedAt')}`,
-    ]),
+    ensemble.servers.map((it) => [collected(it, 'name') ?? it.name, processesOf(it)]),
   );
   return ok({
     context,
@@ -140,11 +146,12 @@ function judgeHost(
   const judged = judge(server, { ensemble, members: context.members, causes: diagnosis.causes });
   // What a login cannot read looks as if it were missing.
   if (error && (judged.safe !== 'no' || !collected(server, 'startedAt')))
-    return { ...judged, safe: 'unknown', obstacles: unknown(reason) };
+    return { ...judged, basis: undefined, safe: 'unknown', obstacles: unknown(reason) };
   const refusals = [...context.foreign, ...(host.refusal === null ? [] : [host.refusal])].flatMap(unknown);
   if (refusals.length === 0) return judged;
   return {
     ...judged,
+    basis: undefined,
     safe: judged.safe === 'no' ? 'no' : 'unknown',
     obstacles: [...refusals, ...judged.obstacles],
   };

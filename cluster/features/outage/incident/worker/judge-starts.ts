@@ -20,7 +20,7 @@ export async function judgeStarts(
   { ensemble, context: { members } }: Examination,
 ): Promise<readonly ServerStart[]> {
   const { incident, choices } = session;
-  // Muster itself starts the servers of a local ensemble or a rehearsal, so there is no start script to trace.
+  // Muster itself starts the servers of a local ensemble or a rehearsal, so there is no start script to inspect.
   if (decisionsOf(incident, choices).isOneEnsemble) return startsInFiles(ensemble, members, true);
   showActivity(session, verdictMessages.checkingStarts);
   const checkedHosts = members.filter(isListed).flatMap((member) => hostOf(member, hosts) ?? []);

@@ -9,9 +9,9 @@ import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import { operationsOf } from '../../repair-plan/operations.ts';
 import { checkStarts } from '../../runner/check-starts.ts';
 import { testCommit } from '../../runner/commit-test.ts';
+import { readSrvr } from '../../runner/member-client.ts';
 import { reviewLines, runPhases } from '../../runner/run-phases.ts';
 import { hostOf } from '../../runner/step-runner.ts';
-import { readVersions } from '../restart/releases.ts';
 import { removeCopies } from '../restart/restart-incident.ts';
 import { type RestartEnd, type RestartEnvironment, RollingRestart } from '../restart/rolling-restart.ts';
 import { checkHosts } from './check-hosts.ts';
@@ -59,13 +59,28 @@ function environmentOf(
       showActivity(session, messages.checking);
       return checkHosts(
         hosts.filter(({ name }) => !skipped.includes(name)),
-        { ...session, ...incident.nextCollection(), sources, home: join(incident.folder, '../..') },
+        {
+          ...session,
+          ...incident.nextCollection(),
+          sources,
+          home: join(incident.folder, '../..'),
+          withTrial: !selection.withoutTrial,
+        },
       );
     },
-    versionsOf(name) {
-      const latest = incident.collections.at(-1);
-      assert(latest !== undefined, 'the servers have been checked');
-      return readVersions(join(latest, name));
+    async isReachable(member, peers) {
+      const host = hostOf(peers[0], hosts);
+      const { site } = member;
+      if (host === undefined || site.host === undefined) return undefined;
+      // A server that listens on one address is asked there, and any other under its name in the server list.
+      const outside = <Port extends { readonly host: string }>(port: Port): Port =>
+        /^(?:localhost|127\.|::1)/.test(port.host) ? { ...port, host: site.host } : port;
+      const ports = {
+        client: outside(site.client),
+        secureClient: site.secureClient && outside(site.secureClient),
+      };
+      const asked = await readSrvr({ ...session, host, site: { ...site, ...ports } });
+      return asked.ok ? asked.value.ok && asked.value.value !== '' : undefined;
     },
     report(text) {
       operator.report(text);

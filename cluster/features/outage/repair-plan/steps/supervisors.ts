@@ -39,6 +39,8 @@ export interface Supervisor {
   /** Tests for the place where `stop` and `start` run. By default, a server that is not running is stopped. */
   readonly isRunning: string;
   readonly isStopped?: string;
+  /** Tests, while there is no process, whether the supervisor is still running the start. */
+  readonly isStarting?: string;
   /** Tests whether the process in the evidence still runs. */
   readonly isSameProcess?: string | undefined;
   /** Runs a script beside the running server. */
@@ -163,6 +165,8 @@ function withSystemd(site: Site): Supervisor {
     stop: asRoot(`stop_unit ${unit}`),
     stopNote: joinText([messages.stopSystemd, ...dependentUnitTexts(site)], ' '),
     start: asRoot(...createFolders(site), `start_unit ${unit}`),
+    // The unit of an init script stays active without a process, and one that keeps failing waits in `auto-restart`.
+    isStarting: `unit_property ${unit} SubState | grep -Eq '^(running|start|condition|reload)'`,
     finishStart: `start_dependents ${unit}`,
     isStopped: `! ${onHost(site).isRunning} && ! systemctl is-active ${unit} | grep -q ^activ`,
   };

@@ -37,6 +37,7 @@ export const tls: Protocol = {
   logged: (fact) => [equals(fact('quorumTransport'), 'TLS'), equals(fact('portUnification'), 'enabled')],
   isUnavailable: (server) =>
     (versionOf(server) !== undefined && !runsAtLeast(server, '3.5.5')) ||
+    collected(server, 'quorumPort') === 'plaintext' ||
     keySources.every((name) => reportedSetting(server, name) === ''),
 };
 
