@@ -24,6 +24,7 @@ import { OutageNotices } from './outage-notices.ts';
 import { createQuit } from './quitting.ts';
 import { createRequestListener } from './requests.ts';
 import { createServices, openPath } from './services.ts';
+import { showStatusPage } from './status-page.ts';
 import { focusWindow, openWindow } from './window.ts';
 
 /** Enough to abort a drill and stop both ensembles; after that the members are killed. */
@@ -62,6 +63,7 @@ export class DesktopApp {
     this.#window = window;
     this.shown = shown;
     this.quit = createQuit({
+      finish: () => this.#finishHostChanges(),
       close: async () => {
         if (!this.#window.isDestroyed()) this.#window.destroy();
         await engines.close();
@@ -210,9 +212,23 @@ export class DesktopApp {
   }
 
   #stopWarnings(): readonly string[] {
-    const { unsavedEdits, drillRunning } = this.#messages;
+    const { unsavedEdits, drillRunning, changingHosts } = this.#messages;
     const hasEdits = [...this.#unsaved].some((address) => this.#consoleAt(address) !== null);
-    return [...(hasEdits ? [unsavedEdits] : []), ...(this.#host.isDrillRunning() ? [drillRunning] : [])];
+    const servers = this.#host.instance?.hostChanges.servers() ?? [];
+    return [
+      ...(servers.length > 0 ? [`${changingHosts} ${servers.join(', ')}`] : []),
+      ...(hasEdits ? [unsavedEdits] : []),
+      ...(this.#host.isDrillRunning() ? [drillRunning] : []),
+    ];
+  }
+
+  /** The window stays open meanwhile, so that nobody takes the app for closed and shuts the computer down. */
+  async #finishHostChanges(): Promise<void> {
+    const changes = this.#host.instance?.hostChanges;
+    if (changes === undefined || changes.servers().length === 0) return;
+    const shown = Promise.allSettled([showStatusPage(this.#window, this.#messages.finishingHosts)]);
+    await changes.interrupt();
+    await shown;
   }
 
   async #confirmQuit(): Promise<void> {

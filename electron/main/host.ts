@@ -4,17 +4,21 @@ import { join } from 'node:path';
 import { powerSaveBlocker } from 'electron';
 import type { MonitoredCluster } from '../../cluster/api/connections.ts';
 import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
-import type { RunningInstance } from '../../cluster/app/instance.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import { withTerminalKey } from '../../cluster/cli/ensemble/terminal-option.ts';
-import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/cli/ensemble/up.ts';
+import {
+  dataFolderOf,
+  type StartedEnsemble,
+  startEnsemble,
+  type UpOptions,
+} from '../../cluster/cli/ensemble/up.ts';
 import type { CliFailure } from '../../cluster/cli/shared/outcome.ts';
 import { readInstances } from '../../cluster/control/console-server/instance-file.ts';
 import { monitoredElsewhere } from '../../cluster/control/console-server/local-instances.ts';
 import { hostContext, instancesFolder } from '../../cluster/control/console-server/state-folder.ts';
 import { readEnsembleFile } from '../../cluster/control/supervisor/ensemble-file.ts';
 import type { AllowedConsole } from './addresses.ts';
-import { preventSuspensionDuringDrills } from './suspension.ts';
+import { preventSuspensionDuring } from './suspension.ts';
 
 export interface Host {
   readonly openUrl: string;
@@ -23,7 +27,7 @@ export interface Host {
   /** The options that started it. */
   readonly options: UpOptions;
   /** Null when another process runs the ensemble: closing the window leaves it running. */
-  readonly instance: RunningInstance | null;
+  readonly instance: StartedEnsemble | null;
   /** The consoles that the window may show: all that run in this home, including those of drills. */
   consoles(): readonly AllowedConsole[];
   monitoredClusters(): Promise<readonly MonitoredCluster[]>;
@@ -41,7 +45,18 @@ export async function createHost(options: UpOptions): Promise<Result<Host, CliFa
     : String(started.error.facts['console']);
   const dataFolder = dataFolderOf(options);
   const instance = started.ok ? started.value : null;
-  if (instance !== null) preventSuspensionDuringDrills(instance.services.drills, powerSaveBlocker);
+  const isDrillRunning = () => instance?.services.drills.read()?.outcome === null;
+  if (instance !== null) {
+    const { services, hostChanges } = instance;
+    preventSuspensionDuring(
+      { isRunning: isDrillRunning, onChange: (it) => services.drills.onChange(it) },
+      powerSaveBlocker,
+    );
+    preventSuspensionDuring(
+      { ...hostChanges, isRunning: () => hostChanges.servers().length > 0 },
+      powerSaveBlocker,
+    );
+  }
   const record = readEnsembleFile(join(dataFolder, 'ensemble.json'));
   return ok({
     openUrl,
@@ -54,6 +69,6 @@ export async function createHost(options: UpOptions): Promise<Result<Host, CliFa
       const all = await instance?.services.connections.health({ scope: 'computer' });
       return all?.ok ? all.value : monitoredElsewhere(instancesFolder(hostContext()));
     },
-    isDrillRunning: () => instance?.services.drills.read()?.outcome === null,
+    isDrillRunning,
   });
 }

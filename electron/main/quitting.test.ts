@@ -1,9 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { createQuit } from './quitting.ts';
 
-function recordingQuit(close: () => Promise<void>) {
+function recordingQuit(close: () => Promise<void>, finish = () => Promise.resolve()) {
   const steps: string[] = [];
   const quit = createQuit({
+    finish,
     close: () => {
       steps.push('close');
       return close();
@@ -38,4 +40,13 @@ it('kills the members if closing fails', async () => {
   const { quit, steps } = recordingQuit(() => Promise.reject(new Error('stuck')));
   await quit();
   expect(steps).toEqual(['close', 'kill', 'exit 1']);
+});
+
+it('waits beyond the deadline for a stopped server to start', async () => {
+  const { quit, steps } = recordingQuit(
+    () => Promise.resolve(),
+    () => sleep(90).then(() => void steps.push('started')),
+  );
+  await quit();
+  expect(steps).toEqual(['started', 'close', 'exit 0']);
 });

@@ -1,6 +1,8 @@
 /** Graceful shutdown: stops the members, and kills them if that fails or times out. */
 
 export interface QuitSteps {
+  /** Ends the work on real servers. It has its own time limit, so the deadline begins afterwards. */
+  finish(): Promise<void>;
   /** Stops the members and the console. */
   close(): Promise<void>;
   /** Kills any remaining members. */
@@ -18,7 +20,8 @@ export function createQuit(steps: QuitSteps): () => Promise<void> {
   };
 }
 
-async function quit({ close, kill, exit, deadlineMs }: QuitSteps): Promise<void> {
+async function quit({ finish, close, kill, exit, deadlineMs }: QuitSteps): Promise<void> {
+  const [finished] = await Promise.allSettled([finish()]);
   let timer: NodeJS.Timeout | null = null;
   const timeout = new Promise<'late'>((resolve) => {
     timer = setTimeout(() => resolve('late'), deadlineMs);
@@ -30,5 +33,5 @@ async function quit({ close, kill, exit, deadlineMs }: QuitSteps): Promise<void>
   const outcome = await Promise.race([closed, timeout]);
   if (timer !== null) clearTimeout(timer);
   if (outcome !== 'closed') kill();
-  exit(outcome === 'closed' ? 0 : 1);
+  exit(outcome === 'closed' && finished.status === 'fulfilled' ? 0 : 1);
 }

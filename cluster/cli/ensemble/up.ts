@@ -5,7 +5,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { majorityOf } from '../../base/majority.ts';
-import { fail, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import { type Instance, readInstances } from '../../control/console-server/instance-file.ts';
 import { defaultDataFolder, hostContext } from '../../control/console-server/state-folder.ts';
 import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';
@@ -101,7 +101,9 @@ export function dataFolderOf({ data, engine }: UpOptions): string {
   return resolve(data ?? defaultDataFolder(hostContext(), engine));
 }
 
-export async function startEnsemble(options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
+export type StartedEnsemble = RunningInstance & Pick<ReturnType<typeof instanceContext>, 'hostChanges'>;
+
+export async function startEnsemble(options: UpOptions): Promise<Result<StartedEnsemble, CliFailure>> {
   const dataFolder = dataFolderOf(options);
   await sweepDrills();
   const common = instanceContext(options);
@@ -122,7 +124,7 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
   if (started.ok) {
     containFailures((failure) => started.value.supervisor.backgroundTasks.report(failure));
     common.connections.openAtStart().catch(common.onDefect);
-    return started;
+    return ok(Object.assign(started.value, { hostChanges: common.hostChanges }));
   }
   const running =
     readInstances(common.instancesFolder).find((candidate) => candidate.dataFolder === dataFolder) ?? null;

@@ -32,7 +32,7 @@ import { connectionStore } from './select-connection.ts';
 
 export function instanceContext(
   options: EngineOptions & TerminalOption = {},
-): InstanceContext & { readonly connections: ConnectionService } {
+): InstanceContext & { readonly connections: ConnectionService } & Pick<IncidentService, 'hostChanges'> {
   const worker = { spawn: runtime.spawn, memberModule: bundledPath('../node/member.js') };
   const folders = {
     assetsFolder: bundledPath('../renderer'),
@@ -72,6 +72,7 @@ export function instanceContext(
     ...common,
     ...worker,
     zookeeper: zookeeperSource(options),
+    hostChanges: incidents.hostChanges,
     connections: new ConnectionService({ ...common, rehearsals, store: connectionStore() }),
   };
   return context;

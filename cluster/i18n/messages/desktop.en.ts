@@ -38,6 +38,10 @@ export const desktopMessages = defineMessages('desktop', {
   confirmQuit: 'Quit Muster?',
   unsavedEdits: 'Unsaved edits will be lost.',
   drillRunning: 'The running drill will be aborted without a score.',
+  changingHosts:
+    'A repair or rolling restart will be interrupted. Muster first starts any server that it has stopped for a restart, but other steps remain undone until you continue. It concerns these servers:',
+  finishingHosts:
+    'Muster is starting any server that it has stopped for a restart, and then quits. Keep the computer on.',
   monitoringEnds: 'You will no longer be notified of outages of these monitored clusters:',
   cannotLeave: 'Unsaved edits are too large to keep. Save or discard them before leaving this page.',
   crashLoop:

@@ -39,6 +39,9 @@ export const desktop: Translation<typeof desktopMessages> = {
   confirmQuit: '要退出 Muster 吗？',
   unsavedEdits: '未保存的编辑将会丢失。',
   drillRunning: '正在进行的演练将被中止，且不计分。',
+  changingHosts:
+    '正在进行的修复或滚动重启将被中断。Muster 会先启动它为重启而停止的服务器，但其他步骤要等你继续后才会执行。涉及这些服务器：',
+  finishingHosts: 'Muster 正在启动它为重启而停止的服务器，随后退出。请不要关闭计算机。',
   monitoringEnds: '你将不再收到这些受监控集群的故障通知：',
   cannotLeave: '未保存的编辑过大，无法暂存。请先保存或放弃，再离开此页面。',
   crashLoop: '控制台多次崩溃，集群仍在运行。请选择“视图 > 重新加载”重试。',

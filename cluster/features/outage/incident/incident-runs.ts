@@ -23,6 +23,15 @@ const runTimeoutMs = 24 * 3_600_000;
 /** An interrupted run still starts a server that it has stopped for a restart, and removes its helper containers. */
 const cleanUpMsMax = 10 * 60_000;
 
+/** The repairs and rolling restarts of this process. Ending the process could leave one of their servers stopped. */
+export interface HostChanges {
+  /** Their sources. */
+  servers(): readonly string[];
+  onChange(listener: () => void): void;
+  /** Resolves once each has started any server that it stopped for a restart. */
+  interrupt(): Promise<void>;
+}
+
 class Run {
   readonly #replies: JobReplies = new EventEmitter();
   readonly #interruption = new AbortController();
@@ -79,7 +88,16 @@ interface Rehearsal {
 export class IncidentRuns {
   readonly #options: RunOptions;
   readonly #runs = new Map<string, Run>();
+  /** The sources of each run that can change its hosts. */
+  readonly #changing = new Map<Run, readonly string[]>();
+  readonly #listeners: (() => void)[] = [];
   #rehearsal: Rehearsal | undefined;
+
+  readonly hostChanges: HostChanges = {
+    servers: () => [...this.#changing.values()].flat(),
+    onChange: (listener) => void this.#listeners.push(listener),
+    interrupt: async () => void (await Promise.all([...this.#changing.keys()].map((run) => run.interrupt()))),
+  };
 
   constructor(options: RunOptions) {
     this.#options = options;
@@ -107,10 +125,20 @@ export class IncidentRuns {
       }
     };
     this.#runs.set(folder, run);
+    if (task.kind === 'hosts' && task.purpose !== 'check') this.#changing.set(run, task.sources);
     run.ended = execute()
       .catch(this.#options.onDefect)
-      .finally(() => this.#runs.delete(folder));
+      .finally(() => {
+        this.#runs.delete(folder);
+        this.#changing.delete(run);
+        this.#notify();
+      });
+    this.#notify();
     return ok(null);
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
   }
 
   /** Ends any other rehearsal. */

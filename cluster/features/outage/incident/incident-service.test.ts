@@ -143,6 +143,18 @@ describe('the hosts', () => {
     expect([log, readdirSync(folder)]).toEqual([[], []]);
   });
 
+  it('are named while a restart may change them, so that the desktop app can protect it', async () => {
+    const { service, send, settled } = openService();
+    const seen: string[] = [];
+    service.hostChanges.onChange(() => seen.push(String(service.hostChanges.servers())));
+    for (const onlyChecks of [true, false]) {
+      const { id } = await send('incident.restart', { ...hosts, onlyChecks });
+      await settled(id);
+      await (onlyChecks ? send('incident.pause', { id }) : service.hostChanges.interrupt());
+    }
+    expect(seen).toEqual(['', '', 'ssh://zk-1.test', '']);
+  });
+
   it('are restarted only with the name of their connection, and no outage is listed', async () => {
     const { send, settled } = openService();
     const { id } = await send('incident.restart', { ...hosts, onlyChecks: false });

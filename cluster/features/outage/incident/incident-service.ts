@@ -23,7 +23,7 @@ import type { TerminalAccess } from '../../terminal/terminal-service.ts';
 import { mayShareServer, parseSource } from '../hosts/sources.ts';
 import { decisionsOf, diagnosisFile } from './examination.ts';
 import { Incident, takeLock } from './incident-folder.ts';
-import { IncidentRuns, type RunOptions } from './incident-runs.ts';
+import { type HostChanges, IncidentRuns, type RunOptions } from './incident-runs.ts';
 import {
   connectionOfIncident,
   listIncidents,
@@ -138,6 +138,10 @@ export class IncidentService implements ConsoleIncidents {
       const added = await this.#change(id, (incident) => addFiles(incident, source, target.role));
       return added.ok ? ok({ id }) : added;
     });
+  }
+
+  get hostChanges(): HostChanges {
+    return this.#runs.hostChanges;
   }
 
   async close(): Promise<void> {
