@@ -4,6 +4,7 @@ import { elections } from './elections.js';
 import { bugs as access } from './guards/access.js';
 import { bugs as copies } from './guards/copies.js';
 import { bugs as dataLoss } from './guards/data-loss.js';
+import { bugs as hosts } from './guards/hosts.js';
 import { bugs as repair } from './guards/repair.js';
 import { bugs as secrets } from './guards/secrets.js';
 import { bugs as terminal } from './guards/terminal.js';
@@ -27,4 +28,4 @@ export const seededBugs = [
 ];
 
 /** The bugs that `npm test` must catch. @type {readonly import('./mutation.js').GuardBug[]} */
-export const guardBugs = [...access, ...copies, ...dataLoss, ...repair, ...secrets, ...terminal];
+export const guardBugs = [...access, ...copies, ...dataLoss, ...hosts, ...repair, ...secrets, ...terminal];

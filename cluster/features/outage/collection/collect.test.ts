@@ -1,6 +1,6 @@
 /** Runs the script of `muster collect` on folders without a server. */
 import { spawnSync } from 'node:child_process';
-import { realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { secretRemover } from '../../../base/secrets.ts';
@@ -192,4 +192,10 @@ describe('the diagnosis of a collection', { tags: ['posix'] }, () => {
     const folder = writeEvidence({ 'pasted.txt': spawnSync('df', [option, '/']).stdout });
     expect(await recognize(folder)).toEqual({ known: ['pasted.txt'], unknown: [] });
   });
+});
+
+it('leaves the files of its host as they are', { tags: ['posix'] }, async () => {
+  const { root } = await collect({ config: 'dataDir=ROOT/data\n' });
+  const files = ['data/version-2', 'data/version-2/log.1', 'data/version-2/snapshot.0'];
+  expect(readdirSync(root, { recursive: true }).sort()).toEqual(['data', ...files, 'zk.tar.gz', 'zoo.cfg']);
 });

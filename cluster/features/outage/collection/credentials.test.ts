@@ -45,3 +45,20 @@ describe('a JAAS file', { tags: ['linux'] }, () => {
     expect(read(text)).toMatchObject({ jaasState: 'unusable', jaasServer: '', jaasLearner: '' });
   });
 });
+
+it('returns of a PEM file only its certificates, and of the AdminServer only TLS settings', {
+  tags: ['linux'],
+}, () => {
+  const pem = ['PRIVATE KEY', 'CERTIFICATE'].map(
+    (kind) => `-----BEGIN ${kind}-----\n${kind.slice(0, 4)}DATA\n-----END ${kind}-----\n`,
+  );
+  const folder = writeEvidence({ 'key.pem': pem.join('') });
+  const settings = ['secureClientPort=2281', `ssl.keyStore.location=${folder}/key.pem`];
+  const config = join(writeEvidence({ 'zoo.cfg': settings.join('\n') }), 'zoo.cfg');
+  const properties = ['keyStore.password" : "hunter22', 'protocol" : "TLSv1.3'].map(
+    (it) => `"zookeeper.ssl.quorum.${it}"`,
+  );
+  const facts = JSON.stringify(credentialFacts({ config, adminAnswer: properties.join('\n') }));
+  expect(facts).toMatch(/TLSv1\.3.*CERTDATA/);
+  expect(facts).not.toMatch(/PRIVDATA|hunter22/);
+});

@@ -53,6 +53,11 @@ describe('a machine', { tags: ['posix'] }, () => {
   ])('matches %s with %j as %s', async (servers, rest, expected) => {
     expect(await match('local://', install({}), servers, rest)).toBe(expected);
   });
+
+  it('is matched by a connection to localhost through a tunnel that ends on it', async () => {
+    const root = install({ ssh: 'exit 255' });
+    expect(await match('ssh://192.0.2.7', root, 'localhost:2181', { ssh: 'ops@192.0.2.7' })).toBe('certain');
+  });
 });
 
 describe('a Docker container', { tags: ['posix'] }, () => {

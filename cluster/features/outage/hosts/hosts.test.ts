@@ -289,6 +289,15 @@ describe('a host', { tags: ['posix'] }, () => {
     ).toEqual({ exitCode: 3, output: 'Welcome\n-n -u other\n1\nZKLG$x\n' });
   });
 
+  it('keeps the answer of a query out of the journal, because it can hold passwords', async () => {
+    const onCommand = vi.fn();
+    const asked = await new ProgramRunner({ ...testOptions(), onCommand }).ask(['cat'], 'hunter22');
+    expect([asked.answer, onCommand.mock.calls]).toEqual([
+      'hunter22',
+      [[['cat'], { exitCode: 0, output: '' }]],
+    ]);
+  });
+
   it('forwards the client port', async () => {
     setUp();
     const server = createServer((socket) => socket.once('data', (word) => socket.end(`got ${word}`)));

@@ -7,6 +7,7 @@ import { nextStartMessages as messages } from '../../../i18n/messages/next-start
 import type { CollectSettings } from '../collection/script.ts';
 import { securityName } from '../start-inspection/flags.ts';
 import type { InspectedHost, StartCheck, StartInspector } from '../start-inspection/inspect-start.ts';
+import { factsScript, trialScript } from '../start-inspection/scripts.ts';
 import { readEntry, valuesOf } from './collection-files.ts';
 import { afterMarker, withMarker } from './marker.ts';
 import type { Platform } from './platform.ts';
@@ -29,19 +30,21 @@ function inspectedHost(
 ): InspectedHost {
   const { onProgress, onNotice = onProgress } = runner.options;
   const isOther = container !== null || source.supervisor === 'manual';
+  async function run(script: string) {
+    let output = '';
+    onScript();
+    const { exitCode } = await runner.run(shell([]), {
+      input: withMarker(script),
+      async read(chunks) {
+        output = await readText(afterMarker(chunks));
+      },
+    });
+    return exitCode === 0 ? output : null;
+  }
   return {
     supervisor: isOther ? 'other' : source.supervisor === 'script' ? 'script' : 'host',
-    async run(script) {
-      let output = '';
-      onScript();
-      const { exitCode } = await runner.run(shell([]), {
-        input: withMarker(script),
-        async read(chunks) {
-          output = await readText(afterMarker(chunks));
-        },
-      });
-      return exitCode === 0 ? output : null;
-    },
+    readFacts: (request) => run(factsScript(request)),
+    runTrial: (variables) => run(trialScript(variables)),
     readMountedFiles: async (paths) => (await container?.readMountedFiles?.(paths)) ?? [],
     announceTrial: () => onNotice(messages.startingTrial({ name })),
   };

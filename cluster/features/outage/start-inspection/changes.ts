@@ -76,12 +76,12 @@ function fingerprinter({ running: { collected }, files }: Pick<Request, 'running
 
 /** After a link was switched to a new release, the open jars show the folder of the old one. */
 function switchedLink({ collected, openFiles }: RunningProcess, files: HostFiles) {
-  const link = collected.get('innerScript')?.replace(/\/bin\/[^/]+$/, '');
-  const [target] = openFiles.flatMap(
-    (path) => /^(.+?)(?:\/libs?)?\/zookeeper[^/]*\.jar$/.exec(path)?.[1] ?? [],
-  );
+  const [, link, script] = /^(.+)(\/bin\/[^/]+)$/.exec(collected.get('innerScript') ?? '') ?? [];
   const status = link === undefined ? undefined : files.status(link);
-  return link && target && status?.isEdited && status.realPath !== target ? { link, target } : null;
+  if (link === undefined || !status?.isEdited) return null;
+  const homes = openFiles.flatMap((path) => /^(.+?)(?:\/libs?)?\/[^/]*\.jar$/.exec(path)?.[1] ?? []);
+  const [target] = [...new Set(homes)].filter((home) => files.status(home + script)?.kind === 'file');
+  return target === undefined || target === status.realPath ? null : { link, target };
 }
 
 export function findChanges(request: Request): StartChanges {

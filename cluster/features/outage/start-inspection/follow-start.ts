@@ -56,6 +56,7 @@ function newReader(
     files,
     environment: running.environment,
     answers: new Map(Object.entries(answers)),
+    scriptFolder: running.collected.get('innerScript')?.replace(/\/[^/]*$/, ''),
     usualFolders: ['config', 'innerScript']
       .flatMap((key) => running.collected.get(key) ?? [])
       .map(posix.dirname),

@@ -11,8 +11,8 @@ import { propertyIn, sortFlags } from './flags.ts';
 import { type GivenSupervisor, startScriptOf } from './follow-start.ts';
 import { HostFacts, HostFiles } from './host-files.ts';
 import { type RunningProcess, runningProcess } from './running-process.ts';
-import { factsScript, type RunScript } from './scripts.ts';
-import { runTrial, type TrialCommand, type TrialResult, trialMemoryKiBMin } from './trial.ts';
+import type { FactsRequest } from './scripts.ts';
+import { runTrial, type TrialCommand, type TrialHost, type TrialResult, trialMemoryKiBMin } from './trial.ts';
 
 export interface StartCheck {
   /** Of what earlier checks have seen in use. */
@@ -38,7 +38,9 @@ export interface MountedFile {
 
 export interface InspectedHost {
   readonly supervisor: GivenSupervisor;
-  readonly run: RunScript;
+  /** These two return the records that the host has printed, or null if its script did not run to the end. */
+  readFacts(request: FactsRequest): Promise<string | null>;
+  readonly runTrial: TrialHost['run'];
   readMountedFiles(paths: readonly string[]): Promise<readonly MountedFile[]>;
   announceTrial(): void;
 }
@@ -82,7 +84,7 @@ export class StartInspector {
     };
     let questions = this.#questions;
     for (let round = 0; round < roundsMax && facts.asked.size <= questionsMax; round += 1) {
-      const output = await host.run(factsScript({ pid, process: round === 0 ? process : null, questions }));
+      const output = await host.readFacts({ pid, process: round === 0 ? process : null, questions });
       facts.add(output ?? '');
       const running = runningProcess(facts, values);
       if (output === null || running === null) return null;
@@ -191,7 +193,7 @@ export class StartInspector {
       if (earlier?.kind === 'passed') return earlier;
       if (!(Number(files.facts.record('availableKiB')) >= trialMemoryKiBMin)) return { kind: 'noMemory' };
       host.announceTrial();
-      const result = await runTrial(trial, { pid: values.get('pid') ?? '', usedPorts, run: host.run });
+      const result = await runTrial(trial, { pid: values.get('pid') ?? '', usedPorts, run: host.runTrial });
       this.#trials.set(key, result);
       return result;
     };

@@ -94,8 +94,10 @@ export function resolveLaunch(
   if ([java, java.includes('/') ? '' : searchPath, ...flags, ...classPath, config].join().includes(wildcard))
     return null;
   const originsWhere = (isUnchanged: boolean) =>
-    words.flatMap(({ origins }, index) =>
-      (chosen[index]?.added.length === 0) === isUnchanged ? [...origins] : [],
+    words.flatMap(({ texts, origins }, index) =>
+      (chosen[index]?.added.length === 0 && !String(texts).includes(wildcard)) === isUnchanged
+        ? [...origins]
+        : [],
     );
   const changing = originsWhere(false);
   return {

@@ -6,9 +6,6 @@ import facts from './facts.sh?raw';
 import { contentBytesMax } from './host-files.ts';
 import trialServer from './trial-server.sh?raw';
 
-/** Runs a script beside the server, and returns its output. Null if it could not be run to its end. */
-export type RunScript = (script: string) => Promise<string | null>;
-
 type Variables = Readonly<Record<string, string>>;
 
 const shared = collectionFunctions([

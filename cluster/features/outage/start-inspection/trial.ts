@@ -5,7 +5,6 @@
 import { randomInt } from 'node:crypto';
 import { propertyIn, securityName, sortFlags } from './flags.ts';
 import { HostFacts } from './host-files.ts';
-import { type RunScript, trialScript } from './scripts.ts';
 
 export interface TrialCommand {
   readonly java: string;
@@ -27,7 +26,8 @@ export interface TrialHost {
   readonly pid: string;
   /** The ports that a process listens on, or that the configuration names. */
   readonly usedPorts: readonly number[];
-  readonly run: RunScript;
+  /** Takes the variables of `trial-server.sh`. */
+  run(variables: Readonly<Record<string, string>>): Promise<string | null>;
 }
 
 export const trialMemoryKiBMin = 2 ** 18;
@@ -64,7 +64,7 @@ function freePorts(used: readonly number[]): number {
   return port;
 }
 
-export function trialConfiguration({ settings, isReplicated }: TrialCommand, port: number): string {
+function trialConfiguration({ settings, isReplicated }: TrialCommand, port: number): string {
   const kept = [...settings]
     .map(([name, value]) => `${name}=${value}`)
     .filter(
@@ -102,11 +102,11 @@ export async function runTrial(
     logback,
   };
   const facts = new HostFacts();
-  facts.add((await run(trialScript(variables))) ?? '');
+  facts.add((await run(variables)) ?? '');
   return judgeTrial(facts.record('answer'), facts.record('exitCode').trim(), facts.record('output'));
 }
 
-export function judgeTrial(answer: string, exitCode: string, output: string): TrialResult {
+function judgeTrial(answer: string, exitCode: string, output: string): TrialResult {
   if (answer.includes('Mode: '))
     return { kind: 'passed', release: /^Zoo[Kk]eeper version: ([\d.]*\d)/m.exec(answer)?.[1] };
   // The running server holds memory that its successor will have.

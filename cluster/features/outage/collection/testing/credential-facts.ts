@@ -9,6 +9,8 @@ interface Start {
   readonly known?: string;
   /** False for a script that `muster collect` prints. */
   readonly hasSource?: boolean;
+  /** The system properties that its AdminServer lists. */
+  readonly adminAnswer?: string;
 }
 
 export function credentialFacts({
@@ -16,14 +18,19 @@ export function credentialFacts({
   jaas = '',
   known = '',
   hasSource = true,
+  adminAnswer = '',
 }: Start): Record<string, string> {
-  const call = `export LC_ALL=C; started=1 pid= process_key=1 jaas_flag=$1 known_inputs=$2
+  const call = `export LC_ALL=C; started=1 pid= process_key=1 jaas_flag=$1 known_inputs=$2 is_config_changed=$3
+    listening_ports() { echo '8080 '; }
+    ask() { printf '%s\\n' "$is_config_changed"; }
     next_property() { [ "$1" != java.security.auth.login.config ] || printf %s "$jaas_flag"; }
     property() { next_property "$1"; }
     is_readable_file() { [ -f "$1" ]; }
     print_credentials 2>/dev/null </dev/null
     echo "fingerprint=$(fingerprint "$jaas_flag" 2>/dev/null </dev/null)"`;
   const input = collectScript({ config, hasSource }).replace(/^main "\$@".*/m, () => call);
-  const lines = execFileSync('sh', ['-s', jaas, known], { input, encoding: 'utf8' }).trim().split('\n');
+  const lines = execFileSync('sh', ['-s', jaas, known, adminAnswer], { input, encoding: 'utf8' })
+    .trim()
+    .split('\n');
   return Object.fromEntries(lines.map((line) => line.trim().split(/=(.*)/, 2)));
 }

@@ -64,7 +64,8 @@ export function expectedAgain(
   const { release: _release, java: _java, flags = [], ...kept } = first.expected;
   const unchanged = flags.filter((flag) => first.before.flags?.includes(flag));
   const others = next.flags?.filter((flag) => !unchanged.some((it) => flagName(it) === flagName(flag))) ?? [];
-  return { ...next, ...kept, flags: [...unchanged, ...others] };
+  const unsafe = lostSecurityFlags(flags, others);
+  return { ...next, ...kept, flags: [...unchanged, ...others.filter((flag) => !unsafe.includes(flag))] };
 }
 
 const programs = { release: 'ZooKeeper', java: 'Java' };

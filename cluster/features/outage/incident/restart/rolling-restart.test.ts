@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { RestartSelection } from '../../../../api/incidents.ts';
 import type { RestartObstacle } from '../../../../api/restart-check.ts';
@@ -9,7 +10,6 @@ import {
   type Sketch,
   sampleMember,
   sampleSituation,
-  siteWithout,
   sketchMembers,
 } from '../../repair-plan/testing/sample-situation.ts';
 import { DeferredInterruption } from '../deferred-interruption.ts';
@@ -264,15 +264,6 @@ it('restarts a server again that was edited after an interrupted run', async () 
   expect(servers.changes).toEqual([...whole.slice(0, 2), ...whole]);
 });
 
-it.each([
-  [['-Xmx1g'], 'verified', whole],
-  [['-Xmx1g', '-Dzookeeper.sessionRequireClientSASLAuth=true'], 'failed', whole.slice(0, 2)],
-])('after a server has returned without %j, ends as %s', async (flags, outcome, changes) => {
-  const servers = new Servers();
-  servers.sketchOf = (id) => ({ site: siteWithout(id, flags) });
-  expect([(await servers.restart()).outcome, servers.changes]).toEqual([outcome, changes]);
-});
-
 it('waits for the restarted server, and then for the others', async () => {
   const servers = new Servers();
   await servers.restart();
@@ -363,6 +354,13 @@ it.each<[RegExp, ProcessFacts]>([
   if (!newProcess.java) expect((await servers.restart()).outcome).toBe('verified');
 });
 
+it('only warns of a further flag', async () => {
+  const [servers, warn] = [new Servers(), vi.fn()];
+  servers.newProcess = { flags: ['-Xmx8g', '-Djute.maxbuffer=9000000'] };
+  expect([(await servers.restart({ warn })).outcome, servers.changes]).toEqual(['verified', whole]);
+  expect(String(warn.mock.calls[0])).toContain('further JVM flags: -Xmx8g');
+});
+
 it('accepts only the losses that the previous run has shown', async () => {
   const servers = new Servers();
   const accepting = { selection: { acceptsLosses: true } };
@@ -372,6 +370,10 @@ it('accepts only the losses that the previous run has shown', async () => {
   expect([(await servers.restart(accepting)).outcome, stopsIn(servers)]).toEqual(['failed', '11']);
   servers.newProcess = { user: 'root' };
   expect([(await servers.restart(accepting)).outcome, stopsIn(servers)]).toEqual(['verified', '11132']);
+});
+
+it('keeps its journal in a private folder', { tags: ['posix'] }, () => {
+  expect(statSync(unfinishedRestart(writeEvidence({}), ['ssh://zk-1.test']).folder).mode & 0o777).toBe(0o700);
 });
 
 it('names the dependent units in its plan', async () => {

@@ -20,6 +20,7 @@ import {
   mapValue,
   originsOf,
   separator,
+  union,
   type Value,
   wildcard,
 } from './values.ts';
@@ -101,7 +102,8 @@ const test: Builtin = ({ words, operands, reader, shell, addStep }) => {
 const source: Builtin = ({ words, operands: [name, ...parameters], reader, frame, shell, addStep }) => {
   if (name === undefined) return null;
   if (known(name) === undefined || (known(words[0]) === 'source' && !frame.isBash)) addStep();
-  const start = parameters.length === 0 ? shell : { ...shell, parameters };
+  const control = union(shell.control, name.origins);
+  const start = { ...shell, control, parameters: parameters.length === 0 ? shell.parameters : parameters };
   const endings = name.texts.map((text) => {
     const paths = reader.reading.candidates(text, frame, shell);
     if (paths === null || (paths.length === 0 && !text.startsWith('/')))

@@ -13,7 +13,17 @@ import {
   type Shell,
   withVariable,
 } from './state.ts';
-import { concat, known, literal, originsOf, separator, union, type Value, wildcard } from './values.ts';
+import {
+  concat,
+  known,
+  literal,
+  noOrigins,
+  originsOf,
+  separator,
+  union,
+  type Value,
+  wildcard,
+} from './values.ts';
 
 export interface ScriptFollower {
   readonly reading: Reading;
@@ -69,7 +79,21 @@ export function followFile(reader: ScriptFollower, path: string, frame: Frame, s
   }
   reading.addInput(path, 'script');
   const returns: Ending[] = [];
-  return mergeEndings(reader.followText(text, { ...frame, file: path, returns }, shell), ...returns);
+  const start = entering(reading, path, frame, shell);
+  return mergeEndings(reader.followText(text, { ...frame, file: path, returns }, start), ...returns);
+}
+
+/**
+ * A changed file can name an old one that the last start did not read, so all of that one depends on the change. The
+ * class path shows that the last start has read the scripts of the installation, whatever led to them.
+ */
+function entering(reading: Reading, path: string, { file }: Frame, shell: Shell): Shell {
+  const { files, scriptFolder } = reading.surroundings;
+  const folderOf = (it: string) => files.status(it)?.realPath;
+  if (scriptFolder === undefined || folderOf(posix.dirname(path)) !== folderOf(scriptFolder))
+    return { ...shell, control: union(shell.control, reading.changeOf(file, path)) };
+  const parameters = shell.parameters.map(({ texts }) => ({ texts, origins: noOrigins }));
+  return { ...shell, control: noOrigins, parameters };
 }
 
 interface Child {
@@ -128,9 +152,9 @@ function followShell(
   if (!isShell || !operand || operand.startsWith('-')) return null;
   const parameters = words.slice(options === undefined ? 2 : 3);
   const child = { script: operand, parameters, isBash: dialect === 'ba', options };
-  if (!command) return followScript(reader, child, frame, shell);
+  const controlled = { ...shell, control: union(shell.control, originsOf(words.slice(1, 3))) };
+  if (!command) return followScript(reader, child, frame, controlled);
   const inline = { ...child, script: known(parameters[0]) ?? name, parameters: parameters.slice(1) };
-  const controlled = { ...shell, control: union(shell.control, originsOf(words.slice(2, 3))) };
   return inNewShell(inline, frame, controlled, (inner, start) => reader.followText(operand, inner, start));
 }
 
@@ -186,12 +210,10 @@ export function runProgram(
   const path = found && !found.includes(wildcard) && !isSystemFile(found) ? found : null;
   const script = path === null ? null : scriptAt(reading, path, words.slice(1));
   if (script !== null)
-    return followScript(
-      reader,
-      { ...script, script: name.includes('/') ? name : script.script },
-      frame,
-      shell,
-    );
+    return followScript(reader, { ...script, script: name.includes('/') ? name : script.script }, frame, {
+      ...shell,
+      control: union(shell.control, first.origins),
+    });
   if (path !== null) addProgramFile(reader, path, [], frame, shell);
   if (addLaunch(reader, words, frame, shell)) return endWith(shell, true);
   // The launch shows which Java is used, and the trial shows whether it works.

@@ -67,6 +67,8 @@ export interface Surroundings {
   readonly environment: ReadonlyMap<string, string>;
   /** The output of the commands that describe the host or the user, such as `uname -n`. */
   readonly answers: ReadonlyMap<string, string>;
+  /** That of the start script which the class path of the running server shows. */
+  readonly scriptFolder: string | undefined;
   /** Where a file is looked for if only its name is known. */
   readonly usualFolders: readonly string[];
   /** The start runs as root, and not as the server's user. */
@@ -77,6 +79,8 @@ export interface Surroundings {
 }
 
 const matchesMax = 200;
+/** No value has this origin, so no word of the Java command can confirm a command in a changed file. */
+const stepMark = ';';
 
 export class Reading {
   readonly surroundings: Surroundings;
@@ -107,7 +111,12 @@ export class Reading {
 
   addStep({ file }: Pick<Frame, 'file'>, { control }: Shell, words: readonly Value[], isQuery = false): void {
     const text = words.map(({ texts }) => texts.join('|')).join(separator);
-    this.steps.push({ file, text, origins: union(control, originsOf(words), this.changeOf(file)), isQuery });
+    this.steps.push({
+      file,
+      text,
+      origins: union(control, originsOf(words), this.changeOf(file, stepMark)),
+      isQuery,
+    });
   }
 
   /** An assignment is no change if the running server has that variable with the same value. */

@@ -40,6 +40,12 @@ const commandsMax = 50_000;
 const depthMax = 24;
 const iterationsMax = 64;
 
+const standardStream = /^(?:\d|-|\/dev\/(?:null|stdout|stderr))$/;
+
+/** A command fails without running if one of its files cannot be opened. */
+const opensFile = (redirections: readonly Redirection[]) =>
+  redirections.some((it) => it.type === 'Redirect' && !standardStream.test(it.target?.value ?? ''));
+
 export class ScriptReader implements ScriptFollower {
   readonly reading: Reading;
   #commandCount = 0;
@@ -74,7 +80,10 @@ export class ScriptReader implements ScriptFollower {
       case 'Subshell':
         return this.#subshell(frame, shell, (inner) => this.follow(node.body, inner, shell));
       case 'Redirected':
-        return this.follow(node.command, this.#redirect(node.redirects, frame, shell, null), shell);
+        return mergeEndings(
+          this.follow(node.command, this.#redirect(node.redirects, frame, shell, null), shell),
+          endWith(opensFile(node.redirects) ? shell : null, false),
+        );
       case 'Pipeline':
         return this.#pipeline(node, frame, shell);
       case 'AndOr':
@@ -275,7 +284,7 @@ export class ScriptReader implements ScriptFollower {
       if (!isOutput) result = { ...result, input: redirection.type === 'Redirect' ? undefined : target };
       else if (descriptor?.type !== 'FileDescriptor' || descriptor.value === 1)
         result = { ...result, isCaptured: false };
-      if (/^(?:\d|-|\/dev\/(?:null|stdout|stderr))$/.test(known(target) ?? '')) continue;
+      if (standardStream.test(known(target) ?? '')) continue;
       if (!isOutput) addNamedFiles(this, [target], frame, shell);
       if (isOutput && outputs !== null) outputs.push(target);
       else this.reading.addStep(frame, shell, [concat([literal(operator), target])], !isOutput);
@@ -304,6 +313,6 @@ export class ScriptReader implements ScriptFollower {
     });
     if (this.reading.launches.length === launchCount)
       for (const output of outputs) this.reading.addStep(frame, before, [literal('>'), output]);
-    return ending;
+    return mergeEndings(ending, endWith(opensFile(redirects) ? before : null, false));
   }
 }

@@ -178,7 +178,8 @@ export class Expansion {
     if (operation.type !== 'Default') return this.#unknown(part.text);
     const { operator, operand } = operation;
     const present = value?.texts.filter((text) => text !== '' || !operator.startsWith(':')) ?? [];
-    const mayBeAbsent = present.length !== value?.texts.length || present.includes(wildcard);
+    // After a merge of two states, an empty text can also stand for a variable that is not set.
+    const mayBeAbsent = value?.texts.some((text) => text.replaceAll(wildcard, '') === '') ?? true;
     const other = () => (operator.endsWith('?') ? this.#unknown(part.text) : this.text(operand));
     const own = present.map((text) => literal(text));
     const results = operator.endsWith('+')
