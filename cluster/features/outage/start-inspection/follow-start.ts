@@ -6,7 +6,7 @@ import { type ResolvedLaunch, resolveLaunch } from './java-command.ts';
 import { type RunningProcess, variablesIn } from './running-process.ts';
 import { addFilesInText, addNamedFiles, followFile, runProgram } from './shell/programs.ts';
 import { type Frame, Reading, type Surroundings } from './shell/reading.ts';
-import { afterAny, newShell, type Shell, withVariable } from './shell/state.ts';
+import { afterAny, isFailure, newShell, type Shell, withVariable } from './shell/state.ts';
 import { ScriptReader } from './shell/statements.ts';
 import { literal, wildcard } from './shell/values.ts';
 import { followUnit, isReloadPending, readUnit, settingOf, type UnitStart } from './unit.ts';
@@ -146,7 +146,7 @@ function fromScript(script: string, context: StartContext): FollowedStart {
       for (const path of [['/etc/profile'], own].flatMap((some) => some.find(isPresent) ?? []))
         shell = afterAny(followFile(reader, path, topFrame(true), shell)) ?? shell;
     }
-    const fails = runProgram(reader, words, topFrame(true), shell).succeeded === null;
+    const fails = isFailure(runProgram(reader, words, topFrame(true), shell));
     const command = commonLaunch(reader.reading, running)?.command;
     const lost = [running.command.java, ...running.command.flags].filter(
       (word) => command?.java !== word && !command?.flags.includes(word),

@@ -30,6 +30,7 @@ run_trial() {
   printf '%s\ndataDir=%s\n' "$configuration" "$trial" >"$trial/zoo.cfg"
   printf '%s\n' "$log4j" >"$trial/log4j.properties"
   printf '%s\n' "$logback" >"$trial/logback.xml"
+  # shellcheck disable=SC2094 # The second descriptor reads the output after its folder has been removed.
   exec 8>"$trial/output" 9<"$trial/output"
   chown -R "$user_id" "$trial"
   (start_trial) >&8 2>&1 &

@@ -21,6 +21,9 @@ it.skipIf(isZooKeeperMissing)(
     const folders = configurations.map((path) => dirname(dirname(path)));
     const gcLog = join(folders[0] ?? '', 'gc.log');
     writeFileSync(gcLog, 'in use');
+    const check = () => home.run(['doctor', '--json', ...configurations.map((path) => `local://${path}`)]);
+    // The scripts have other commands too, which only a check before the edit can prove.
+    expect((await check()).code).toBe(0);
     const edits = [
       ` -Xloggc:${gcLog} -Dzookeeper.snapCount=500$&`,
       ' -XX:+NoSuchOption$&',
@@ -30,7 +33,7 @@ it.skipIf(isZooKeeperMissing)(
       const script = join(folder, 'bin/zkServer.sh');
       writeFileSync(script, readFileSync(script, 'utf8').replace(/ -cp \S+/, edits[index] ?? ''));
     }
-    const doctor = await home.run(['doctor', '--json', ...configurations.map((path) => `local://${path}`)]);
+    const doctor = await check();
     const { servers } = restartCheck.parse(JSON.parse(String(doctor.stdout)));
     expect(servers.map(({ safe, obstacles }) => `${safe} ${obstacles.map(({ what }) => what)}`)).toEqual([
       'yes ',

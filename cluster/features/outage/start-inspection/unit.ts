@@ -4,7 +4,7 @@ import type { HostFiles } from './host-files.ts';
 import { type RunningProcess, variablesIn } from './running-process.ts';
 import { addNamedFiles, runProgram, type ScriptFollower } from './shell/programs.ts';
 import type { Frame, Reading } from './shell/reading.ts';
-import { newShell, type Shell, withVariable } from './shell/state.ts';
+import { isFailure, newShell, type Shell, withVariable } from './shell/state.ts';
 import { concat, dependingOn, known, literal, union, type Value, wildcard } from './shell/values.ts';
 
 interface Setting {
@@ -245,9 +245,7 @@ export function followUnit(unit: Unit, reader: ScriptFollower, running: RunningP
       unusable.push(program);
     // The other prefixes change the user, the expansion or the name of the program.
     const isFollowed = setting.name === 'ExecStart' && /^-?$/.test(prefix);
-    return (
-      runProgram(reader, words, frameOf(setting.file, isFollowed), shell).succeeded === null && !isOptional
-    );
+    return isFailure(runProgram(reader, words, frameOf(setting.file, isFollowed), shell)) && !isOptional;
   });
   // A setting that was removed leaves no line, so these two steps depend on every file of the unit.
   const whole = { ...shell, control: union(...unit.paths.map((path) => reading.changeOf(path))) };

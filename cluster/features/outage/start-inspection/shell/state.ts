@@ -33,6 +33,8 @@ export const endWith = (shell: Shell | null, isSuccess?: boolean): Ending => ({
   failed: isSuccess === true ? null : shell,
 });
 
+export const isFailure = ({ succeeded, failed }: Ending): boolean => succeeded === null && failed !== null;
+
 export const mapEnding = ({ succeeded, failed }: Ending, change: (shell: Shell) => Shell): Ending =>
   succeeded === failed
     ? endWith(succeeded && change(succeeded))
