@@ -2,12 +2,12 @@
 import { useMemo } from 'react';
 import type { WorkloadSecond, WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { ChartBand } from '../../ui/chart-model.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { Message } from '../../ui/message.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
 import { useFormats } from '../use-formats.ts';
+import { countUnsuccessful, outageBands, SuccessChart } from './success-chart.tsx';
 
 const shownSeconds = 120;
 /** Averaging window for the success rate and throughput figures. */
@@ -17,7 +17,7 @@ const gapMs = 1_000;
 
 export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
-  const { count, duration, clock } = useFormats();
+  const { duration, clock } = useFormats();
   const seconds = useMemo(() => view.seconds.slice(-shownSeconds), [view.seconds]);
   const times = useMemo(() => seconds.map(({ atMs }) => atMs), [seconds]);
   const bands = useMemo(() => outageBands(seconds, t('workload.gapBand')), [seconds, t]);
@@ -29,30 +29,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
   return (
     <>
       <Figures seconds={seconds} />
-      <TimeChart
-        label={t('workload.successChart')}
-        className="h-24 shrink-0 grow"
-        timesMs={times}
-        bands={bands}
-        range={range}
-        syncKey="workload"
-        format={(value) => `${count(value)} %`}
-        clock={formatTime}
-        emptyText={t('metrics.nothing')}
-        lines={[
-          {
-            label: t('workload.writes'),
-            token: '--accent',
-            values: seconds.map(({ writes }) => successPercent(writes)),
-            filled: true,
-          },
-          {
-            label: t('workload.reads'),
-            token: '--term-2',
-            values: seconds.map(({ reads }) => successPercent(reads)),
-          },
-        ]}
-      />
+      <SuccessChart seconds={seconds} range={range} className="h-24 shrink-0 grow" />
       <TimeChart
         label={t('workload.latencyChart')}
         className="h-28 shrink-0 grow"
@@ -125,31 +102,6 @@ function Figure(props: { readonly label: string; readonly value: string; readonl
       </dd>
     </div>
   );
-}
-
-type Tally = WorkloadSecond['writes'];
-
-function countUnsuccessful({ failed, unknown }: Tally): number {
-  return failed + unknown;
-}
-
-/** Returns null if no operation completed in that second. */
-function successPercent(tally: Tally): number | null {
-  const all = tally.ok + countUnsuccessful(tally);
-  return all === 0 ? null : (100 * tally.ok) / all;
-}
-
-/** Merges consecutive seconds in which the availability probe failed. */
-function outageBands(seconds: readonly WorkloadSecond[], label: string): readonly ChartBand[] {
-  const spans: ChartBand[] = [];
-  for (const { atMs, probe } of seconds) {
-    if (probe === 'good') continue;
-    const last = spans.at(-1);
-    if (last !== undefined && atMs - last.toMs < 500)
-      spans[spans.length - 1] = { ...last, toMs: atMs + 1_000 };
-    else spans.push({ label, token: '--bad-soft', fromMs: atMs, toMs: atMs + 1_000 });
-  }
-  return spans;
 }
 
 function Totals({ totals: { acknowledged, unknown, refused, failed } }: Pick<WorkloadView, 'totals'>) {
