@@ -9,7 +9,6 @@ import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
-import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { useReplay } from '../replay/use-replay.ts';
 import { EnsembleDashboard } from './ensemble-dashboard.tsx';
 
@@ -17,7 +16,7 @@ const EnsemblePlayback = lazy(async () => ({
   default: (await import('../replay/ensemble-playback.tsx')).EnsemblePlayback,
 }));
 const EvidenceBar = lazy(async () => ({ default: (await import('../drills/evidence-bar.tsx')).EvidenceBar }));
-const StepsPanel = lazy(async () => ({ default: (await import('../replay/steps-panel.tsx')).StepsPanel }));
+const ReplaySteps = lazy(async () => ({ default: (await import('../replay/replay-steps.tsx')).ReplaySteps }));
 
 /** Allowed error in the console's estimate of the server clock. */
 const clockToleranceMs = 2_000;
@@ -43,7 +42,6 @@ function ReplayableOverview() {
   const hidesDetails = useSelect(selectHidesDetails);
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
   const [wantsReplay, setWantsReplay] = useState(false);
-  const steps = useFormattedSteps(replay);
   const nowMs = useSelect(selectNow);
   const isFuture = replay.atMs !== null && replay.atMs > nowMs + clockToleranceMs;
   useEffect(() => {
@@ -72,7 +70,7 @@ function ReplayableOverview() {
           aside={
             atMs !== null && (
               <Suspense>
-                <StepsPanel steps={steps} atMs={shownAtMs ?? atMs} onSeek={seek} />
+                <ReplaySteps replay={replay} atMs={shownAtMs ?? atMs} />
               </Suspense>
             )
           }
