@@ -1,8 +1,9 @@
-/** Faults injected since the instance started, newest first, each with a Repeat button. */
+/** The injected faults, kills and pauses since the instance started, newest first, each with a Repeat button. */
 import { RotateCcw } from 'lucide-react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { FaultRecord, FaultRequest } from '../../../cluster/api/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
@@ -11,6 +12,7 @@ import { Tag } from '../../ui/tag.tsx';
 import { useFormats } from '../use-formats.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
+import { withManualFaults } from './manual-faults.ts';
 
 /** Older faults remain visible on the timeline. */
 const shownMax = 200;
@@ -28,9 +30,11 @@ export function FaultHistory(props: {
 }) {
   const t = useTranslate();
   const [open, setOpen] = useState<string | null>(null);
-  if (props.faults.length === 0)
+  const events = useSelect((state) => state.timeline.events);
+  const faults = useMemo(() => withManualFaults(props.faults, events), [props.faults, events]);
+  if (faults.length === 0)
     return <Message kind="empty" title={t('faults.noHistory')} detail={t('faults.noHistoryHelp')} />;
-  const shown = props.faults.slice(-shownMax).reverse();
+  const shown = faults.slice(-shownMax).reverse();
   return (
     <ScrollRegion label={t('faults.part.history')} className="min-h-0 grow overflow-auto">
       <table className="w-full text-left">
