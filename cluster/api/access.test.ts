@@ -23,7 +23,7 @@ it('allows a read-only client only these commands', () => {
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
     instance.list jars.read log.find log.read log.search
-    moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.plan
+    moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.next recovery.plan
     recovery.planRefounding recovery.planServers recovery.read recovery.survey rehearsal.check
     rehearsal.read remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
     serverFile.list serverFile.read serverFile.shell session.list session.show

@@ -23,6 +23,7 @@ import { explanationCommands } from './explanations.ts';
 import { wordCommands } from './four-letter-words.ts';
 import { incidentCommands } from './incidents.ts';
 import { instanceCommands } from './instances.ts';
+import { nextStepCommands } from './next-step.ts';
 import { processLogCommands } from './process-logs.ts';
 import { defaultTimeoutMs } from './protocol.ts';
 import { recordingCommands } from './recording.ts';
@@ -50,6 +51,7 @@ export const commands = {
   ...wordCommands,
   ...faultCommands,
   ...recoveryCommands,
+  ...nextStepCommands,
   ...workloadCommands,
   ...backupCommands,
   ...treeBrowsingCommands,

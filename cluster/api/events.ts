@@ -64,6 +64,7 @@ const autopilotActions = new Map<unknown, MemberMessage>([
 const events = {
   ensembleStarted: { text: () => messages.ensembleStarted, isPublic: true, chart: 'other' },
   ensembleStopped: { text: () => messages.ensembleStopped, isPublic: true },
+  ensembleReset: { text: () => messages.ensembleReset, chart: 'instant' },
   memberStarted: { text: ofMember(messages.memberStarted), isPublic: true, chart: 'memberUp' },
   memberStopped: { text: ofMember(messages.memberStopped), chart: 'memberDown' },
   memberKilled: { text: ofMember(messages.memberKilled), chart: 'memberDown' },

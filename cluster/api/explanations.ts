@@ -58,7 +58,17 @@ const failureExplanation = z.object({
   lastCauseAtMs: z.number().optional(),
   /** What happened, why the service continued or stopped, and what the clients saw. */
   sentences: z.array(displayText).max(3).readonly(),
-  /** The ensemble is healthy again, or a later failure has followed. The sentences no longer change. */
+  /** What is still wrong, or why the outage lasts. This and the next three fields are absent in older recordings. */
+  state: displayText.optional(),
+  /** What the failure shows about consensus, which answers the question of an experiment. */
+  answer: displayText.optional(),
+  /** What the repair did to the data. */
+  recovery: z.array(displayText).readonly().optional(),
+  marks: z
+    .array(z.object({ kind: z.enum(['cause', 'election', 'repair']), atMs: z.number() }))
+    .readonly()
+    .optional(),
+  /** The ensemble is healthy again, or a later failure has followed. Only a verdict is added later. */
   isOver: z.boolean(),
 });
 export type FailureExplanation = z.infer<typeof failureExplanation>;

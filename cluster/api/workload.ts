@@ -135,6 +135,10 @@ export const workloadVerdict = z.object({
 });
 export type WorkloadVerdict = z.infer<typeof workloadVerdict>;
 
+/** "0 lost" may be said only if every acknowledged write was verified. */
+export const isLossKnown = ({ lostCount, unjudged }: WorkloadVerdict): boolean =>
+  lostCount > 0 || unjudged === 0;
+
 /** The last four fields are null while the game day runs. */
 const gameDayReport = gameDayMeasurements.extend({
   /** Null if the check failed. */

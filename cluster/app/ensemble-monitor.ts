@@ -31,11 +31,16 @@ interface Sample {
 
 export class EnsembleMonitor {
   readonly #services: MonitorServices;
-  readonly #watch: HealthMonitor;
+  #watch: HealthMonitor;
 
   constructor(services: MonitorServices) {
     this.#services = services;
     this.#watch = new HealthMonitor(services.ensembleStore.engine);
+  }
+
+  /** Forgets the history of an ensemble that has been replaced. */
+  clear(): void {
+    this.#watch = new HealthMonitor(this.#services.ensembleStore.engine);
   }
 
   view(): EnsembleView {

@@ -60,6 +60,8 @@ export function createHandlers(
     ...supervisor.serverFiles.handlers,
     ...memberWriteHandlers(() => supervisor.view()),
     'tree.applications': ({ path }) => applications.find(path),
+    'recovery.next': async () => ok(supervisor.nextStep.next()),
+    'ensemble.reset': () => supervisor.reset(),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
     'processLog.read': (query) => supervisor.readProcessLogs(query),

@@ -157,6 +157,7 @@ async function openConsole(
     ownerCredential: () => supervisor.settings.ownerCredential,
   });
   scope.add(() => znodes.close());
+  scope.add(supervisor.onEvent(({ kind }) => kind === 'ensembleReset' && znodes.forgetZxid()));
   const isUnassisted = options.run?.unassisted === true;
   const visible = isUnassisted ? unassistedSupervisor(supervisor, scope) : supervisor;
   const metrics = new MetricRecorder(visible);

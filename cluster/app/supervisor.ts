@@ -5,7 +5,7 @@
 
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
-import type { ApiError } from '../api/errors.ts';
+import type { ApiError, Outcome } from '../api/errors.ts';
 import type { FaultRecord } from '../api/faults.ts';
 import type { LogPage } from '../api/log.ts';
 import type { ProcessLogPage, ProcessLogQuery } from '../api/process-logs.ts';
@@ -20,7 +20,7 @@ import { Bootstrap } from '../control/supervisor/bootstrap.ts';
 import type { ChangeKind } from '../control/supervisor/change-kind.ts';
 import type { EnsembleStore } from '../control/supervisor/ensemble-store.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '../control/supervisor/environment.ts';
-import type { StartError } from '../control/supervisor/failures.ts';
+import { recordSaveFailed, type StartError } from '../control/supervisor/failures.ts';
 import type { FolderLock } from '../control/supervisor/folder-lock.ts';
 import { connectString } from '../control/supervisor/member-configuration.ts';
 import type { MemberDriver } from '../control/supervisor/member-driver.ts';
@@ -39,17 +39,23 @@ import { InspectionService } from '../features/inspect/inspection-service.ts';
 import { planAction, runMemberAction } from '../features/membership/actions.ts';
 import { MembershipService } from '../features/membership/membership-service.ts';
 import { reconfigure } from '../features/membership/reconfigure.ts';
+import { NextStepService } from '../features/next-step/next-step-service.ts';
 import { logProcessExit } from '../features/process-logs/exit-log.ts';
 import { readProcessLogs } from '../features/process-logs/read-logs.ts';
 import { RecoveryService } from '../features/recovery/recovery-service.ts';
 import { OutageRehearsal, type RehearsalSource } from '../features/recovery/rehearsal.ts';
+import { resetFolder } from '../features/recovery/reset.ts';
 import { ServerFileService } from '../features/server-files/server-file-service.ts';
 import { SettingsService } from '../features/settings/settings-service.ts';
 import { supervisedTarget } from '../features/workload/target.ts';
 import { WorkloadService } from '../features/workload/workload-service.ts';
 import { TreeService } from '../features/znodes/tree-service.ts';
+import { nextStepErrors } from '../i18n/messages/next-step.en.ts';
 import { supervisorErrors } from '../i18n/messages/supervisor.en.ts';
 import { EnsembleMonitor } from './ensemble-monitor.ts';
+
+/** How long a new ensemble may take to become healthy. */
+const resetTimeoutMs = 60_000;
 
 /**
  * Listeners for ensemble changes. They share one view per notification, because evaluating health is
@@ -101,19 +107,21 @@ export class Supervisor {
   readonly tree: TreeService;
   readonly inspection: InspectionService;
   readonly serverFiles: ServerFileService;
+  readonly nextStep: NextStepService;
   readonly explanations = new ExplanationService({
     nowMs: Date.now,
     monotonicMs: machineMonotonicMs,
     view: () => this.view(),
     workload: () => this.workload.view(),
     isSuspended: (pid) => isStoppedBySignal(pid) === true,
+    injecting: () => this.faults.injecting,
     readLogs: (query) => this.readProcessLogs(query),
   });
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
   readonly #memberProcesses: MemberProcesses;
-  readonly #bootstrap: Bootstrap;
+  #bootstrap: Bootstrap;
   /** Background jobs, which run in separate processes. */
   readonly jobs: JobRunner;
   readonly #context: ChangeEnvironment;
@@ -123,6 +131,9 @@ export class Supervisor {
   readonly #viewListeners = new ViewListeners();
   readonly #checks = new CheckScheduler(() => void this.backgroundTasks.run(() => this.#check()));
   #closing: Promise<void> | null = null;
+  #resetting: Outcome<{ readonly archive: string }> | null = null;
+  /** While the old ensemble stops during a reset, all waits end as they do at a shutdown. */
+  #isDiscarding = false;
 
   constructor(
     options: Pick<SupervisorOptions, 'spawn' | 'memberModule' | 'drill'> & RehearsalOption,
@@ -157,7 +168,7 @@ export class Supervisor {
       memberProcesses: this.#memberProcesses,
       view: () => this.view(),
       onChange: (listener) => this.onChange(listener),
-      isClosing: () => this.#closing !== null,
+      isClosing: () => this.#closing !== null || this.#isDiscarding,
     };
     this.inspection = new InspectionService(this.#context);
     this.serverFiles = new ServerFileService(ensembleStore.path, this.#memberProcesses);
@@ -186,8 +197,18 @@ export class Supervisor {
       offline,
       faultChanged,
     });
-    const { settings, backups, workload } = this;
-    this.autopilot = new Autopilot({ ...context, changes, settings, backups });
+    const { settings, backups, workload, faults, recovery, backgroundTasks } = this;
+    const hidesFaults = drill !== null || this.rehearsal !== null;
+    this.nextStep = new NextStepService({
+      ...context,
+      changes,
+      faults,
+      recovery,
+      backgroundTasks,
+      hidesFaults,
+    });
+    const steps = () => this.nextStep.applicable();
+    this.autopilot = new Autopilot({ ...context, changes, settings, backups, steps });
     this.#monitor = new EnsembleMonitor({
       ...context,
       changes,
@@ -204,8 +225,10 @@ export class Supervisor {
   /** Starts every member; `createSupervisor` calls it, once. */
   async start(): Promise<Result<null, StartError>> {
     const { record } = this.#ensembleStore;
-    this.onEvent((event) => this.explanations.addEvent(event));
-    this.onChange(() => this.explanations.update());
+    for (const follower of [this.explanations, this.nextStep]) {
+      this.onEvent((event) => follower.addEvent(event));
+      this.onChange(() => follower.update());
+    }
     this.#timeline.add({
       kind: 'ensembleStarted',
       level: this.#lock.takenOverFrom === null ? 'info' : 'warn',
@@ -220,6 +243,11 @@ export class Supervisor {
     });
     this.changes.reportInterrupted();
     await this.faults.recoverLeftovers();
+    return this.#startMembers();
+  }
+
+  async #startMembers(): Promise<Result<null, StartError>> {
+    const { record } = this.#ensembleStore;
     if (record.state === 'creating') return this.#bootstrap.run();
     if (this.rehearsal !== null) return ok(null);
     for (const { id, standing } of record.members) {
@@ -258,16 +286,20 @@ export class Supervisor {
   }
 
   /** Resolves with the current view once the ensemble is healthy or `timeoutMs` has elapsed. */
-  async untilHealthy(timeoutMs: number): Promise<EnsembleView> {
+  untilHealthy(timeoutMs: number): Promise<EnsembleView> {
+    return this.#until(({ health }) => health.level === 'healthy', timeoutMs);
+  }
+
+  async #until(holds: (view: EnsembleView) => boolean, timeoutMs: number): Promise<EnsembleView> {
     const untilMs = performance.now() + timeoutMs;
-    while (this.view().health.level !== 'healthy' && performance.now() < untilMs)
+    while (!holds(this.view()) && this.#closing === null && performance.now() < untilMs)
       await nextChangeOrPoll(this);
     return this.view();
   }
 
   async operate(id: number, operation: MemberOperation): Promise<Result<null, ApiError>> {
     const member = this.#memberProcesses.get(id);
-    if (this.#closing !== null) return fail(supervisorErrors.shuttingDown());
+    if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
     if (member === null) return fail(this.#missingMemberError(id));
     return member[operation]();
   }
@@ -278,7 +310,7 @@ export class Supervisor {
 
   /** Transfers leadership, starts an election or takes snapshots, and waits for the result. */
   async runAction(request: ActionRequest): Promise<Result<ActionOutcome, ApiError>> {
-    if (this.#closing !== null) return fail(supervisorErrors.shuttingDown());
+    if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
     return runMemberAction(this.#context, request);
   }
 
@@ -295,6 +327,52 @@ export class Supervisor {
     return readProcessLogs({ dataFolder: this.dataFolder, members: this.view().members }, query);
   }
 
+  /** Replaces the ensemble with a new one, in any state. Resolves when that one is healthy. */
+  async reset(): Outcome<{ readonly archive: string }> {
+    if (this.drill !== null || this.rehearsal !== null) return fail(nextStepErrors.notPractice());
+    if (this.#closing !== null) return fail(supervisorErrors.shuttingDown());
+    this.#resetting ??= this.#reset().finally(() => {
+      this.#resetting = null;
+      this.#isDiscarding = false;
+    });
+    return this.#resetting;
+  }
+
+  async #reset(): Outcome<{ readonly archive: string }> {
+    const [store, processes] = [this.#ensembleStore, this.#memberProcesses];
+    this.#isDiscarding = true;
+    await Promise.all([this.workload.discard(), this.changes.idle()]);
+    await Promise.all(processes.members.map((member) => member.stop()));
+    await this.faults.discard();
+    // A recovery or a restore that is writing files cannot be interrupted.
+    while (this.recovery.isRunning || processes.areFilesInUse) await nextChangeOrPoll(this);
+    const replaced = await processes.whileAllDown(async () => {
+      const done = await resetFolder(store.path, store.record, (record) => store.update(record));
+      if (!done.ok) return fail(recordSaveFailed(done.error));
+      processes.registerAgain();
+      return done;
+    });
+    if (!replaced.ok) return replaced;
+    const { archive } = replaced.value;
+    this.changes.forget();
+    this.explanations.reset();
+    this.#monitor.clear();
+    this.#timeline.add({ kind: 'ensembleReset', level: 'warn', member: null, facts: { archive } });
+    this.#bootstrap = new Bootstrap(processes, store);
+    const prepared = processes.driver.createDirectories?.() ?? ok(null);
+    const started = prepared.ok ? await this.#startMembers() : prepared;
+    this.#isDiscarding = false;
+    if (!started.ok) return fail({ ...started.error, code: 'operationFailed' });
+    if (store.record.settings.elections === 'manual') {
+      await this.#until(({ members }) => members.every(({ report }) => report !== null), resetTimeoutMs);
+      const elected = await this.runAction({ kind: 'campaign', member: 1 });
+      if (!elected.ok) return elected;
+    }
+    const { health } = await this.untilHealthy(resetTimeoutMs);
+    const isHealthy = health.level === 'healthy';
+    return isHealthy ? ok({ archive }) : fail(nextStepErrors.notHealthy({ archive }));
+  }
+
   /** Stops all processes and unlocks the data folder. */
   close(): Promise<void> {
     // Deferred so that `#closing` is set before any service closes and their waits end early.
@@ -304,6 +382,7 @@ export class Supervisor {
 
   async #close(): Promise<void> {
     this.autopilot.close();
+    await this.#resetting;
     // Stop the clients first, while the members can still delete their data.
     await Promise.all([this.faults.stopLoads(), this.workload.close()]);
     const services = [this.changes, this.tree, this.backups, this.jobs, this.#memberProcesses];

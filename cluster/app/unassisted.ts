@@ -52,6 +52,7 @@ export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
     // A diagnosis of files in a shell cannot be prevented, so it is recorded.
     'drill.assist': (input) => (input.incident === undefined ? handlers['drill.assist'](input) : refuse()),
     'drill.source': refuse,
+    'recovery.next': async () => ok(null),
     'drill.show': (input) =>
       input.spoilers ? refuse() : handlers['drill.show']({ ...input, unassisted: true }),
     'recovery.survey': async (input) => {

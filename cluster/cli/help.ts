@@ -19,7 +19,7 @@ const examples = `Examples:
 const groups: Readonly<Record<string, string>> = {
   'Practice ensemble: drills and faults': 'up drill fault partition directory workload check',
   'Practice ensemble: administration':
-    'start stop kill restart pause resume member transfer campaign snapshot server logs settings autopilot certificates rebuild archive',
+    'start stop kill restart pause resume member transfer campaign snapshot server logs settings autopilot certificates rebuild reset archive',
   'Your cluster: inspect (with --connection; without it, the practice ensemble)':
     'connect status doctor ls get stat getacl find du diff session watches',
   'Your cluster: change znodes (with --connection; without it, the practice ensemble)':

@@ -87,6 +87,7 @@ export const commandModules: readonly CommandModule[] = [
     names: ['rebuild', 'refound'],
     load: async () => (await import('./recovery/rebuild.ts')).addRebuildCommand,
   },
+  { names: ['reset'], load: async () => (await import('./recovery/reset.ts')).addResetCommand },
   { names: ['archive'], load: async () => (await import('./recovery/archive.ts')).addArchiveCommands },
   { names: ['logs'], load: async () => (await import('./log/process-logs.ts')).addProcessLogsCommand },
   { names: ['log'], load: async () => (await import('./log/log.ts')).addLogCommand },

@@ -98,6 +98,11 @@ export class ZkClient {
     this.#session.setServers(servers.value);
   }
 
+  /** Lets servers with older data accept this client, after the ensemble has been replaced. */
+  forgetZxid(): void {
+    this.#session.forgetZxid();
+  }
+
   /** Calls back after each change of `state.kind`. */
   onState(listener: (state: ClientState) => void): Stop {
     return this.#session.onState(listener);

@@ -117,6 +117,10 @@ export class Session {
     this.#failures.clear();
   }
 
+  forgetZxid(): void {
+    this.#pipeline.forgetZxid();
+  }
+
   onState(listener: (state: ClientState) => void): Stop {
     this.#listeners.add(listener);
     return () => {

@@ -42,6 +42,7 @@ import { membership } from './messages/membership.zh.ts';
 import { membershipPlan } from './messages/membership-plan.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { nextStart } from './messages/next-start.zh.ts';
+import { nextStep } from './messages/next-step.zh.ts';
 import { plan, planCheck } from './messages/plan.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { rehearsal } from './messages/rehearsal.zh.ts';
@@ -127,6 +128,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   verdict,
   security,
   nextStart,
+  nextStep,
   recovery,
   rehearsal,
   remote,

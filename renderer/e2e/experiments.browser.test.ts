@@ -53,20 +53,26 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.keyboard.press('Escape');
     await page.locator('button:focus', { hasText: 'Step through it' }).waitFor();
     await press(/^Start member/);
+    await outcome()
+      .getByText(/Member \d (received|had missed) about/)
+      .waitFor();
+    await outcome().getByText('Repair', { exact: true }).waitFor();
     await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
   });
 
   it.each([
-    [/Isolate the leader/, /^The network cut the leader/, /^Heal: /],
-    [/Lose the quorum/, /^Only 1 of 3 voters can respond/, /^Start member/],
-    [/Slow a/, /delayed by \d+ ms/, /^Heal: /],
+    [/Isolate the leader/, /^Can there be two leaders\? \w/, /^Repair the network/],
+    [/Lose the quorum/, /^Why does a minority stop\? \w/, /^Start member/],
+    [/Slow a/, /^Does everyone have to wait\? No/, /^Repair the/],
   ])('run %s and its repair', { tags: ['exhaustive'] }, async (title, explanation, repair) => {
     await press(title);
     await outcome().getByText(explanation).waitFor();
     const repairs = outcome().getByRole('button', { name: repair });
-    await repairs.first().waitFor();
-    for (const name of await repairs.allInnerTexts())
-      await outcome().getByRole('button', { name }).press('Enter');
-    await repairs.first().waitFor({ state: 'detached' });
+    const repaired = page.getByRole('button', { name: /Stop the traffic/ });
+    await repairs.waitFor();
+    while (!(await repaired.isVisible())) {
+      await repairs.and(page.locator(':enabled')).or(repaired).waitFor();
+      if (await repairs.isVisible()) await repairs.press('Enter');
+    }
   });
 });

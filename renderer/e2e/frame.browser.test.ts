@@ -100,9 +100,10 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.getByText('Stopped: 0 of 3 members running').waitFor();
     await page.keyboard.press('h');
     for (const member of [1, 2, 3]) {
-      const start = page.getByRole('dialog').getByRole('button', { name: `Start member ${member}` });
-      if ((await start.count()) === 0) await page.keyboard.press('h');
-      await start.click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: `Start member ${member}` })
+        .click();
     }
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
     await live.stopInstance();

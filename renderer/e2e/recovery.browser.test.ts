@@ -9,6 +9,8 @@ let live: LiveConsole;
 let page: Page;
 
 const button = (name: string | RegExp) => page.getByRole('button', { name });
+const nextStep = (name: RegExp) =>
+  page.getByRole('region', { name: 'Next step' }).getByRole('button', { name });
 
 async function dataDirectoryOf(member: number): Promise<string> {
   const { ensemble } = JSON.parse(await live.muster('status', '--json'));
@@ -34,7 +36,7 @@ describe.skipIf(!hasChromium)('forced quorum recovery', () => {
     await page.getByRole('heading', { name: 'No recovery needed', exact: true }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     for (const member of ['2', '3']) await live.muster('kill', member);
-    await page.getByRole('heading', { name: /No data lost: members 1, 2, 3 have intact data/ }).waitFor();
+    await nextStep(/^Start member [23]$/).waitFor();
     await page.getByRole('link', { name: /^Force quorum recovery/ }).click();
     const refusal = page.getByRole('alert').filter({ hasText: 'quorum can be restored without data loss' });
     await refusal.waitFor();
@@ -46,7 +48,7 @@ describe.skipIf(!hasChromium)('forced quorum recovery', () => {
     const directories = [await dataDirectoryOf(2), await dataDirectoryOf(3)];
     for (const directory of directories) rmSync(directory, { recursive: true });
     await page.reload();
-    await page.getByRole('heading', { name: /Majority lost: 1 of 3/ }).waitFor();
+    await nextStep(/^Force a recovery from member 1/).waitFor();
     for (const member of [2, 3]) await confirmCheckbox(new RegExp(`directory of member ${member} exists`));
     await button('Take a backup now').click();
     await page.getByText(/after the outage started/).waitFor();
@@ -54,10 +56,10 @@ describe.skipIf(!hasChromium)('forced quorum recovery', () => {
     await page.reload();
     await page.getByRole('textbox', { name: /Type "survivor 1"/ }).fill('survivor 1');
     expect(await accessibilityViolations(page)).toEqual([]);
-    await button('Recover from member 1').click();
+    await button(/^Recover from member 1/).click();
     for (const member of [2, 3]) {
-      await button(`Replace member ${member}`).click();
-      await button(`Replace member ${member}`).waitFor({ state: 'detached' });
+      await button(`Replace member ${member}`).last().click();
+      await button(`Replace member ${member}`).first().waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
     await page.getByText('All voters have identical data at index').waitFor();

@@ -76,9 +76,11 @@ describe('Recovery screen', () => {
 
   it('forces recovery only after the loss is confirmed and the phrase is typed', async () => {
     scripted.server.responses.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
+    const step = { kind: 'recover', member: 1, title: 'Recover', why: 'Lost.', preview: [], calls: [] };
+    scripted.server.responses.set('recovery.next', step);
     stopTwoMembers();
     await open();
-    screen.getByRole('heading', { name: 'Majority lost: 1 of 3 data directories readable' });
+    screen.getByRole('region', { name: 'Force quorum recovery' });
     scripted.server.responses.set(
       'recovery.read',
       [2, 3].map((id) => ({ about: `gone ${id} ${id}a`, atMs: noon })),

@@ -30,19 +30,23 @@ export interface Remedy {
 
 /** The advice, followed by the commands for its actions. */
 export function adviceWithCommands({ advice, actions }: Remedy): DisplayText {
-  const quoted = (action: FindingAction) => commandsFor(action).map((command) => `\`muster ${command}\``);
-  const commands = actions.filter(({ kind }) => kind !== 'repair').flatMap(quoted);
-  const repairs = actions.filter(({ kind }) => kind === 'repair').flatMap(quoted);
+  const commands = actions.filter(({ kind }) => kind !== 'repair').flatMap(commandsFor);
+  const repairs = actions.filter(({ kind }) => kind === 'repair').flatMap(commandsFor);
   const sentences = [advice];
-  if (commands.length > 0)
-    sentences.push(adviceMessages.commands({ commands: joinText(commands, ', '), count: commands.length }));
+  if (commands.length > 0) sentences.push(commandsText(commands));
   if (repairs.length > 0)
-    sentences.push(adviceMessages.repairCommands({ commands: joinText(repairs, ' or ') }));
+    sentences.push(adviceMessages.repairCommands({ commands: joinText(repairs.map(quoted), ' or ') }));
   return joinText(sentences, ' ');
 }
 
+const quoted = (command: string) => `\`muster ${command}\``;
+
+export function commandsText(commands: readonly string[]): DisplayText {
+  return adviceMessages.commands({ commands: joinText(commands.map(quoted), ', '), count: commands.length });
+}
+
 /** The arguments of `muster`. */
-function commandsFor(action: FindingAction): readonly string[] {
+export function commandsFor(action: FindingAction): readonly string[] {
   switch (action.kind) {
     case 'start':
     case 'resume':

@@ -87,7 +87,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     remedy: ({ unresponsive }, ensemble) =>
       unresponsive
         ? advise(adviceMessages.checkLoad)
-        : (assessVoterLoss(ensemble).remedy ?? advise(adviceMessages.restoreQuorum)),
+        : (remedyForVoterLoss(ensemble) ?? advise(adviceMessages.restoreQuorum)),
   },
   noLeader: {
     impact: 'service',
@@ -431,7 +431,7 @@ function remedyWithoutReplacement(
     });
   return isDirectoryMisconfigured(finding)
     ? advise(adviceMessages.checkConfiguration, repair('configuration', finding.member))
-    : assessVoterLoss(ensemble).remedy;
+    : remedyForVoterLoss(ensemble);
 }
 
 /** Omits an action that needs a quorum while the ensemble has none. */
@@ -459,23 +459,17 @@ const lossRemedies: Readonly<Record<EngineName, typeof embeddedLossRemedies>> = 
   },
 };
 
-/** Finds the voters that cannot restart. A remedy is included if the rest cannot form a quorum. */
-export function assessVoterLoss({ health, engine }: Pick<RemedyContext, 'health' | 'engine'>): {
-  readonly lostVoters: readonly number[];
-  readonly remaining: number;
-  readonly needed: number;
-  readonly remedy: Remedy | null;
-} {
+/** Null unless the voters that can restart are too few for a quorum. */
+function remedyForVoterLoss({ health, engine }: RemedyContext): Remedy | null {
   const lost = health.reasons.flatMap((reason) =>
     (reason.kind === 'directoryRefused' && reason.configured === undefined) || reason.kind === 'voterUnknown'
       ? [reason.member]
       : [],
   );
-  const lostVoters = [...new Set(lost)];
-  const remaining = health.total - lostVoters.length;
-  const needed = majorityOf(health.total);
-  const remedy = remaining >= needed ? null : lossRemedies[engine][remaining === 0 ? 'all' : 'majority'];
-  return { lostVoters, remaining, needed, remedy };
+  const remaining = health.total - new Set(lost).size;
+  return remaining >= majorityOf(health.total)
+    ? null
+    : lossRemedies[engine][remaining === 0 ? 'all' : 'majority'];
 }
 
 function rowOf<Name extends Kind>(kind: Name): Row<FindingOf<Name>> {

@@ -5,16 +5,11 @@ import { helpPrices } from '../../api/drills.ts';
 import { engineTerms } from '../../api/engine-terms.ts';
 import type { EngineName } from '../../api/engines.ts';
 import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
-import { adviceWithCommands } from '../../api/findings/actions.ts';
-import {
-  findingImpact,
-  findingText,
-  membersOf,
-  remedyFor,
-  runbookPageOf,
-} from '../../api/findings/findings.ts';
+import { findingTodo } from '../../api/findings/advice.ts';
+import { findingImpact, findingText, membersOf, runbookPageOf } from '../../api/findings/findings.ts';
 import type { Finding } from '../../api/health.ts';
 import { memberLag } from '../../api/lag.ts';
+import type { NextStep } from '../../api/next-step.ts';
 import type { RemoteStatus } from '../../api/remote-status.ts';
 import { unreportedFields } from '../../api/unreported-fields.ts';
 import { durationText } from '../../base/duration-text.ts';
@@ -27,7 +22,8 @@ import type { CliFailure } from '../shared/outcome.ts';
 import { exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
 import type { PlanChoices } from './doctor-evidence.ts';
-import { healthSentence } from './status.ts';
+import { nextStepLines, readNextStep, stepJson } from './next-step.ts';
+import { type ClientState, healthSentence, readClientState } from './status.ts';
 import { remoteHealthSentence, serverTable } from './status-remote.ts';
 
 const withheld: CliFailure = {
@@ -53,15 +49,21 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
       if (result.hasProblems) process.exitCode = exitCodes.refused;
       return ok(null);
     }
+    const next = await readNextStep(send, options);
+    if (!next.ok) return next;
     const response = await send('ensemble.read', {});
     if (!response.ok) return response;
     const ensemble = response.value;
+    // A wait may have ended between the two requests.
+    const step = next.value?.calls.length === 0 && ensemble.health.level === 'healthy' ? null : next.value;
     if (ensemble.unassisted) return fail(withheld);
+    const clients = await readClientState(send);
+    if (!clients.ok) return clients;
     const { level, reasons } = ensemble.health;
     const { needsPerson } = ensemble.autopilot;
     const hasProblems =
-      level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
-    const findings = reasons.map((finding) => findingJson(finding, ensemble));
+      level !== 'healthy' || step !== null || reasons.some((finding) => findingImpact(finding) !== 'nothing');
+    const findings = reasons.map((finding) => findingJson(finding, ensemble, step));
     const evidence = ensemble.engine === 'zookeeper' ? await import('./doctor-evidence.ts') : null;
     const marked = evidence === null ? ok(null) : await markAssisted({ instance, send });
     if (!marked.ok) return marked;
@@ -69,10 +71,12 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
     if (diagnosis?.ok === false) return diagnosis;
     const causes = diagnosis?.value.causes;
     printResult(formatOf(options), {
-      human: doctorText(ensemble, Date.now()),
+      human: doctorText(ensemble, Date.now(), { step, ...clients.value }),
       json: {
         healthy: !hasProblems,
         level,
+        nextStep: step && stepJson(step),
+        clientsFailing: clients.value.areClientsFailing,
         findings,
         needsPerson,
         causes,
@@ -83,7 +87,9 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
     // A healthy ensemble may have refused a request a moment ago, which is worth showing but is no problem of its own.
     if (formatOf(options) === 'human' && diagnosis !== undefined) {
       const { causesText } = await import('./diagnosis-text.ts');
-      for (const text of causesText(diagnosis.value, { showsAll: true })) printLine(`\n${text}`);
+      // The plan is for servers that Muster does not run, and would be a second answer beside the next step.
+      const plan = step === null || options.confirm !== undefined ? diagnosis.value.plan : null;
+      for (const text of causesText({ ...diagnosis.value, plan }, { showsAll: true })) printLine(`\n${text}`);
     }
     if (hasProblems) process.exitCode = exitCodes.refused;
     return ok(null);
@@ -128,7 +134,7 @@ function adviceLines(todo: DisplayText, page: string | null): readonly string[] 
   return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster runbook ${page}`])];
 }
 
-function findingJson(finding: Finding, ensemble: EnsembleView) {
+function findingJson(finding: Finding, ensemble: EnsembleView, step: NextStep | null) {
   const { kind, sinceMs, ...evidence } = finding;
   return {
     kind,
@@ -137,14 +143,21 @@ function findingJson(finding: Finding, ensemble: EnsembleView) {
     suffers: findingImpact(finding),
     sinceMs,
     evidence: { ...evidence, details: details(finding, ensemble) },
-    todo: adviceWithCommands(remedyFor(finding, ensemble)),
+    todo: findingTodo(finding, ensemble, step),
     page: runbookPageOf(finding, ensemble.engine),
   };
 }
 
-export function doctorText(ensemble: EnsembleView, nowMs: number): string {
+export function doctorText(
+  ensemble: EnsembleView,
+  nowMs: number,
+  { step = null, ...clients }: Partial<ClientState> & { readonly step?: NextStep | null } = {},
+): string {
   const { health, autopilot } = ensemble;
-  const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
+  const findings = health.reasons.flatMap((finding) => [
+    ...findingLines(finding, { ensemble, nowMs, step }),
+    '',
+  ]);
   const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
     `Autopilot needs an operator: ${what}`,
     ...adviceLines(todo, page),
@@ -162,8 +175,9 @@ export function doctorText(ensemble: EnsembleView, nowMs: number): string {
     'peers',
   ];
   return [
-    healthSentence(health),
+    healthSentence(health, clients),
     '',
+    ...(step === null ? [] : [...nextStepLines(step), '']),
     ...findings,
     ...escalations,
     fitTable(
@@ -175,14 +189,18 @@ export function doctorText(ensemble: EnsembleView, nowMs: number): string {
 
 function findingLines(
   finding: Finding,
-  { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
+  {
+    ensemble,
+    nowMs,
+    step,
+  }: { readonly ensemble: EnsembleView; readonly nowMs: number; readonly step: NextStep | null },
 ): readonly string[] {
   const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${durationText(nowMs - finding.sinceMs)}`;
   return [
     String(asTitle(findingText(finding, ensemble.engine))),
     `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
-    ...adviceLines(adviceWithCommands(remedyFor(finding, ensemble)), runbookPageOf(finding, ensemble.engine)),
+    ...adviceLines(findingTodo(finding, ensemble, step), runbookPageOf(finding, ensemble.engine)),
   ];
 }
 

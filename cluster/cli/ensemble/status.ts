@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { EnsembleChange } from '../../api/changes.ts';
+import { areClientsFailing } from '../../api/client-failures.ts';
 import { engineTerms, unresponsiveAfterMs } from '../../api/engine-terms.ts';
 import { defaultEngine, engineTitles } from '../../api/engines.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
@@ -9,11 +10,12 @@ import { findingText, lacksLeader } from '../../api/findings/findings.ts';
 import type { Health } from '../../api/health.ts';
 import { hasSilentLeader } from '../../api/tolerance.ts';
 import { unreachable } from '../../base/assert.ts';
-import { ok } from '../../base/result.ts';
+import { ok, type Result } from '../../base/result.ts';
 import type { Instance } from '../../control/console-server/instance-file.ts';
 import { changeTitle, progressText, stepText, unfinishedText } from '../member/membership-text.ts';
+import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
-import { formatOf, printResult } from '../shared/outcome.ts';
+import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
 import { unresponsiveSentence } from './status-remote.ts';
 import { tlsLines } from './tls-line.ts';
@@ -40,10 +42,16 @@ export function addStatusCommand(program: Command): void {
         }
         const ensemble = await send('ensemble.read', {});
         if (!ensemble.ok) return ensemble;
+        const clients = await readClientState(send);
+        if (!clients.ok) return clients;
         const { pid, dataFolder, startedAtMs } = instance;
         const console = consoleAddress(instance);
         printResult(formatOf(options), {
-          human: statusText(instance, { ensemble: ensemble.value, nowMs: Date.now() }),
+          human: statusText(instance, {
+            ensemble: ensemble.value,
+            nowMs: Date.now(),
+            clients: clients.value,
+          }),
           json: {
             instance: { pid, dataFolder, connect: ensemble.value.connect, console, startedAtMs },
             ensemble: ensemble.value,
@@ -60,10 +68,14 @@ export function consoleAddress({ url, token }: Pick<Instance, 'url' | 'token'>):
 
 function statusText(
   instance: Instance,
-  { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
+  {
+    ensemble,
+    nowMs,
+    clients,
+  }: { readonly ensemble: EnsembleView; readonly nowMs: number; readonly clients: ClientState },
 ): string {
   return [
-    healthSentence(ensemble.health),
+    healthSentence(ensemble.health, clients),
     ...ensemble.health.reasons.map((reason) => `  ${findingText(reason, ensemble.engine)}`),
     ...(ensemble.unassisted === true && ensemble.health.level === 'degraded'
       ? ['  The findings are withheld in an unassisted drill.']
@@ -81,7 +93,18 @@ function statusText(
   ].join('\n');
 }
 
-export function healthSentence(health: Health): string {
+export interface ClientState {
+  readonly areClientsFailing: boolean;
+}
+
+export async function readClientState(
+  send: InstanceClient['send'],
+): Promise<Result<ClientState, CliFailure>> {
+  const workload = await send('workload.read', {});
+  return workload.ok ? ok({ areClientsFailing: areClientsFailing(workload.value) }) : workload;
+}
+
+export function healthSentence(health: Health, { areClientsFailing = false } = {}): string {
   const { level, working, total, tolerance } = health;
   if (health.unresponsive) return unresponsiveSentence(health.unresponsive, total);
   if (lacksLeader(health)) return 'No leader: writes wait until one is elected.';
@@ -90,6 +113,7 @@ export function healthSentence(health: Health): string {
     case 'healthy':
     case 'degraded': {
       if (hasSilentLeader(health.reasons)) return `Degraded: ${count}, but the leader does not respond.`;
+      if (areClientsFailing) return `Clients failing: ${count}, but requests of the workload fail.`;
       const margin = `can tolerate ${tolerance} ${tolerance === 1 ? 'failure' : 'failures'}`;
       return `${level === 'healthy' ? 'Healthy' : 'Degraded'}: ${count}, ${margin}.`;
     }

@@ -14,7 +14,7 @@ import {
   instancesFolder,
   namedDataFolder,
 } from '../../control/console-server/state-folder.ts';
-import { openDataFolder, readRecord } from '../../control/supervisor/data-folder.ts';
+import { lockDataFolder, openDataFolder, readRecord } from '../../control/supervisor/data-folder.ts';
 import type { EnsembleRecord } from '../../control/supervisor/ensemble-file.ts';
 import type { StartError } from '../../control/supervisor/failures.ts';
 import { capabilityMessages } from '../../i18n/messages/capability.en.ts';
@@ -49,6 +49,14 @@ export function lockOffline(options: FolderOptions): Result<OfflineFolder, CliFa
   if (record !== null) return ok({ path, record, release: () => lock.release() });
   lock.release();
   return fail(noEnsemble(path));
+}
+
+/** Like `lockOffline`, but does not read `ensemble.json`, which may be damaged. */
+export function lockDamagedFolder(options: FolderOptions): Result<Omit<OfflineFolder, 'record'>, CliFailure> {
+  const path = folderOf(options);
+  if (!existsSync(join(path, 'ensemble.json'))) return fail(noEnsemble(path));
+  const lock = lockDataFolder(path);
+  return lock.ok ? ok({ path, release: () => lock.value.release() }) : fail(openFailure(lock.error));
 }
 
 /**

@@ -51,8 +51,8 @@ const ignoredNames = new Set(['.DS_Store', 'lost+found', 'desktop.ini', 'Thumbs.
 export function openDataFolder(path: string): Result<DataFolder, StartError> {
   try {
     makeFolder(path);
-    const lock = lockFolder(path);
-    if (!lock.ok) return fail(folderInUse(path, lock.error));
+    const lock = lockDataFolder(path);
+    if (!lock.ok) return lock;
     const record = readRecord(path);
     if (record.ok) return ok({ path, lock: lock.value, record: record.value });
     lock.value.release();
@@ -60,6 +60,12 @@ export function openDataFolder(path: string): Result<DataFolder, StartError> {
   } catch (failure) {
     return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
   }
+}
+
+/** Throws file system errors. */
+export function lockDataFolder(path: string): Result<FolderLock, StartError> {
+  const lock = lockFolder(path);
+  return lock.ok ? lock : fail(folderInUse(path, lock.error));
 }
 
 export function saveRecord(path: string, record: EnsembleRecord): Result<null, StartError> {

@@ -5,6 +5,7 @@ import type { Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '../../engine/member/protocol/member-messages.ts';
 import type { MemberFolders } from './data-folder.ts';
+import type { StartError } from './failures.ts';
 import type { ProcessListener, SpawnedProcess } from './spawn-port.ts';
 
 export interface MemberLauncher {
@@ -30,6 +31,8 @@ export interface MemberDriver extends MemberLauncher {
   setFaults?(faultsOf: (id: number) => MemberFaults): Outcome<null>;
   /** Notifies repeatedly while a process that the operator started is waiting for `launch` to adopt it. */
   onExternalStart?(listener: (id: number) => void): void;
+  /** Creates the directories of a new ensemble record, if the members do not create them. */
+  createDirectories?(): Result<null, StartError>;
   /** Called after all members have stopped. */
   close?(): Promise<void>;
 }

@@ -73,6 +73,10 @@ export class MemberProcesses {
     return [...this.#members.values()];
   }
 
+  get areFilesInUse(): boolean {
+    return this.#locked.size > 0;
+  }
+
   views(): MemberView[] {
     return this.members.map((member) => {
       const context = this.#context(member.id);
@@ -126,6 +130,14 @@ export class MemberProcesses {
     this.#members.delete(id);
     this.#misconfigurations.delete(id);
     this.#options.changed();
+  }
+
+  /** Replaces the members, which must be down, with those of a new ensemble record. */
+  registerAgain(): void {
+    for (const member of this.members) void member.close();
+    for (const collection of [this.#members, this.#misconfigurations, this.#startedWith, this.#creating])
+      collection.clear();
+    for (const { id } of this.#options.ensembleStore.record.members) this.register(id);
   }
 
   /** Sends the current addresses and removed incarnations to all running members. */

@@ -77,6 +77,13 @@ export class Member {
     return this.#isPauseHidden || this.#state.kind === 'paused';
   }
 
+  /** Another process has sent SIGSTOP. The check may start `ps`, so it is made only if the reports have stopped. */
+  get isSuspendedExternally(): boolean {
+    const state = this.#state;
+    const isSilent = Date.now() - (this.#report?.atMs ?? 0) > pauseDelayMaxMs;
+    return state.kind === 'up' && !this.#isPauseHidden && isSilent && isStoppedBySignal(state.pid) === true;
+  }
+
   get report(): { readonly report: MemberReport; readonly atMs: number } | null {
     return this.#report;
   }
@@ -104,7 +111,7 @@ export class Member {
     if (child.requestedExit === 'nothing') {
       child.requestedExit = 'stop';
       // A suspended process cannot handle the request.
-      if (this.isSuspended) child.signal('SIGCONT');
+      if (this.isSuspended || this.isSuspendedExternally) child.signal('SIGCONT');
       this.#isPauseHidden = false;
       this.#setState({ kind: 'stopping', pid: child.pid });
       child.send({ kind: 'stop', removed: membership === 'removed' });
@@ -147,7 +154,8 @@ export class Member {
   /** `isExternal` means that another process has already sent SIGCONT. */
   resume({ isExternal = false } = {}): Result<null, ApiError> {
     const child = this.#child;
-    if (child === null || !this.isSuspended) return this.#wrongState('resume');
+    if (child === null || !(this.isSuspended || this.isSuspendedExternally))
+      return this.#wrongState('resume');
     if (!child.signal('SIGCONT')) return fail(signalFailed(this.id, 'resume'));
     this.#isPauseHidden = false;
     this.#setState({ kind: 'up', pid: child.pid });

@@ -9,6 +9,7 @@ import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../..
 import { policyUnavailableReason } from '../../api/autopilot-support.ts';
 import { engineRefusal } from '../../api/engine-refusal.ts';
 import type { ApiError } from '../../api/errors.ts';
+import type { NextStep } from '../../api/next-step.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { recordSaveFailed } from '../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../control/supervisor/timeline.ts';
@@ -18,6 +19,7 @@ import { autopilotMessages } from '../../i18n/messages/autopilot.en.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { actionsConflict } from './conflict.ts';
 import { findEscalations } from './escalations.ts';
+import { followSteps } from './follow-steps.ts';
 import { describeAction, executeAction, type Operations } from './operations.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
@@ -53,6 +55,8 @@ const policies = {
 export interface AutopilotOptions extends Operations {
   readonly event: (event: NewEvent) => void;
   readonly changed: () => void;
+  /** The steps of the repair that apply now, the next one first. */
+  readonly steps: () => readonly NextStep[];
 }
 
 type LastAction = AutopilotView['policies'][number]['last'];
@@ -139,6 +143,7 @@ export class Autopilot {
       ensemble,
       nowMs,
       backups: this.#backups,
+      steps: this.#options.steps(),
       history: this.#history.map((record) => ({
         ...record,
         atMs: nowMs - (monotonicMs - record.atMs),
@@ -150,7 +155,7 @@ export class Autopilot {
       void this.#readBackups(monotonicMs);
     const escalations: Escalation[] = [];
     for (const policy of this.#enabled) {
-      for (const advice of policies[policy](context)) {
+      for (const advice of policies[policy](context).map((it) => followSteps(it, context, this.#enabled))) {
         if (advice.kind === 'escalate') escalations.push(advice);
         else if (![...this.#running].some((action) => actionsConflict(action, advice.action)))
           void this.#execute(policy, advice);

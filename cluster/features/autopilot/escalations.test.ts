@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { HealthReason } from '../../api/health.ts';
-import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,
@@ -8,7 +7,9 @@ import {
   type SampleMember,
   stopped,
 } from '../../control/supervisor/testing/sample-ensemble.ts';
+import { campaign, changeMembership, operate, step } from '../next-step/steps.ts';
 import { findEscalations } from './escalations.ts';
+import { followSteps } from './follow-steps.ts';
 import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
 
 describe('the autopilot escalates', () => {
@@ -16,34 +17,26 @@ describe('the autopilot escalates', () => {
   const escalations = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
     findEscalations(sampleContext(members, reasons, change), enabled);
 
-  it('when a majority of voters is permanently lost', () => {
-    const lost = [missingDirectory, { ...missingDirectory, member: 3 }];
-    expect(inEnglish(escalations([follows, crashedWith(), crashedWith()], lost))).toMatchObject([
-      { member: null, todo: expect.stringContaining('muster recover'), page: 'lost-majority' },
-    ]);
+  it.each([
+    [step('recover', { title: 'Recover', why: 'Lost.' }), 'lost-majority', 'Recover.'],
+    [step('rebuild', { title: 'Rebuild', why: 'Lost.' }), 'older-backup', 'Rebuild.'],
+    [operate('start', 3, 'Needed.'), 'no-quorum', 'Start member 3. Command: `muster start 3`.'],
+    [campaign(1), 'no-leader', 'Call an election on member 1. Command: `muster campaign 1`.'],
+  ])('a next step that it may not take itself (%#)', (next, page, todo) => {
+    const context = {
+      ...sampleContext([follows, crashedWith(), stopped], [missingDirectory]),
+      steps: [next],
+    };
+    expect(inEnglish(findEscalations(context, enabled))).toMatchObject([{ page, todo }]);
   });
 
-  it('when all data directories are lost', () => {
-    const lost = [1, 2, 3].map((member) => ({ ...missingDirectory, member }));
-    expect(inEnglish(escalations([crashedWith(), crashedWith(), crashedWith()], lost))).toMatchObject([
-      { todo: expect.stringContaining('muster rebuild'), page: 'older-backup' },
-    ]);
-  });
-
-  it('when quorum requires a stopped member', () => {
-    const off: HealthReason = { kind: 'memberDown', member: 3, state: 'stopped', words: null };
-    expect(inEnglish(escalations([follows, crashedWith(), stopped], [missingDirectory, off]))).toMatchObject([
-      { member: 3, todo: '`muster start 3`.' },
-    ]);
-  });
-
-  it('when elections are manual', () => {
-    const settings = { ...redactSettings(defaultSettings), elections: 'manual' as const };
-    expect(
-      inEnglish(
-        escalations([follows, { report: { last: 200 } }, follows], [{ kind: 'noLeader' }], { settings }),
-      ),
-    ).toMatchObject([{ todo: '`muster campaign 2`.' }]);
+  it('a start on a directory that must be replaced, unless it may replace the member', () => {
+    const steps = [changeMembership('replace', 2, 'Damaged.')];
+    const context = { ...sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), steps };
+    const start = { kind: 'act', action: { kind: 'start', member: 2 }, why: '' } as const;
+    expect(followSteps(start, context, new Set())).toMatchObject({ kind: 'escalate', what: 'Damaged.' });
+    expect(followSteps(start, context, enabled)).toMatchObject({ action: { kind: 'replace', member: 2 } });
+    expect(followSteps(start, { ...context, steps: [operate('start', 2, '')] }, enabled)).toBe(start);
   });
 
   it('the root cause instead of its symptoms', () => {

@@ -4,18 +4,18 @@
  */
 
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
-import { adviceWithCommands } from '../../api/findings/actions.ts';
+import { findingTodo, stepTodo } from '../../api/findings/advice.ts';
 import {
-  assessVoterLoss,
   findingText,
   isDirectoryMisconfigured,
-  remedyFor,
+  isEnsembleServing,
   runbookPageOf,
 } from '../../api/findings/findings.ts';
 import type { Finding } from '../../api/health.ts';
+import type { NextStep } from '../../api/next-step.ts';
+import type { PageName } from '../../api/runbook.ts';
 import { asSentence } from '../../i18n/message.ts';
-import { autopilotMessages } from '../../i18n/messages/autopilot.en.ts';
-import { type Escalation, findingsOfKind, type PolicyContext } from './policy.ts';
+import type { Escalation, PolicyContext } from './policy.ts';
 
 const policyByFinding: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
   memberDown: 'restartCrashed',
@@ -76,7 +76,7 @@ export function findEscalations(
   const reported = quorum === null && causes.length === 0 ? overdue : causes;
   return [
     ...(quorum === null ? [] : [quorum]),
-    ...reported.map((finding) => escalationFor(finding, context.ensemble)),
+    ...reported.map((finding) => escalationFor(finding, context)),
   ];
 }
 
@@ -92,57 +92,33 @@ function needsOperator(finding: Finding, enabled: ReadonlySet<AutopilotPolicy>):
   return policy === undefined || !enabled.has(policy);
 }
 
-function escalationFor(finding: Finding, ensemble: PolicyContext['ensemble']): Escalation {
+function escalationFor(finding: Finding, { ensemble, steps }: PolicyContext): Escalation {
   const text = findingText(finding, ensemble.engine);
   return {
     member: 'member' in finding ? finding.member : null,
     what: asSentence(text),
-    todo: adviceWithCommands(remedyFor(finding, ensemble)),
+    todo: findingTodo(finding, ensemble, steps[0] ?? null),
     page: runbookPageOf(finding, ensemble.engine),
     finding,
   };
 }
 
+/** The steps that the autopilot never takes, with their runbook pages. */
+const operatorSteps: Partial<Record<NextStep['kind'], PageName>> = {
+  campaign: 'no-leader',
+  recover: 'lost-majority',
+  rebuild: 'older-backup',
+  reset: 'older-backup',
+};
+
 /** Returns an escalation if quorum cannot be restored without the operator. */
-function quorumEscalation(context: PolicyContext): Escalation | null {
-  const { health, settings, members } = context.ensemble;
-  if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
-  const { lostVoters, remaining, needed, remedy } = assessVoterLoss(context.ensemble);
-  if (remedy !== null) {
-    const majorityLost = autopilotMessages.majorityLost({
-      lost: lostVoters.length,
-      total: health.total,
-      members: lostVoters.join(', '),
-      needed,
-    });
-    return {
-      member: null,
-      what: remaining === 0 ? autopilotMessages.allDirectoriesLost : majorityLost,
-      todo: adviceWithCommands(remedy),
-      page: remaining === 0 ? 'older-backup' : 'lost-majority',
-    };
-  }
-  const stopped = findingsOfKind(context, ['memberDown']).filter(({ state }) => state === 'stopped');
-  const [first] = stopped;
-  if (first !== undefined && remaining - stopped.length < needed) {
-    return {
-      member: first.member,
-      what: autopilotMessages.quorumNeedsStoppedMembers({
-        members: stopped.map(({ member }) => member).join(', '),
-      }),
-      todo: autopilotMessages.startMemberHint({ member: first.member }),
-      page: 'no-quorum',
-    };
-  }
-  const isLeaderless = findingsOfKind(context, ['noLeader']).length > 0;
-  if (!isLeaderless || settings.elections === 'automatic') return null;
-  const candidate = members
-    .filter(({ standing, process }) => standing === 'voter' && process.kind === 'up')
-    .sort((a, b) => (b.report?.last ?? 0) - (a.report?.last ?? 0))[0];
-  return {
-    member: candidate?.id ?? null,
-    what: autopilotMessages.manualElectionNeeded,
-    todo: autopilotMessages.campaignHint({ member: candidate?.id ?? 'N' }),
-    page: 'no-leader',
-  };
+function quorumEscalation({ ensemble, steps: [step] }: PolicyContext): Escalation | null {
+  if (isEnsembleServing(ensemble) || step === undefined) return null;
+  // A stopped member was stopped deliberately, so the autopilot does not start it.
+  const isStopped = ensemble.members.some(
+    ({ id, process }) => id === step.member && process.kind === 'stopped',
+  );
+  const page = step.kind === 'start' && isStopped ? 'no-quorum' : operatorSteps[step.kind];
+  if (page === undefined) return null;
+  return { member: step.kind === 'recover' ? null : step.member, what: step.why, todo: stepTodo(step), page };
 }

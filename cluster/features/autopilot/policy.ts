@@ -3,6 +3,7 @@ import type { AutopilotPolicy } from '../../api/autopilot.ts';
 import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Finding, HealthReason } from '../../api/health.ts';
+import type { NextStep } from '../../api/next-step.ts';
 import type { PageName } from '../../api/runbook.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { isMajority, leaderViewOf } from '../membership/leader-view.ts';
@@ -34,6 +35,8 @@ export interface ActionRecord {
 export interface PolicyContext {
   readonly nowMs: number;
   readonly ensemble: Omit<EnsembleView, 'autopilot'>;
+  /** The steps of the repair that apply now, the next one first. */
+  readonly steps: readonly NextStep[];
   /** Null if the backups have not been listed. */
   readonly backups: { readonly schedule: BackupSchedule; readonly newest: BackupView | null } | null;
   /** The autopilot enabled read-only mode and must disable it once disk space is available. */

@@ -1,13 +1,13 @@
 /** The causes of a failure, and the sentence that says what happened. */
 
 import type { EngineName } from '../../api/engines.ts';
-import type { FaultRecord } from '../../api/faults.ts';
+import type { Fault, FaultRecord } from '../../api/faults.ts';
 import { findingText, membersOf } from '../../api/findings/findings.ts';
 import type { HealthReason } from '../../api/health.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
-import { durationText } from '../../base/duration-text.ts';
-import { asTitle, type DisplayText, isDisplayText, joinText, termText } from '../../i18n/message.ts';
+import { asTitle, type DisplayText, isDisplayText, joinText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
+import { faultEffect } from './fault-effects.ts';
 
 /**
  * How well each kind explains a failure. Muster has observed an exit, a pause or a fault itself. A symptom, such as
@@ -19,6 +19,7 @@ export interface Cause {
   readonly kind: keyof typeof strengths;
   readonly atMs: number;
   readonly members: readonly number[];
+  readonly fault?: Fault;
   /** Lower case and without a period. `who` names the members. */
   readonly text: (who: { readonly who: DisplayText }) => DisplayText;
 }
@@ -44,14 +45,7 @@ function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCod
 export function faultCause({ request: { fault }, members, injectedAtMs: atMs }: FaultRecord): Cause | null {
   if (fault.kind === 'kill' || fault.kind === 'stop' || members.length === 0) return null;
   if (fault.kind === 'pause') return { kind: 'pause', atMs, members, text: messages.paused };
-  const text: Cause['text'] = (who) => {
-    if (fault.kind === 'partition') return messages.isolated(who);
-    if (fault.kind === 'slowDisk') return messages.slowDisk({ ...who, delay: durationText(fault.delayMs) });
-    if (fault.kind === 'delayLinks')
-      return messages.slowLinks({ ...who, delay: durationText(fault.delayMs) });
-    return messages.injected({ ...who, fault: termText(fault.kind) });
-  };
-  return { kind: 'fault', atMs, members, text };
+  return { kind: 'fault', atMs, members, fault, text: ({ who }) => faultEffect(fault, who) };
 }
 
 export function findingCause(finding: HealthReason, atMs: number, engine: EngineName): Cause {

@@ -53,11 +53,11 @@ export class ClientImpact {
     }
   }
 
-  describe(): DisplayText {
+  describe(isOngoing: boolean): DisplayText {
     if (this.#latest === null || this.#longestGapMs === 0) return messages.measuring;
     const count = this.#failures;
     const failures = count === 0 ? messages.noFailures : messages.failures({ count });
-    if (this.isWaiting)
+    if (isOngoing && this.isWaiting)
       return messages.clientsWaiting({
         gap: durationText(this.#latest.gap.toMs - this.#latest.gap.fromMs),
         failures,

@@ -58,6 +58,8 @@ export interface TimedEvent {
   /** The member's role after the event, if the event shows it. */
   readonly role: Lifeline | null;
   readonly step?: RecordedStep;
+  /** How a ZooKeeper server has synchronized with the leader. */
+  readonly outcome?: DisplayText | undefined;
   readonly row: (earlier: readonly TimedEvent[]) => Omit<DiagramRow, 'roles'>;
 }
 

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { EngineName } from '../../api/engines.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
-import { type Fault, faultRequest } from '../../api/faults.ts';
+import {
+  type Fault,
+  type FaultKind,
+  type FaultRecord,
+  faultRequest,
+  fault as faultSchema,
+} from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { FakeSupervisor, noDrills } from '../../app/testing/fake-supervisor.ts';
@@ -13,11 +19,14 @@ import {
   type SampleMember,
   sampleMembers,
 } from '../../control/supervisor/testing/sample-ensemble.ts';
+import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
+import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import { inChinese } from '../../i18n/chinese.ts';
 import { idleView } from '../workload/workload-service.ts';
 import { ExplanationService } from './explanation-service.ts';
 import { explanationHandlers } from './handlers.ts';
 
+const faultKinds = Object.keys(faultCatalogue) as FaultKind[];
 const down = crashedWith();
 const ledIn = (term: number): SampleMember => ({ report: { role: 'leader', term } });
 
@@ -27,6 +36,7 @@ class Scene {
   view = new FakeSupervisor().view();
   hasWorkload = true;
   suspendedPid = 0;
+  injecting: readonly FaultRecord[] = [];
   logLines: readonly (readonly [member: number, text: string])[] = [];
   readonly #seconds: WorkloadSecond[] = [];
   readonly service = new ExplanationService({
@@ -35,6 +45,7 @@ class Scene {
     view: () => this.view,
     workload: () => (this.hasWorkload ? { ...idleView, state: 'running', seconds: this.#seconds } : idleView),
     isSuspended: (pid) => pid === this.suspendedPid,
+    injecting: () => this.injecting,
     readLogs: async () => {
       const entries = this.logLines.map(([member, text], i) => ({
         id: `${i}`,
@@ -224,6 +235,57 @@ describe('the explanation of a failure', () => {
     );
     expect(scene.texts).toHaveLength(1);
     expect(scene.run(5).texts).toEqual([]);
+  });
+
+  it.each(faultKinds.filter((kind) => kind !== 'kill' && kind !== 'stop'))(
+    'names the effect of %s',
+    (kind) => {
+      const [cause] = new Scene().fault(faultSchema.parse({ kind }), 2).service.list()[0]?.sentences ?? [];
+      expect(String(cause)).toMatch(/member 2/i);
+      expect(String(cause)).not.toMatch(/fault|inject|undefined|null/);
+      expect(inChinese(cause ?? '')).toContain('成员 2');
+    },
+  );
+
+  it('does not name the exits of an injection or of the repair as causes', () => {
+    const scene = new Scene();
+    const request = faultRequest.parse({ fault: { kind: 'deleteFiles' }, target: '2' });
+    const times = { injectedAtMs: scene.nowMs, endsAtMs: null, healedAtMs: null };
+    scene.injecting = [{ id: 'f1', request, members: [2], state: 'active', done: [], undo: [], ...times }];
+    scene.set([ledIn(2), down, follows], 'degraded').event('memberStopped', 2);
+    scene.injecting = [];
+    scene.fault(request.fault, 2).run(9).event('memberStopped', 2).event('leaderElected', 3, { term: 3 });
+    expect(scene.texts.map(([cause]) => cause)).toEqual([
+      'Member 2 lost all data, including the record of past elections.',
+    ]);
+  });
+
+  it('says why an outage lasts', () => {
+    const repairing = { report: { repairing: true } };
+    const scene = new Scene().set([down, repairing, repairing], 'noQuorum').event('memberKilled', 1);
+    expect(String(scene.service.list()[0]?.state)).toMatch(/none may become the leader/);
+  });
+
+  it('says what a member received and discarded, and claims no loss before it is verified', () => {
+    const at = (commit: number, role: 'leader' | 'follower' = 'follower') => ({
+      report: { role, commit, leader: 2, term: scene.view.term },
+    });
+    const scene = new Scene().killLeader().run(1);
+    const removed = [101, 117].map((index) => ({ index }));
+    scene.service.addSteps([{ member: 1, input: { kind: 'received' }, removed } as unknown as RecordedStep]);
+    scene
+      .set([at(800), at(800, 'leader'), at(800)], 'healthy')
+      .event('memberStarted', 1)
+      .run(6);
+    const recovery = () => scene.service.list()[0]?.recovery?.map(String);
+    expect(recovery()).toEqual([
+      'Member 1 discarded 17 uncommitted entries.',
+      'Member 1 received about 700 entries that it had missed.',
+      expect.stringContaining('is unknown until'),
+    ]);
+    scene.event('workloadStopped', 1, { acknowledged: 90, unverified: 90 });
+    expect(recovery()?.at(-1)).toContain('90 could not be verified');
+    expect(scene.killLeader().service.list()[1]?.recovery).toEqual([]);
   });
 
   it('keeps only the latest failures', () => {

@@ -12,8 +12,15 @@ import { ok, type Result } from '../../base/result.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import { termText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import { type Cause, faultCause, findingCause, processCause } from './causes.ts';
-import { buildDiagram, type Mark, stepEvent } from './diagram.ts';
+import {
+  type Cause,
+  describeCauses,
+  faultCause,
+  findingCause,
+  isObservedCause,
+  processCause,
+} from './causes.ts';
+import { buildDiagram, type Mark, markOfCause, stepEvent } from './diagram.ts';
 import { Failure, type Observation } from './failure.ts';
 import { type ReadLogs, readVotes } from './zookeeper-votes.ts';
 
@@ -39,6 +46,8 @@ interface ExplanationSource {
   view(): EnsembleView;
   workload(): WorkloadView;
   isSuspended(pid: number): boolean;
+  /** The faults that are being injected, which can stop and start their members. */
+  injecting(): readonly FaultRecord[];
   readonly readLogs: ReadLogs;
 }
 
@@ -53,6 +62,11 @@ export class ExplanationService {
   #hasBeenHealthy = false;
   readonly #lastingFaults = new Set<string>();
   readonly #pausedAtMs = new Map<number, number>();
+  /** The lasting faults whose power cut has happened. */
+  readonly #powerCuts = new Set<string>();
+  /** The faults that were named at the exit of a member, before their injection was complete. */
+  readonly #unconfirmed = new Set<string>();
+  #isRecovering = false;
 
   constructor(source: ExplanationSource) {
     this.#source = source;
@@ -93,11 +107,20 @@ export class ExplanationService {
     this.#failures = [];
   }
 
+  /** Forgets an ensemble that has been replaced. The start of the new one is no failure. */
+  reset(): void {
+    this.clear();
+    this.#leader = null;
+    this.#hasBeenHealthy = false;
+    this.#lastingFaults.clear();
+  }
+
   addSteps(steps: readonly RecordedStep[]): void {
     const open = this.#open;
     if (open === null)
       this.#unassignedSteps = [...this.#unassignedSteps, ...steps].slice(-unassignedStepsMax);
     else for (const step of steps) open.steps.add(step);
+    for (const step of steps) open?.recovery.addStep(step);
     const requested = steps.find(({ input }) => input.kind === 'requested');
     if (requested === undefined) return;
     const atMs = requested.monotonicMs + this.#source.nowMs() - this.#source.monotonicMs();
@@ -108,10 +131,14 @@ export class ExplanationService {
   faultChanged(record: FaultRecord): void {
     const cause = faultCause(record);
     if (cause === null) return;
+    // An injection that has failed is healed without having taken effect. It has only stopped its members.
+    if (this.#unconfirmed.delete(record.id) && record.state === 'healed') this.#open?.retract(cause);
     if (record.state !== 'healed') {
+      if (this.#lastingFaults.has(record.id)) return;
       if (cause.kind === 'fault') this.#lastingFaults.add(record.id);
       this.#addCause(cause);
     } else if (this.#lastingFaults.delete(record.id)) {
+      this.#powerCuts.delete(record.id);
       const sentence = messages.healed({ fault: termText(record.request.fault.kind) });
       this.#addRepair({
         kind: 'heal',
@@ -124,16 +151,58 @@ export class ExplanationService {
 
   addEvent(event: TimelineEvent): void {
     const { kind, atMs, member, facts } = event;
+    if (/^(recovery|refounding)/.test(kind)) this.#isRecovering = !/(Finished|Failed)$/.test(kind);
     const cause = processCause(event);
-    if (cause !== null) this.#addCause(cause);
-    else if (kind === 'memberStarted' && member !== null)
-      this.#addRepair({ kind: 'start', atMs, member, sentence: messages.started({ member }) });
-    else if (kind === 'memberResumed' && member !== null)
+    const injection = this.#source
+      .injecting()
+      .find(({ members }) => member !== null && members.includes(member));
+    if (cause !== null) this.#addExit(cause, { event, injection });
+    else if (kind === 'memberStarted' && member !== null) {
+      const mark = { kind: 'start', atMs, member, sentence: messages.started({ member }) } as const;
+      if (injection === undefined) this.#addRepair(mark);
+      else this.#open?.marks.add(mark);
+    } else if (kind === 'memberResumed' && member !== null)
       this.#addRepair({ kind: 'resume', atMs, member, sentence: messages.continues({ member }) });
     else this.#addSymptom(event);
+    // A verdict belongs to the failures of its own run of the workload.
+    const unchecked = this.#failures.filter(({ recovery }) => recovery.verdict === null);
+    for (const failure of kind === 'workloadStopped' ? unchecked : [this.#open])
+      failure?.recovery.addEvent(event, this.#source.view());
     if (kind !== 'leaderElected' || member === null) return;
-    this.#open?.outcome.elected({ id: member, term: Number(facts['term']) }, atMs);
+    this.#open?.elected({ id: member, term: Number(facts['term']) }, atMs);
     this.#leader = member;
+  }
+
+  /** An exit can be a part of a fault, such as the damage to a file, or of a repair. It is then no cause of its own. */
+  #addExit(
+    cause: Cause,
+    { event, injection }: { readonly event: TimelineEvent; readonly injection: FaultRecord | undefined },
+  ): void {
+    const { kind, member } = event;
+    const open = this.#open;
+    const { change } = this.#source.view();
+    const isRepair =
+      kind === 'memberStopped' &&
+      injection === undefined &&
+      member !== null &&
+      (this.#isRecovering ||
+        open?.affects(member) ||
+        (change?.state === 'running' && change.member === member));
+    const mark = markOfCause(cause, describeCauses([cause], null));
+    if (isRepair && open !== null) {
+      open.isUnderRepair = true;
+      open.addRepair(mark);
+    } else if (injection?.request.fault.kind === 'lieAboutSync') {
+      // The members lose power together, so the first exit stands for all.
+      if (!this.#powerCuts.has(injection.id))
+        this.#addCause({ ...cause, members: injection.members, text: messages.powerCut }, { joins: true });
+      else open?.marks.add(mark);
+      this.#powerCuts.add(injection.id);
+    } else if (injection !== undefined && faultCause(injection)?.kind === 'fault') {
+      this.faultChanged(injection);
+      this.#unconfirmed.add(injection.id);
+      this.#open?.marks.add(mark);
+    } else this.#addCause(cause, { joins: member !== null && open?.awaitsCrashOf(member) === true });
   }
 
   /** Call after each change of the ensemble's view. */
@@ -147,10 +216,23 @@ export class ExplanationService {
         kind: 'unknown',
         atMs: observation.nowMs,
         members: [],
-        text: () => messages.quorumLost,
+        text: () => messages.interrupted,
       });
-    this.#open?.update(observation);
+    const open = this.#open;
+    for (const member of open?.followRecovery(observation.view) ?? [])
+      if (open !== null && observation.view.engine === 'zookeeper')
+        void this.#addSynchronization(open, member);
+    open?.update(observation);
     if (this.#failures.at(-1)?.wasHarmless) this.#failures.pop();
+  }
+
+  /** A log that cannot be read leaves the sentence out. The diagram reports the error. */
+  async #addSynchronization(failure: Failure, member: number): Promise<void> {
+    const read = await readVotes(this.#source.readLogs, { fromMs: failure.atMs, toMs: this.#source.nowMs() });
+    const found = read.ok
+      ? read.value.events.findLast((event) => event.member === member && event.outcome)
+      : null;
+    if (found?.outcome) failure.recovery.add(`synchronized ${member}`, found.outcome);
   }
 
   get #open(): Failure | null {
@@ -192,11 +274,16 @@ export class ExplanationService {
     }
   }
 
-  #addCause(cause: Cause): void {
+  /** With `joins`, the cause is the expected effect of the open failure. */
+  #addCause(cause: Cause, { joins = false } = {}): void {
+    if (!isObservedCause(cause) && this.#open?.isUnderRepair) return;
     if (cause.kind === 'pause' && !this.#registerPause(cause)) return;
     const observation = this.#observe();
     const open = this.#open;
-    const failure = open?.includes(cause, observation.nowMs) ? open : this.#begin(cause, observation);
+    const failure =
+      open !== null && (joins || open.includes(cause, observation.nowMs))
+        ? open
+        : this.#begin(cause, observation);
     failure.addCause(cause, observation.nowMs);
     failure.update(observation);
   }

@@ -9,7 +9,8 @@ import { explanationMessages as messages } from '../../i18n/messages/explanation
 import { type Cause, describeCauses, isObservedCause } from './causes.ts';
 import { ClientImpact } from './client-impact.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
-import { ServiceOutcome } from './service-outcome.ts';
+import { RecoveryOutcome } from './recovery-outcome.ts';
+import { describeState, type Leader, ServiceOutcome } from './service-outcome.ts';
 
 /** Causes this close together are one failure, such as two members that are killed by one command. */
 const simultaneousMs = 1_500;
@@ -32,6 +33,7 @@ export class Failure {
   readonly leaderBefore: number | null;
   readonly members = new Set<number>();
   readonly outcome = new ServiceOutcome();
+  readonly recovery = new RecoveryOutcome();
   readonly steps = new BoundedEvents<RecordedStep>();
   readonly marks = new BoundedEvents<Mark>();
   /** The members that were down before it began. */
@@ -45,6 +47,14 @@ export class Failure {
   #unhealthyAtMs: number;
   #repairedAtMs: number | null = null;
   #sentences: readonly DisplayText[] = [];
+  #state: DisplayText | null = null;
+  #answer: DisplayText | null = null;
+  #isUnchecked = false;
+  readonly #electionsMs: number[] = [];
+  /** The members that a cause or a finding names, or that were down before. */
+  readonly #affected: Set<number>;
+  /** The repair has stopped a member, so further symptoms are its effects. */
+  isUnderRepair = false;
 
   constructor(
     start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & { readonly cause: Cause },
@@ -56,6 +66,7 @@ export class Failure {
     this.downBefore = view.members.flatMap(({ id, process }) =>
       process.kind === 'up' || start.cause.members.includes(id) ? [] : id,
     );
+    this.#affected = new Set(this.downBefore);
     this.#clients = workload.state === 'running' ? new ClientImpact() : null;
     this.#activeUntilMs = nowMs + settleMs;
     this.#unhealthyAtMs = nowMs;
@@ -73,8 +84,54 @@ export class Failure {
       atMs: this.atMs,
       ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
       sentences: this.#sentences,
+      ...(this.#state !== null && this.endedAtMs === null && { state: this.#state }),
+      ...(this.#answer !== null && { answer: this.#answer }),
+      recovery: [...this.recovery.sentences, ...this.#lossSentences],
+      marks: [
+        { kind: 'cause', atMs: this.atMs },
+        ...this.#electionsMs.map((atMs) => ({ kind: 'election', atMs }) as const),
+        ...(this.#repairedAtMs === null ? [] : [{ kind: 'repair', atMs: this.#repairedAtMs } as const]),
+      ],
       isOver: this.endedAtMs !== null,
     };
+  }
+
+  /** Only a workload that was running during the failure can show what it has lost. */
+  get #lossSentences(): readonly DisplayText[] {
+    if (this.#clients === null) return [];
+    const { verdict } = this.recovery;
+    return verdict !== null
+      ? [verdict]
+      : this.#isUnchecked && this.endedAtMs !== null
+        ? [messages.writesUnchecked]
+        : [];
+  }
+
+  affects(member: number): boolean {
+    return this.#affected.has(member);
+  }
+
+  retract({ kind, atMs }: Cause): void {
+    const index = this.#causes.findIndex((cause) => cause.kind === kind && cause.atMs === atMs);
+    const members = this.#causes[index]?.members;
+    if (members === undefined) return;
+    this.#causes[index] = { kind: 'exit', atMs, members, text: messages.stopped };
+    this.#sentences = [describeCauses(this.#causes, this.leaderBefore), ...this.#sentences.slice(1)];
+  }
+
+  awaitsCrashOf(member: number): boolean {
+    return this.#causes.some(({ fault, members }) => fault?.kind === 'crashAt' && members.includes(member));
+  }
+
+  elected(leader: Leader, atMs: number): void {
+    this.outcome.elected(leader, atMs);
+    if (this.#electionsMs.length < causesMax) this.#electionsMs.push(atMs);
+  }
+
+  /** Returns the affected members that have just rejoined the leader. */
+  followRecovery(view: EnsembleView): readonly number[] {
+    for (const finding of view.health.reasons) if ('member' in finding) this.#affected.add(finding.member);
+    return this.recovery.observe(view, this.#affected);
   }
 
   /** It is over, and was only a finding that neither the service nor a client noticed, such as a late report. */
@@ -109,6 +166,7 @@ export class Failure {
     this.#activeUntilMs = nowMs + settleMs;
     if (this.#causes.length >= causesMax) return;
     this.#causes.push(cause);
+    if (isObservedCause(cause)) for (const id of cause.members) this.#affected.add(id);
     if (isObservedCause(cause))
       this.marks.add(markOfCause(cause, describeCauses([cause], this.leaderBefore)));
   }
@@ -127,11 +185,16 @@ export class Failure {
         describeCauses(this.#causes, this.leaderBefore),
         this.#describeService(view, isMeasuring),
       ];
+      const cause = this.#causes.find(isObservedCause);
+      if (cause !== undefined && this.#repairedAtMs === null)
+        this.#answer = this.outcome.answer(view, { cause, leaderBefore: this.leaderBefore });
     }
+    this.#state = describeState(view);
+    this.#isUnchecked = isMeasuring;
     const isMeasured = this.#clients !== null && (isMeasuring || this.#clients.measuredUntilMs !== null);
     this.#sentences = [
       ...this.#sentences.slice(0, 2),
-      (isMeasured && this.#clients?.describe()) || messages.noClients,
+      (isMeasured && this.#clients?.describe(isMeasuring && this.isActive(nowMs))) || messages.noClients,
     ];
     if (view.health.level !== 'healthy') this.#unhealthyAtMs = nowMs;
     if (nowMs > Math.max(this.#activeUntilMs, this.#unhealthyAtMs) + lastStepsMs) this.endedAtMs = nowMs;

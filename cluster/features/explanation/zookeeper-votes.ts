@@ -79,15 +79,34 @@ interface Action {
   readonly title: DisplayText;
   readonly role: Lifeline | null;
   readonly sentence: (values: { readonly member: number }, match: RegExpExecArray) => DisplayText;
+  readonly outcome?: (values: { readonly member: number }) => DisplayText;
 }
 
 const actions: readonly Action[] = [
   { pattern: /(^| - )LOOKING$/, title: 'LOOKING', role: 'candidate', sentence: messages.looking },
   { pattern: /(^| - )LEADING$/, title: 'LEADING', role: 'leader', sentence: messages.leading },
   { pattern: /(^| - )FOLLOWING$/, title: 'FOLLOWING', role: 'follower', sentence: messages.following },
-  { pattern: /Getting a diff from the leader/, title: 'DIFF', role: null, sentence: messages.syncDiff },
-  { pattern: /Getting a snapshot from leader/, title: 'SNAP', role: null, sentence: messages.syncSnapshot },
-  { pattern: /Truncating log to get in sync/, title: 'TRUNC', role: null, sentence: messages.syncTruncate },
+  {
+    pattern: /Getting a diff from the leader/,
+    title: 'DIFF',
+    role: null,
+    sentence: messages.syncDiff,
+    outcome: messages.receivedDiff,
+  },
+  {
+    pattern: /Getting a snapshot from leader/,
+    title: 'SNAP',
+    role: null,
+    sentence: messages.syncSnapshot,
+    outcome: messages.receivedSnapshot,
+  },
+  {
+    pattern: /Truncating log to get in sync/,
+    title: 'TRUNC',
+    role: null,
+    sentence: messages.syncTruncate,
+    outcome: messages.truncated,
+  },
   {
     // The upper 32 bits of the zxid are the epoch.
     pattern: /Have quorum of supporters, sids: [[ ]+([\d, ]+).*zxid: 0x([\da-f]+)[\da-f]{8}\b/,
@@ -99,10 +118,16 @@ const actions: readonly Action[] = [
 ];
 
 function actionEvent({ member, at: atMs, text }: ProcessLogEntry): TimedEvent | null {
-  for (const { pattern, title, role, sentence } of actions) {
+  for (const { pattern, title, role, sentence, outcome } of actions) {
     const match = pattern.exec(text);
     if (match !== null)
-      return { atMs, member, role, row: () => actionRow(member, title, sentence({ member }, match)) };
+      return {
+        atMs,
+        member,
+        role,
+        outcome: outcome?.({ member }),
+        row: () => actionRow(member, title, sentence({ member }, match)),
+      };
   }
   return null;
 }

@@ -67,6 +67,10 @@ export class FaultLifecycle {
     await this.#undoQueue;
   }
 
+  get injecting(): readonly FaultHandle[] {
+    return this.#injections.handles;
+  }
+
   get openFaults(): readonly FaultHandle[] {
     return this.#journal.open.map(({ record }) => this.#handleFor(record.id));
   }

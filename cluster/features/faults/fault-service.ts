@@ -19,6 +19,7 @@ import { faultsMessages } from '../../i18n/messages/faults.en.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
 import type { EngineFaults, FaultContext } from './fault-context.ts';
+import type { FaultEntry } from './fault-entry.ts';
 import { FaultJournal } from './fault-journal.ts';
 import { FaultLifecycle } from './fault-lifecycle.ts';
 import { clearLeftovers } from './leftovers.ts';
@@ -98,6 +99,16 @@ export class FaultService {
   /** All faults of this run, including healed ones, oldest first. */
   list(): readonly FaultRecord[] {
     return this.#journal.all.map(({ record }) => record);
+  }
+
+  /** Active and stuck faults. */
+  get open(): readonly FaultEntry[] {
+    return this.#journal.open;
+  }
+
+  /** The faults whose injection, or whose power cut, is in progress. */
+  get injecting(): readonly FaultRecord[] {
+    return this.#lifecycle.injecting.map(({ entry }) => entry.record);
   }
 
   plan(request: FaultRequest): FaultPlan {
@@ -199,6 +210,16 @@ export class FaultService {
     await this.#lifecycle.close();
     await Promise.all([this.#context.removedMembers.close(), this.stopLoads()]);
     await clearLeftovers(this.#journal, this.#context);
+  }
+
+  /** Like `close`, for an ensemble that is being replaced: the undo steps that need its quorum are dropped. */
+  async discard(): Promise<void> {
+    const ids = this.open.map(({ record }) => record.id);
+    await this.close();
+    for (const handle of this.#lifecycle.openFaults) handle.markHealed();
+    await this.#lifecycle.propagate();
+    if (ids.length > 0)
+      this.#event({ kind: 'healed', level: 'info', member: null, facts: { faults: ids.length } });
   }
 
   /** Undoes leftover faults that require a quorum. */

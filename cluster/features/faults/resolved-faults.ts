@@ -17,6 +17,7 @@ export function isFaultResolved(context: Dependencies, entry: FaultEntry): boole
   const hasNoEffect =
     metadataOf(entry).lasts === 'deed' ||
     entry.owed.some(({ kind }) => kind === 'configurationFile' || kind === 'permissions') ||
+    entry.owed.some(({ kind }) => kind === 'correct') ||
     !isInEffect(activeFaultOf(entry), context.memberProcesses.ids);
   return (
     entry.record.state !== 'healed' &&
@@ -44,7 +45,9 @@ function isStepObsolete(
       return isUp && !usesWrongConfiguration(ensembleStore.path, { member, step });
     case 'permissions':
       return isUp && !hasReadOnlyDatabase(ensembleStore.path, step.member);
+    // A replacement starts with the correct configuration.
     case 'correct':
+      return isUp && memberProcesses.misconfigurationOf(step.member) === null;
     case 'takeOut':
     case 'endLoad':
     case 'clearLoad':

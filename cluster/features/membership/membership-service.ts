@@ -123,6 +123,11 @@ export class MembershipService {
     this.#options.changed();
   }
 
+  /** Resolves when no step is running. */
+  async idle(): Promise<void> {
+    await this.#running;
+  }
+
   /** Waits for the current step to return. The next supervisor can resume the change. */
   async close(): Promise<void> {
     this.#closed = true;

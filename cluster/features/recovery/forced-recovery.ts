@@ -43,7 +43,8 @@ export async function forceQuorumRecovery(
   if (outcome.ok) {
     environment.onRollback({ ...retainedZxids(previewed.value, member), fromMs, toMs: Date.now() });
     const { archive, lost } = outcome.value;
-    event({ kind: 'recoveryFinished', level: 'info', member, facts: { archive, givenUp: lost.join(',') } });
+    const facts = { archive, givenUp: lost.join(','), lostEntries: plan.lostAtLeast };
+    event({ kind: 'recoveryFinished', level: 'info', member, facts });
   } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
   return outcome;
 }

@@ -44,6 +44,10 @@ export class RecoveryService {
     this.#environment = environment;
   }
 
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
   /** Inspects every data directory, including those of running members. */
   async survey(): Promise<Result<RecoverySurvey, ApiError>> {
     const { offline, ensembleStore } = this.#environment;

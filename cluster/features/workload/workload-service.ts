@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type ApplicationAction, isApplication } from '../../api/applications.ts';
 import type { ApiError } from '../../api/errors.ts';
 import {
+  isLossKnown,
   type PermittedRollback,
   type WorkloadRequest,
   type WorkloadVerdict,
@@ -199,10 +200,19 @@ export class WorkloadService {
     this.#setView({ ...this.#view, state: 'off', totals });
     this.#emit('workloadStopped', {
       acknowledged,
-      lost: lostCount,
+      ...(isLossKnown(verdict) && { lost: lostCount }),
+      ...(verdict.unjudged > 0 && { unverified: verdict.unjudged }),
       ...(application && { application: application.summary }),
     });
     return ok(verdict);
+  }
+
+  /** Ends the workload without a check, and drops its statistics. */
+  async discard(): Promise<void> {
+    this.#setView(idleView);
+    await this.#stopProcess();
+    this.#application = null;
+    this.#setView(idleView);
   }
 
   async close(): Promise<void> {

@@ -82,6 +82,7 @@ export const adviceMessages = defineMessages('advice', {
   moveDataLogDir: 'Check for other I/O on that disk, or set dataLogDir to a dedicated disk.',
 
   // The CLI appends the commands to the advice.
+  nextStep: 'Next step: {step}.',
   commands: { one: 'Command: {commands}.', other: 'Commands: {commands}.' },
   repairCommands: 'For an injected fault, run {commands}.',
 });

@@ -3,13 +3,6 @@ import { defineMessages } from '../message.ts';
 
 export const autopilotMessages = defineMessages('autopilot', {
   actionFailed: 'action failed: {reason}',
-  majorityLost:
-    '{lost} of {total} voters cannot restart from their data ({members}); quorum requires {needed}.',
-  allDirectoriesLost: 'All data directories are missing or unusable.',
-  quorumNeedsStoppedMembers: 'No quorum because these members are stopped: {members}.',
-  startMemberHint: '`muster start {member}`.',
-  manualElectionNeeded: 'There is no leader, and elections are manual.',
-  campaignHint: '`muster campaign {member}`.',
   memberAction: '{action} member {member}',
   transferLeadership: 'transfer leadership from member {member} to member {to}',
   continueReplacement: 'continue replacing member {member}',

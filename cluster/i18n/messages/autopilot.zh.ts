@@ -4,12 +4,6 @@ import type { autopilotMessages } from './autopilot.en.ts';
 
 export const autopilot: Translation<typeof autopilotMessages> = {
   actionFailed: '操作失败：{reason}',
-  majorityLost: '{total} 个投票成员中有 {lost} 个无法按原样恢复（{members}），而需要 {needed} 个。',
-  allDirectoriesLost: '所有数据目录均已丢失或不可用。',
-  quorumNeedsStoppedMembers: '因以下成员已停止而缺少法定人数：{members}。',
-  startMemberHint: '`muster start {member}`。',
-  manualElectionNeeded: '没有领导者，且选举为手动。',
-  campaignHint: '`muster campaign {member}`。',
   memberAction: '{action}成员 {member}',
   transferLeadership: '将领导权从成员 {member} 移交给成员 {to}',
   continueReplacement: '继续替换成员 {member}',

@@ -20,7 +20,44 @@ export const explanationMessages = defineMessages('explanation', {
   isolated: 'the network cut {who} off from the other members',
   slowDisk: 'every disk write of {who} was delayed by {delay}',
   slowLinks: 'the messages on the links of {who} were delayed by {delay}',
-  injected: 'the fault "{fault}" was injected into {who}',
+  starved: 'other work took {percent} % of the CPU time of {who}, which delays its heartbeats and responses',
+  willCrash: 'the process of {who} was set to crash in the middle of its work',
+  cannotReceive: '{who} could still send messages, but no longer received them from some or all peers',
+  cannotSend: '{who} could still receive messages, but its own no longer reached some or all peers',
+  partlyCut: 'some links of {who} were cut, so the members disagreed on who was reachable',
+  lossyLinks: 'the links of {who} became unreliable and lost {percent} % of the messages',
+  narrowLinks: 'the links of {who} carried only {size} per second, so replication had to queue',
+  connectionsReset: 'the connections of {who} to its peers were reset again and again',
+  connectionsHalfOpen:
+    'the connections of {who} stayed open but delivered nothing, which only a timeout reveals',
+  clientsCut: 'some clients could no longer reach {who}, although its peers could',
+  clientsDelayed: 'the requests of some clients reached {who} {delay} late',
+  diskFull: 'the disk of {who} ran out of space, so no new entry could be stored there',
+  diskFailing: 'the disk of {who} returned I/O errors, so no new entry could be stored there',
+  tornWrite: '{who} went down in the middle of a write, which left the end of the log incomplete',
+  corrupted: 'bits were flipped in a file of {who}, so a checksum no longer matched',
+  wrongEpoch: 'an epoch file of {who} was corrupted, and contradicted the other files',
+  ignoresFsync: 'the disk of {who} ignored fsync, so acknowledged entries were only in memory',
+  powerCut: '{who} lost power, and with it the acknowledged entries that the disk had not stored',
+  lostDirectory: '{who} lost all data, including the record of past elections',
+  lostSnapshots: '{who} lost the snapshots on which the log builds',
+  lostNewestLog: '{who} lost the newest log file, and the acknowledged entries in it',
+  wrongClock: 'the clock of {who} went wrong, which affects timestamps but not the order of writes',
+  wrongPeers: '{who} got wrong peer addresses, and could no longer connect to the others',
+  wrongAddress: '{who} listened on a wrong address, where the others could not connect',
+  wrongServerList: '{who} got another list of servers than the rest of the ensemble',
+  wrongId: '{who} got a wrong id, which does not match the data or the address',
+  wrongFolder: '{who} looked for the data in a wrong directory',
+  readOnlyFolder: '{who} lost the permission to write to the data directory',
+  wrongHeap: '{who} got another heap size, which limits the data that fits in memory',
+  wrongProperty: '{who} got the setting {name}={value}, unlike the other members',
+  addedTwice: 'the leader was asked to add {who} a second time, which would count one vote twice',
+  addedUnreachable:
+    '{who} became a voter at an unreachable address, which raised the quorum without adding a vote',
+  removedRunning: 'a process started on the data that {who} had before its removal, and tried to rejoin',
+  applyStalled: '{who} kept storing entries but stopped applying them, so its tree fell behind',
+  applySkipped: '{who} skipped committed writes, so its tree came to differ from the log',
+  loaded: 'misbehaving clients ({pattern}) competed with the others for {who}',
   requested: '{who} was asked to start an election or to transfer its leadership',
   moreCauses: {
     one: '{causes}, followed by 1 more failure',
@@ -28,9 +65,10 @@ export const explanationMessages = defineMessages('explanation', {
   },
   twoCauses: '{first}, and {second}',
   leaderReplaced: '{who} lost its role, and Muster observed no cause',
-  quorumLost: 'the quorum was lost, and Muster observed no cause',
+  interrupted: 'the service was interrupted, and Muster observed no cause',
   cause: '{cause}.',
 
+  noneRunning: 'None of the {total} voters can respond, so the service has stopped.',
   tooFewRunning:
     'Only {running} of {total} voters can respond and a write needs {majority}, so the service has stopped.',
   noLeader:
@@ -53,6 +91,49 @@ export const explanationMessages = defineMessages('explanation', {
     'Member {leader} remained the leader in {term}, and the service continued because a write needs only {majority} of the {total} voters.',
   unchanged:
     'Member {leader} remained the leader in {term} and kept a majority ({majority} of {total} voters), so no election was needed.',
+
+  stillBroken: 'Now, {findings}.',
+  nobodyMayLead:
+    'Every running member has lost entries that it may have acknowledged, so none may become the leader.',
+  manualElections: 'Elections are manual, so no member starts one.',
+
+  tookOver:
+    'Member {leader} took over after {duration}. Only a member that has every committed write can win the election.',
+  twoLeaders:
+    'For a moment, members {old} and {leader} both acted as the leader. Only member {leader} had a majority, so only it could commit.',
+  oneLeader:
+    'Not two that can commit. Member {old} lost its majority with the cut, and member {leader} was elected by that majority.',
+  minorityStops:
+    'A minority cannot tell failed members from unreachable ones. Those could be accepting other writes, so it must accept none.',
+  majoritySuffices:
+    'No. The leader commits once {majority} of {total} voters have an entry, so only the clients of the slow follower wait for it.',
+
+  received: 'Member {member} received about {count} entries that it had missed.',
+  receivedTransactions: 'Member {member} had missed about {count} transactions.',
+  receivedDiff: 'The leader sent member {member} only what it lacked (DIFF).',
+  receivedSnapshot: "Member {member} replaced its data with the leader's snapshot (SNAP).",
+  truncated: 'Member {member} discarded its uncommitted transactions (TRUNC).',
+  discarded: {
+    one: 'Member {member} discarded 1 uncommitted entry.',
+    other: 'Member {member} discarded {count} uncommitted entries.',
+  },
+  replaced: 'Member {member} was replaced, and received all data from the leader.',
+  forced: 'A forced recovery kept the log of member {member}.',
+  forcedWithLoss: {
+    one: 'A forced recovery kept the log of member {member}, and lost at least 1 later entry.',
+    other: 'A forced recovery kept the log of member {member}, and lost at least {count} later entries.',
+  },
+  combined: 'A forced recovery combined the remaining files up to zxid {zxid}.',
+  rebuilt: 'The ensemble was rebuilt from a backup, without the writes after zxid {zxid}.',
+  writesUnchecked:
+    'Whether an acknowledged write was lost is unknown until the traffic is stopped and checked.',
+  writesKept: 'None of the {total} writes acknowledged since the traffic started was lost.',
+  writesLost: {
+    one: 'Of the {total} writes acknowledged since the traffic started, 1 was lost.',
+    other: 'Of the {total} writes acknowledged since the traffic started, {count} were lost.',
+  },
+  writesUnverified:
+    'Of the {total} writes acknowledged since the traffic started, {unverified} could not be verified.',
 
   noClients: 'No workload was running, so the effect on clients was not measured.',
   measuring: 'The effect on clients is being measured.',

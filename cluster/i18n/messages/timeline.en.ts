@@ -4,6 +4,7 @@ import { defineMessages } from '../message.ts';
 export const timelineMessages = defineMessages('timeline', {
   phaseOneStarted: 'member {member} started phase 1',
   ensembleStarted: 'ensemble started',
+  ensembleReset: 'ensemble replaced with a new one',
   ensembleStopped: 'ensemble stopped',
   memberStarted: 'member {member} started',
   memberStopped: 'member {member} stopped',

@@ -5,6 +5,7 @@ import type { timelineMessages } from './timeline.en.ts';
 export const timeline: Translation<typeof timelineMessages> = {
   phaseOneStarted: '成员 {member} 开始第一阶段',
   ensembleStarted: '集群已启动',
+  ensembleReset: '集群已被替换为新集群',
   ensembleStopped: '集群已停止',
   memberStarted: '成员 {member} 已启动',
   memberStopped: '成员 {member} 已停止',

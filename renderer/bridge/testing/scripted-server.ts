@@ -73,6 +73,7 @@ export class ScriptedServer {
   treeOutcome: TreeOperationOutcome | null = null;
   /** Canned responses for commands that this class does not implement. */
   readonly responses = new Map<CommandName, unknown>([
+    ['recovery.next', null],
     ['fault.list', []],
     ['explanation.list', []],
     ['instance.list', []],

@@ -14,7 +14,7 @@ export const en = {
   'health.unknown': 'Health unknown',
   'health.asOf': 'as of {age}',
   'health.reasons': 'Cluster health',
-  'health.clientsFailing': 'clients failing',
+  'health.clientsFailing': 'Clients failing: {working} of {total} members up',
   'health.clientsFailingDetail':
     'Requests of the workload are failing or timing out. Check Metrics, Sessions and Process logs.',
   'health.noReasons': 'All members and links are healthy.',

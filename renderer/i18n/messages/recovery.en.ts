@@ -4,9 +4,6 @@ export const en = {
   'command.done': 'Done',
 
   'recovery.assessment': 'Recovery status',
-  'recovery.assessment.inspecting': 'No quorum: inspecting the data directories',
-  'recovery.assessment.inspectingWhy':
-    'Their contents determine which recovery method is safe. Do not start any members yet.',
   'recovery.withheld':
     'An unassisted drill recommends no method. Inspect the data directories, then choose one.',
   'recovery.repairs': 'Repairs',
@@ -19,35 +16,8 @@ export const en = {
   'recovery.repairs.choose': 'Select…',
   'recovery.notes': 'File problems',
   'recovery.notes.torn': 'The last record, at offset {offset}, is incomplete.',
+  'recovery.assessment.noStep': 'There are problems to fix',
   'recovery.assessment.nothing': 'No recovery needed',
-  'recovery.assessment.nothingWhy': 'All members are healthy and the ensemble has a quorum.',
-  'recovery.assessment.repair': 'No recovery needed, but there are problems to fix',
-  'recovery.assessment.repairWhy':
-    'The ensemble has a quorum and no member needs replacing. See the recommended actions below.',
-  'recovery.assessment.assemble': {
-    one: 'No data lost: member {members} has intact data',
-    other: 'No data lost: members {members} have intact data',
-  },
-  'recovery.assessment.assembleWhy':
-    'Bring the unavailable members back with their existing data. No forced recovery is needed.',
-  'recovery.assessment.members': {
-    one: 'Quorum is intact, but member {members} must be replaced',
-    other: 'Quorum is intact, but members {members} must be replaced',
-  },
-  'recovery.assessment.membersWhy':
-    'The data on disk is unusable. A replacement resynchronizes from the leader.',
-  'recovery.assessment.replaceLost': {
-    one: 'Service is restored, but member {members} must still be replaced',
-    other: 'Service is restored, but members {members} must still be replaced',
-  },
-  'recovery.assessment.replaceLostWhy':
-    'Until then, losing the survivor would lose all writes since the last backup.',
-  'recovery.assessment.force': 'Majority lost: {left} of {total} data directories readable',
-  'recovery.assessment.forceWhy':
-    'If the others are permanently lost, recover from one survivor. Writes stored only on the lost members cannot be recovered.',
-  'recovery.assessment.refound': 'No data directory is readable',
-  'recovery.assessment.refoundWhy':
-    'Restore a copy of a data directory if one exists. Otherwise, rebuild from a backup.',
 
   'recovery.incident': 'Finds the cause and plans the repair, as on a real cluster.',
   'recovery.incident.inDrill':

@@ -46,6 +46,7 @@ export const en = {
   'fact.clients': { one: '{count} client', other: '{count} clients' },
   'fact.perSecond': { one: '{count} operation/s', other: '{count} operations/s' },
   'fact.acknowledged': { one: '{count} acknowledged write', other: '{count} acknowledged writes' },
+  'fact.unverified': '{count} not verified',
   'fact.lost': { one: '{count} lost', other: '{count} lost' },
   'fact.added': { one: '{count} added', other: '{count} added' },
   'fact.changed': { one: '{count} changed', other: '{count} changed' },

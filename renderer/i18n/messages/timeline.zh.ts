@@ -49,6 +49,7 @@ export const zh = {
   'fact.clients': '{count} 个客户端',
   'fact.perSecond': '每秒 {count} 次操作',
   'fact.acknowledged': '{count} 次已确认写入',
+  'fact.unverified': '{count} 次未验证',
   'fact.lost': '丢失 {count} 次',
   'fact.added': '新增 {count} 个',
   'fact.changed': '修改 {count} 个',

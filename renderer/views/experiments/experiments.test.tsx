@@ -2,6 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/rea
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RecordedFailure } from '../../../cluster/api/explanations.ts';
 import { faultRequest } from '../../../cluster/api/faults.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
 import { noon, sampleEvent } from '../../store/testing/samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
@@ -45,6 +46,55 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
 }
 
 const sent = (pattern: RegExp) => scripted.server.commands.filter(({ name }) => pattern.test(name));
+
+const startStep: NextStep = {
+  kind: 'start',
+  member: 2,
+  title: 'Start member 2',
+  why: 'Its data directory is usable.',
+  preview: [],
+  calls: [{ name: 'member.start', input: { member: 2 }, command: 'start 2' }],
+};
+
+describe('the next step', () => {
+  it.each(['#/overview', '#/recovery'])("on %s and in the list of problems is the server's", async (hash) => {
+    scripted.server.responses.set('recovery.next', startStep);
+    await open(hash);
+    await click(/^Healthy/);
+    await scripted.advance(0);
+    expect(screen.getAllByText('Its data directory is usable.')).toHaveLength(2);
+  });
+
+  it('that can lose data is taken only after its preview', async () => {
+    const calls = [
+      { name: 'recovery.run', input: { plan: 'a' }, command: 'recover --survivor 1 --confirm a' },
+    ];
+    const preview = ['At least 7 later entries are lost.'];
+    scripted.server.responses.set('recovery.next', { ...startStep, title: 'Recover', calls, preview });
+    await open();
+    await click('Recover…');
+    within(screen.getByRole('dialog')).getByText('At least 7 later entries are lost.');
+    expect(sent(/^recovery.run/)).toEqual([]);
+    await click('Recover');
+    expect(sent(/^recovery.run/)).toMatchObject([{ input: { plan: 'a' } }]);
+  });
+
+  it('"Start again" needs a confirmation', async () => {
+    await open('#/recovery');
+    await click('Start again…');
+    await click('Cancel');
+    expect(sent(/reset/)).toEqual([]);
+    await click('Start again…');
+    await click('Start again');
+    expect(sent(/reset/)).toMatchObject([{ name: 'ensemble.reset' }]);
+  });
+});
+
+it("lists a kill from a member's menu in the history of the faults", async () => {
+  scripted.server.events.push(sampleEvent(3, { kind: 'memberKilled', member: 2 }));
+  await open('#/faults/history');
+  expect(screen.getAllByRole('button', { name: /^Repeat: Kill/ })).toHaveLength(1);
+});
 
 describe('the experiments', () => {
   it('open no session and write nothing until they are asked to', async () => {
@@ -137,14 +187,13 @@ it('explains a failure from any source, steps through it and offers its repair',
   await open();
   await scripted.updateServer((server) => {
     server.responses.set('explanation.list', [failure]).set('explanation.show', failure);
+    server.responses.set('recovery.next', startStep);
     server.events.push(sampleEvent(3, { kind: 'memberKilled', member: 2 }));
     server.updateMember(2, { process: { kind: 'stopped' } });
   });
   await scripted.advance(0);
   within(screen.getByRole('region', { name: 'What happened' })).getByText('Clients waited 90 ms.');
-  fireEvent.click(
-    within(screen.getByRole('region', { name: 'Repair it by hand' })).getByText('Start member 2'),
-  );
+  fireEvent.click(within(screen.getByRole('region', { name: 'Next step' })).getByText('Start member 2'));
   await scripted.advance(0);
   expect(sent(/^member.start/)).toMatchObject([{ input: { member: 2 } }]);
   await click('Step through it');

@@ -110,10 +110,9 @@ it.each([
   async (state, pattern, isFailing) => {
     scripted.server.workload = { ...idleWorkload, state, seconds: sampleSeconds(pattern) };
     await open('#/settings');
-    const { textContent, classList } = screen.getByRole('button', { name: /^Healthy/ });
-    expect([textContent.includes('clients failing'), classList.contains('text-ok')]).toEqual([
-      isFailing,
-      !isFailing,
-    ]);
+    const { classList } = screen.getByRole('button', {
+      name: isFailing ? /^Clients failing: 3 of 3/ : /^Healthy/,
+    });
+    expect(classList.contains('text-ok')).toBe(!isFailing);
   },
 );

@@ -1,14 +1,15 @@
 /** Lists health findings with their duration, recommended action and related links. */
 
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { remedyBesideStep } from '../../../cluster/api/findings/advice.ts';
 import {
   findingImpact,
   membersOf,
   reasonKey,
-  remedyFor,
   runbookPageOf,
 } from '../../../cluster/api/findings/findings.ts';
 import type { Finding } from '../../../cluster/api/health.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
@@ -20,6 +21,8 @@ import {
 } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { FindingActionButton } from '../finding-action-button.tsx';
+import { NextStepView } from '../next-step/next-step-view.tsx';
+import { useNextStep } from '../next-step/use-next-step.ts';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFindingTitle } from '../use-engine-text.ts';
@@ -31,6 +34,7 @@ export function HealthReasons() {
   const isUnassisted = useSelect(selectIsUnassisted);
   const ensemble = useSelect(selectEnsemble);
   const areClientsFailing = useSelect(selectAreClientsFailing);
+  const step = useNextStep();
   if (ensemble === null) return null;
   const { health } = ensemble;
   return (
@@ -45,12 +49,20 @@ export function HealthReasons() {
       {areClientsFailing && (
         <p className="px-1 pb-2 font-medium text-warn">{t('health.clientsFailingDetail')}</p>
       )}
+      {step !== null && (
+        <div className="px-1 pb-2">
+          <NextStepView step={step} />
+        </div>
+      )}
       {isUnassisted || health.reasons.length === 0 ? (
-        <p className="px-1 pb-1">{t(isUnassisted ? 'health.withheld' : 'health.noReasons')}</p>
+        step === null &&
+        !(areClientsFailing && !isUnassisted) && (
+          <p className="px-1 pb-1">{t(isUnassisted ? 'health.withheld' : 'health.noReasons')}</p>
+        )
       ) : (
         <ul className="flex flex-col">
           {health.reasons.map((reason) => (
-            <Reason key={reasonKey(reason)} reason={reason} ensemble={ensemble} />
+            <Reason key={reasonKey(reason)} reason={reason} ensemble={ensemble} step={step} />
           ))}
         </ul>
       )}
@@ -58,11 +70,19 @@ export function HealthReasons() {
   );
 }
 
-function Reason({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
+function Reason({
+  reason,
+  ensemble,
+  step,
+}: {
+  readonly reason: Finding;
+  readonly ensemble: EnsembleView;
+  readonly step: NextStep | null;
+}) {
   const t = useTranslate();
   const titleOf = useFindingTitle();
   const { dispatch } = useOperations();
-  const { advice, actions } = remedyFor(reason, ensemble);
+  const { advice, actions } = remedyBesideStep(reason, ensemble, step);
   const close = () => dispatch({ kind: 'frame.changed', change: { health: false } });
   return (
     <FindingItem

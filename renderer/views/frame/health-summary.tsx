@@ -1,6 +1,7 @@
 /** Top-bar health summary, with a popover that lists the findings. */
 import { ChevronDown } from 'lucide-react';
 import { lazy, Suspense } from 'react';
+import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { Health } from '../../../cluster/api/health.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {
@@ -28,18 +29,28 @@ export function HealthSummary() {
   const health = useSelect((state) => selectEnsemble(state)?.health ?? null);
   const areClientsFailing = useSelect(selectAreClientsFailing);
   if (health === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
+  // Without a quorum, the headline already implies that clients fail.
+  const clientsHeadline =
+    areClientsFailing && isEnsembleServing({ health })
+      ? t('health.clientsFailing', { working: health.working, total: health.total })
+      : null;
   return (
     <div data-tour="health" className="flex min-w-0 items-center">
-      <HealthPopover health={health} />
+      <HealthPopover health={health} clientsHeadline={clientsHeadline} />
       <span className="sr-only" role="status">
-        {formatShortHealth(t, health)}
-        {areClientsFailing && ` · ${t('health.clientsFailing')}`}
+        {clientsHeadline ?? formatShortHealth(t, health)}
       </span>
     </div>
   );
 }
 
-function HealthPopover({ health }: { readonly health: Health }) {
+function HealthPopover({
+  health,
+  clientsHeadline,
+}: {
+  readonly health: Health;
+  readonly clientsHeadline: string | null;
+}) {
   const t = useTranslate();
   const { dispatch } = useOperations();
   const ageOf = useAge();
@@ -51,9 +62,7 @@ function HealthPopover({ health }: { readonly health: Health }) {
   const open = useSelect((state) => state.frame.health);
   const toggle = (next: boolean) => dispatch({ kind: 'frame.changed', change: { health: next } });
   useShortcut('everywhere.health', () => toggle(!open));
-  // Without a quorum, the headline already implies that clients fail.
-  const showsClients = useSelect(selectAreClientsFailing) && ['healthy', 'degraded'].includes(health.level);
-  const { icon: Icon, colors } = healthStyles[showsClients ? 'degraded' : health.level];
+  const { icon: Icon, colors } = healthStyles[clientsHeadline === null ? health.level : 'degraded'];
   const count = useSelect(selectIsUnassisted) ? 0 : health.reasons.length;
   return (
     <Popover
@@ -71,10 +80,11 @@ function HealthPopover({ health }: { readonly health: Health }) {
         >
           <Icon size="1rem" className="shrink-0" aria-hidden />
           <span className="truncate">
-            <span className="@max-4xl:hidden">{formatHealthSummary(t, health, live ? nowMs : seenAtMs)}</span>
-            <span className="@4xl:hidden">{formatShortHealth(t, health)}</span>
+            <span className="@max-4xl:hidden">
+              {clientsHeadline ?? formatHealthSummary(t, health, live ? nowMs : seenAtMs)}
+            </span>
+            <span className="@4xl:hidden">{clientsHeadline ?? formatShortHealth(t, health)}</span>
           </span>
-          {showsClients && <span className="whitespace-nowrap">· {t('health.clientsFailing')}</span>}
           {!live && (
             <span className="font-normal whitespace-nowrap @max-3xl:hidden">
               {t('health.asOf', { age: ageOf(seenAtMs) })}

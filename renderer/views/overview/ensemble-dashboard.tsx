@@ -112,7 +112,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           <div className="@[38rem]:relative" hidden={!hasSideColumn}>
             <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
               {aside}
-              <Suspense>{isPractice && <OutcomePanel ensemble={ensemble} isBrief={showsDetails} />}</Suspense>
+              <Suspense>{isPractice && <OutcomePanel isBrief={showsDetails} />}</Suspense>
               {workload}
             </div>
           </div>

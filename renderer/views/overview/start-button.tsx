@@ -1,9 +1,11 @@
-/** The button that starts a member. It is shown only while the member is down. */
+/** The button that starts a member. It is shown only while the member is down and has a data directory. */
 
 import { Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectEnsemble } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useIsReplay } from '../replay-context.tsx';
 import { useOperate } from '../use-operate.ts';
@@ -15,8 +17,13 @@ export function StartButton({
   const t = useTranslate();
   const operate = useOperate();
   const isPast = useIsReplay();
-  if (isPast || standing === 'lost' || (process.kind !== 'crashed' && process.kind !== 'stopped'))
-    return null;
+  const lacksDirectory = useSelect((state) =>
+    selectEnsemble(state)?.health.reasons.some(
+      (reason) => reason.kind === 'directoryRefused' && reason.member === id && reason.problem === 'missing',
+    ),
+  );
+  const isDown = process.kind === 'crashed' || process.kind === 'stopped';
+  if (isPast || !isDown || standing === 'lost' || lacksDirectory) return null;
   return (
     <Button
       changes

@@ -78,6 +78,9 @@ function StopButton() {
 function Content({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
   const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
+  const troubleAtMs = useSelect(
+    ({ timeline }) => timeline.events.findLast(({ level }) => level !== 'info')?.atMs ?? 0,
+  );
   switch (view.state) {
     case 'running':
       return <WorkloadCharts view={view} />;
@@ -88,8 +91,8 @@ function Content({ view }: { readonly view: WorkloadView }) {
     case 'off':
     case 'failed': {
       const startedAtMs = view.seconds[0]?.atMs ?? 0;
-      // Ignore a result left over from an earlier workload.
-      const isCurrentResult = stopResult.last !== null && stopResult.last.atMs > startedAtMs;
+      // Ignore a result that is older than this workload, or than the latest failure.
+      const isCurrentResult = (stopResult.last?.atMs ?? 0) > Math.max(startedAtMs, troubleAtMs);
       return (
         <>
           {view.state === 'failed' && (

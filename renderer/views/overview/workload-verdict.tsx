@@ -1,7 +1,7 @@
 /** Result of the workload's consistency check: a summary, and a dialog with details and any counterexample. */
 import { CircleCheck, CircleHelp, OctagonX } from 'lucide-react';
 import { useRef, useState } from 'react';
-import type { WorkloadVerdict } from '../../../cluster/api/workload.ts';
+import { isLossKnown, type WorkloadVerdict } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -49,7 +49,9 @@ export function VerdictSummary(props: { readonly verdict: WorkloadVerdict; reado
       <div className="mt-1 flex items-end justify-between gap-2">
         <p className="text-xs">
           {t('verdict.acknowledged', { count: verdict.acknowledged })}{' '}
-          {t('verdict.lost', { count: verdict.lostCount })}
+          {isLossKnown(verdict)
+            ? t('verdict.lost', { count: verdict.lostCount })
+            : t('fact.unverified', { count: verdict.unjudged })}
         </p>
         <Button ref={button} onClick={() => setOpen(true)}>
           {t('verdict.details')}
@@ -81,7 +83,10 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
   const { linearizability, broken, unread } = verdict;
   const facts: readonly Fact[] = [
     { name: t('verdict.fact.acknowledged'), value: count(verdict.acknowledged) },
-    { name: t('verdict.fact.lost'), value: count(verdict.lostCount) },
+    {
+      name: t('verdict.fact.lost'),
+      value: isLossKnown(verdict) ? count(verdict.lostCount) : t('common.unknown'),
+    },
     ...(verdict.lostCount === 0
       ? []
       : [

@@ -12,9 +12,8 @@ import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { FindingActionButton } from '../finding-action-button.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
-import type { Assessment } from './assessment.ts';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
-import { MethodLink } from './method-link.tsx';
+import { MethodLink, permittedMethod } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';
 import { RecoveryCheckList } from './recovery-check-list.tsx';
 import { allChecksPassed } from './recovery-checks.ts';
@@ -24,10 +23,9 @@ import { useRecoveryChecks } from './use-recovery-checks.ts';
 export function BringBackMethod(props: {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly assessment: Assessment;
 }) {
   const t = useTranslate();
-  const { ensemble, survey, assessment } = props;
+  const { ensemble, survey } = props;
   const checks = useRecoveryChecks(ensemble);
   const isServing = isEnsembleServing(ensemble);
   if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
@@ -48,9 +46,7 @@ export function BringBackMethod(props: {
               <>
                 <DirectoriesTable survey={survey} />
                 <SurveyNote survey={survey} />
-                {cannotFormQuorum && (
-                  <MethodLink method={assessment.kind === 'refound' ? 'refound' : 'force'} />
-                )}
+                {cannotFormQuorum && <MethodLink method={permittedMethod(survey)} />}
               </>
             ),
           }),

@@ -12,13 +12,12 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFreshQuery } from '../use-fresh-query.ts';
-import type { Assessment } from './assessment.ts';
 import { useBackupStep } from './backup-step.tsx';
 import { DirectoriesTable } from './directories-table.tsx';
 import { ForceApply } from './force-apply.tsx';
 import { unreadableMembers } from './loss-confirmation.tsx';
 import { confirmLossStep, fenceStep } from './loss-steps.tsx';
-import { MethodLink } from './method-link.tsx';
+import { isCompletingRecovery, MethodLink, permittedMethod } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';
 import { PlanFacts } from './plan-facts.tsx';
 import { usePostRecoverySteps } from './post-recovery-steps.tsx';
@@ -31,25 +30,24 @@ import { useConfirmations } from './use-confirmations.ts';
 interface ForceProps {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly assessment: Assessment;
 }
 
-export function ForceRecoveryMethod({ ensemble, survey, assessment }: ForceProps) {
+export function ForceRecoveryMethod({ ensemble, survey }: ForceProps) {
   const t = useTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));
-  if (
-    isInProgress(run) ||
-    assessment.kind === 'replaceLost' ||
-    (run.state === 'finished' && assessment.kind !== 'force')
-  )
+  const isServing = isEnsembleServing(ensemble);
+  const isPermitted =
+    !isServing && survey !== null && !survey.unassisted && permittedMethod(survey) === 'force';
+  const isCompleting = !ensemble.unassisted && isCompletingRecovery(ensemble);
+  if (isInProgress(run) || isCompleting || (run.state === 'finished' && !isPermitted))
     return <AfterForce ensemble={ensemble} />;
-  if (survey === null && isEnsembleServing(ensemble))
-    return <ForceRefused majority={null} assessment={assessment} />;
+  if (isServing) return <ForceRefused survey={null} />;
   if (survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
-  const isOffered =
-    assessment.kind === 'force' || (assessment.kind === 'withheld' && !isEnsembleServing(ensemble));
-  if (!isOffered) return <ForceRefused majority={survey.majority} assessment={assessment} />;
-  return <BeforeForce ensemble={ensemble} survey={survey} />;
+  return isPermitted || survey.unassisted ? (
+    <BeforeForce ensemble={ensemble} survey={survey} />
+  ) : (
+    <ForceRefused survey={survey} />
+  );
 }
 
 const titles = [
@@ -61,13 +59,8 @@ const titles = [
   ['recovery.force.apply', 'recovery.force.applyWhy', 'word'],
 ] as const;
 
-function ForceRefused({
-  majority,
-  assessment,
-}: {
-  readonly majority: RecoverySurvey['majority'];
-  readonly assessment: Assessment;
-}) {
+function ForceRefused({ survey }: Pick<ForceProps, 'survey'>) {
+  const majority = survey?.majority ?? null;
   const t = useTranslate();
   return (
     <MethodPanel
@@ -75,7 +68,7 @@ function ForceRefused({
       purpose={t('recovery.force.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
-      {assessment.kind === 'refound' ? (
+      {survey !== null && permittedMethod(survey) === 'refound' ? (
         <RejectionNote reason={t('recovery.refusal.nothingThere')} detail={t('recovery.noDirectory')}>
           <MethodLink method="refound" />
         </RejectionNote>

@@ -3,12 +3,12 @@ import { useState } from 'react';
 import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import type { Assessment } from './assessment.ts';
 import { ChangePlanView } from './change-plan.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
-import { MethodLink } from './method-link.tsx';
+import { MethodLink, methodOf } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';
 import { RecoveryCheckList } from './recovery-check-list.tsx';
 import { allChecksPassed } from './recovery-checks.ts';
@@ -20,16 +20,17 @@ type MembershipAction = 'replace' | 'promote' | 'remove' | 'add';
 
 export function MembershipMethod(props: {
   readonly ensemble: EnsembleView;
-  readonly assessment: Assessment;
+  readonly step: NextStep | null;
   /** Member preselected in the URL. */
   readonly member: number | null;
 }) {
   const t = useTranslate();
-  const { ensemble, assessment } = props;
-  const recommended = assessment.kind === 'members' ? (assessment.members[0] ?? null) : null;
+  const { ensemble, step } = props;
+  const method = methodOf(step, ensemble);
+  const recommended = method === 'members' ? step?.member : null;
   const [changeKind, setChangeKind] = useState<MembershipAction>('replace');
   const [chosen, choose] = useState<number | null>(null);
-  const fallback = assessment.kind === 'withheld' ? null : (ensemble.members[0]?.id ?? null);
+  const fallback = ensemble.unassisted ? null : (ensemble.members[0]?.id ?? null);
   const member = chosen ?? props.member ?? recommended ?? fallback;
   const checks = useRecoveryChecks(ensemble);
   const { change } = ensemble;
@@ -77,9 +78,7 @@ export function MembershipMethod(props: {
     <MethodPanel title={t('recovery.method.members')} purpose={t('recovery.members.purpose')} steps={steps}>
       {!isEnsembleServing(ensemble) && (
         <RejectionNote reason={t('recovery.refusal.changing')} detail={t('recovery.members.noMajority')}>
-          {(assessment.kind === 'assemble' ||
-            assessment.kind === 'force' ||
-            assessment.kind === 'refound') && <MethodLink method={assessment.kind} />}
+          {method !== null && <MethodLink method={method} />}
         </RejectionNote>
       )}
     </MethodPanel>

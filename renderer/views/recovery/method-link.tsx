@@ -1,5 +1,9 @@
-/** Link to a recovery method. */
+/** The recovery methods: which one a step belongs to, and a link to each. */
 import { ArrowRight } from 'lucide-react';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { type RecoveryMethodName, routeHash } from '../../store/route.ts';
@@ -10,6 +14,33 @@ export const methodLabels = {
   force: 'recovery.method.force',
   refound: 'recovery.method.refound',
 } as const satisfies Record<RecoveryMethodName, LabelKey>;
+
+const methodsByStep: Partial<Record<NextStep['kind'], RecoveryMethodName>> = {
+  start: 'assemble',
+  resume: 'assemble',
+  campaign: 'assemble',
+  replace: 'members',
+  remove: 'members',
+  finishChange: 'members',
+  recover: 'force',
+  rebuild: 'refound',
+  reset: 'refound',
+};
+
+/** The method that shows the server's next step in detail. A forced recovery ends with replacing the lost members. */
+export function methodOf(step: NextStep | null, ensemble: EnsembleView): RecoveryMethodName | null {
+  if (ensemble.unassisted) return null;
+  return isCompletingRecovery(ensemble) ? 'force' : ((step && methodsByStep[step.kind]) ?? null);
+}
+
+export function isCompletingRecovery(ensemble: EnsembleView): boolean {
+  return isEnsembleServing(ensemble) && ensemble.members.some(({ standing }) => standing === 'lost');
+}
+
+/** The only method that the surveyed directories permit without a quorum. */
+export function permittedMethod({ majority, recommended }: RecoverySurvey): RecoveryMethodName {
+  return majority !== null ? 'assemble' : recommended === null ? 'refound' : 'force';
+}
 
 export function MethodLink({ method }: { readonly method: RecoveryMethodName }) {
   const t = useTranslate();

@@ -1,4 +1,7 @@
 /** Lists the recovery methods, least disruptive first, with their availability. */
+
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -6,8 +9,7 @@ import { type RecoveryMethodName, recoveryMethods, routeHash } from '../../store
 import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { type Assessment, recommendedMethod } from './assessment.ts';
-import { methodLabels } from './method-link.tsx';
+import { methodLabels, permittedMethod } from './method-link.tsx';
 
 type Availability = 'recommended' | 'unneeded' | 'refused' | 'possible';
 
@@ -26,9 +28,9 @@ const useCases = {
 } as const satisfies Record<RecoveryMethodName, LabelKey>;
 
 export function MethodsPanel(props: {
-  readonly assessment: Assessment;
+  readonly recommended: RecoveryMethodName | null;
   readonly survey: RecoverySurvey | null;
-  readonly serves: boolean;
+  readonly ensemble: EnsembleView;
   readonly shown: RecoveryMethodName | null;
 }) {
   const t = useTranslate();
@@ -65,18 +67,14 @@ export function MethodsPanel(props: {
   );
 }
 
-/** Returns null while the assessment is pending or withheld. */
+/** Returns null while the directories are being inspected, and in an unassisted drill. */
 function availabilityOf(
   method: RecoveryMethodName,
-  {
-    assessment,
-    survey,
-    serves,
-  }: Pick<Parameters<typeof MethodsPanel>[0], 'assessment' | 'survey' | 'serves'>,
+  { recommended, survey, ensemble }: Parameters<typeof MethodsPanel>[0],
 ): Availability | null {
-  if (assessment.kind === 'inspecting' || assessment.kind === 'withheld') return null;
-  if (recommendedMethod(assessment) === method) return 'recommended';
-  if (method === 'members') return serves ? 'possible' : 'refused';
-  if (method === 'assemble') return serves || survey?.majority !== null ? 'unneeded' : 'refused';
-  return serves ? 'unneeded' : 'refused';
+  if (recommended === method) return 'recommended';
+  const serves = isEnsembleServing(ensemble);
+  if (ensemble.unassisted || (!serves && survey === null)) return null;
+  if (serves) return method === 'members' ? 'possible' : 'unneeded';
+  return survey !== null && permittedMethod(survey) === method ? 'possible' : 'refused';
 }

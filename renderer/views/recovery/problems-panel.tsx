@@ -2,8 +2,10 @@
 
 import { BookOpen } from 'lucide-react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import { reasonKey, remedyFor, runbookPageOf } from '../../../cluster/api/findings/findings.ts';
+import { remedyBesideStep } from '../../../cluster/api/findings/advice.ts';
+import { reasonKey, runbookPageOf } from '../../../cluster/api/findings/findings.ts';
 import type { Finding } from '../../../cluster/api/health.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
@@ -14,7 +16,12 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFindingTitle } from '../use-engine-text.ts';
 
-export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
+interface ProblemsProps {
+  readonly ensemble: EnsembleView;
+  readonly step: NextStep | null;
+}
+
+export function ProblemsPanel({ ensemble, step }: ProblemsProps) {
   const t = useTranslate();
   const { reasons } = ensemble.health;
   return (
@@ -24,7 +31,7 @@ export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView })
       ) : (
         <ul className="flex flex-col">
           {reasons.map((reason) => (
-            <Problem key={reasonKey(reason)} reason={reason} ensemble={ensemble} />
+            <Problem key={reasonKey(reason)} reason={reason} ensemble={ensemble} step={step} />
           ))}
         </ul>
       )}
@@ -32,12 +39,12 @@ export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView })
   );
 }
 
-function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
+function Problem({ reason, ensemble, step }: ProblemsProps & { readonly reason: Finding }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
   const { dispatch } = useOperations();
   const titleOf = useFindingTitle();
-  const { advice, actions } = remedyFor(reason, ensemble);
+  const { advice, actions } = remedyBesideStep(reason, ensemble, step);
   return (
     <li className="border-t border-line px-3 py-2">
       <p className="font-medium">{titleOf(reason)}</p>

@@ -8,10 +8,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useQuery } from '../use-query.ts';
-import type { Assessment } from './assessment.ts';
 import { unreadableMembers } from './loss-confirmation.tsx';
 import { confirmLossStep, fenceStep } from './loss-steps.tsx';
-import { MethodLink } from './method-link.tsx';
+import { MethodLink, permittedMethod } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';
 import { usePostRecoverySteps } from './post-recovery-steps.tsx';
 import { RebuildConfirmation } from './rebuild-confirmation.tsx';
@@ -24,7 +23,6 @@ import { useConfirmations } from './use-confirmations.ts';
 interface RebuildProps {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly assessment: Assessment;
 }
 
 const titles = [
@@ -34,17 +32,17 @@ const titles = [
   ['recovery.rebuild.apply', 'recovery.rebuild.applyWhy', 'word'],
 ] as const;
 
-export function RebuildMethod({ ensemble, survey, assessment }: RebuildProps) {
+export function RebuildMethod({ ensemble, survey }: RebuildProps) {
   const t = useTranslate();
   const run = lastRebuild(useSelect((state) => state.timeline.events));
-  if (isInProgress(run) || (run.state === 'finished' && assessment.kind !== 'refound'))
+  const isServing = isEnsembleServing(ensemble);
+  const permitted = isServing || survey === null || survey.unassisted ? null : permittedMethod(survey);
+  if (isInProgress(run) || (run.state === 'finished' && permitted !== 'refound'))
     return <AfterRebuild ensemble={ensemble} />;
-  const isOffered =
-    assessment.kind === 'refound' || (assessment.kind === 'withheld' && !isEnsembleServing(ensemble));
-  if (assessment.kind === 'inspecting' || (isOffered && survey === null))
-    return <Message kind="waiting" title={t('recovery.inspecting')} />;
-  if (isOffered && survey !== null) return <BeforeRebuild ensemble={ensemble} survey={survey} />;
-  const isMajority = assessment.kind !== 'force';
+  if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  if (!isServing && survey !== null && (permitted === 'refound' || survey.unassisted))
+    return <BeforeRebuild ensemble={ensemble} survey={survey} />;
+  const isMajority = permitted !== 'force';
   return (
     <MethodPanel
       title={t('recovery.method.refound')}

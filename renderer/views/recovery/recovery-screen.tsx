@@ -1,7 +1,8 @@
-/** The Recovery screen: assessment, current problems, recovery options and the selected method's steps. */
-import { lazy, Suspense } from 'react';
+/** The Recovery screen: the next step, current problems, recovery options and the selected method's steps. */
+import { lazy, Suspense, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RecoveryMethodName } from '../../store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
@@ -10,19 +11,20 @@ import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { OpenCopiesPanel } from '../copies/open-copies.tsx';
+import { useNextStep } from '../next-step/use-next-step.ts';
 import { RunningJobs } from '../running-jobs.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
-import { type Assessment, assessRecovery, recommendedMethod } from './assessment.ts';
-import { AssessmentPanel } from './assessment-panel.tsx';
 import { BringBackMethod } from './bring-back-method.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
 import { FileOperationsPanel } from './file-operations-panel.tsx';
 import { ForceRecoveryMethod } from './force-recovery-method.tsx';
 import { MembershipMethod } from './membership-method.tsx';
+import { methodOf } from './method-link.tsx';
 import { MethodsPanel } from './methods-panel.tsx';
 import { ProblemsPanel } from './problems-panel.tsx';
 import { RebuildMethod } from './rebuild-method.tsx';
 import { RepairsPanel } from './repairs-panel.tsx';
+import { StatusPanel } from './status-panel.tsx';
 import { SurveyPanel } from './survey-panel.tsx';
 import { type SurveyState, useSurvey } from './use-survey.ts';
 
@@ -54,16 +56,25 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isServing = isEnsembleServing(ensemble);
   const recoveryRoute = route.screen === 'recovery' ? route : null;
   const survey = useSurvey(!isServing && nowMs - ensemble.health.sinceMs >= electionMs);
-  const assessment = assessRecovery(ensemble, isServing ? null : survey.found);
-  const method = recoveryRoute?.way ?? recommendedMethod(assessment);
+  const step = useNextStep();
+  const recommended = methodOf(step, ensemble);
+  // The method stays open while one of its steps takes effect.
+  const [latest, setLatest] = useState(recommended);
+  const current = step?.calls.length === 0 ? (recommended ?? latest) : recommended;
+  if (current !== latest) setLatest(current);
+  const method = recoveryRoute?.way ?? current;
   return (
     <div className={classNames('@container flex grow flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
-      <AssessmentPanel assessment={assessment} shown={method} />
+      <StatusPanel ensemble={ensemble} step={step} />
       <RunningJobs except="planRecovery" />
       <div className="grid items-start gap-2.5 @3xl:grid-cols-[minmax(0,20rem)_minmax(0,1fr)] @6xl:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]">
         <div className="flex flex-col gap-2.5">
-          {ensemble.unassisted ? <RepairsPanel ensemble={ensemble} /> : <ProblemsPanel ensemble={ensemble} />}
-          <MethodsPanel assessment={assessment} survey={survey.found} serves={isServing} shown={method} />
+          {ensemble.unassisted ? (
+            <RepairsPanel ensemble={ensemble} />
+          ) : (
+            <ProblemsPanel ensemble={ensemble} step={step} />
+          )}
+          <MethodsPanel recommended={current} survey={survey.found} ensemble={ensemble} shown={method} />
           {!ensemble.unassisted && <OpenCopiesPanel />}
           <FileOperationsPanel ensemble={ensemble} />
         </div>
@@ -77,7 +88,7 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
           <SelectedMethod
             ensemble={ensemble}
             survey={survey}
-            assessment={assessment}
+            step={step}
             method={method}
             member={recoveryRoute?.member ?? null}
           />
@@ -110,24 +121,24 @@ function UnfinishedChange({
 function SelectedMethod(props: {
   readonly ensemble: EnsembleView;
   readonly survey: SurveyState;
-  readonly assessment: Assessment;
+  readonly step: NextStep | null;
   readonly method: RecoveryMethodName | null;
   readonly member: number | null;
 }) {
   const t = useTranslate();
-  const { ensemble, survey, assessment, method } = props;
+  const { ensemble, survey, step, method } = props;
   const { found } = survey;
   switch (method) {
     case 'assemble':
-      return <BringBackMethod ensemble={ensemble} survey={found} assessment={assessment} />;
+      return <BringBackMethod ensemble={ensemble} survey={found} />;
     case 'members':
-      return <MembershipMethod ensemble={ensemble} assessment={assessment} member={props.member} />;
+      return <MembershipMethod ensemble={ensemble} step={step} member={props.member} />;
     case 'force':
-      return <ForceRecoveryMethod ensemble={ensemble} survey={found} assessment={assessment} />;
+      return <ForceRecoveryMethod ensemble={ensemble} survey={found} />;
     case 'refound':
-      return <RebuildMethod ensemble={ensemble} survey={found} assessment={assessment} />;
+      return <RebuildMethod ensemble={ensemble} survey={found} />;
     case null:
-      return assessment.kind === 'inspecting' && survey.reading.kind !== 'failed' ? (
+      return step?.kind === 'inspect' && survey.reading.kind !== 'failed' ? (
         <Message kind="waiting" title={t('recovery.inspecting')} />
       ) : (
         <SurveyPanel survey={survey} />

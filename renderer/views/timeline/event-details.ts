@@ -60,6 +60,7 @@ const formatters: Readonly<Record<string, Formatter>> = {
   operationsPerSecond: (fact, { t }) => t('fact.perSecond', { count: Number(fact) }),
   acknowledged: (fact, { t }) => t('fact.acknowledged', { count: Number(fact) }),
   lost: (fact, { t }) => t('fact.lost', { count: Number(fact) }),
+  unverified: (fact, { t }) => t('fact.unverified', { count: Number(fact) }),
   added: (fact, { t }) => t('fact.added', { count: Number(fact) }),
   changed: (fact, { t }) => t('fact.changed', { count: Number(fact) }),
   written: (fact, { t }) => t('fact.written', { count: Number(fact) }),

@@ -39,7 +39,6 @@ export async function openZooKeeperDriver(
 ): Promise<Result<MemberDriver, StartError>> {
   const { path, record } = ensembleStore;
   const directories = record.members.map(({ id }) => new ServerDirectory(path, id));
-  const logging = loggingConfigurations[installation.logging];
   try {
     const allocated = await allocatePorts({ dataFolder: path, members: record.members }, (replaced) => {
       for (const directory of replaced.size === 0 ? [] : directories) {
@@ -50,6 +49,30 @@ export async function openZooKeeperDriver(
     });
     if (!allocated.ok) return allocated;
     const ports = allocated.value;
+    const saved = prepareDirectories(ensembleStore, installation, ports);
+    if (!saved.ok) return saved;
+    const proxies = new ProxyProcess(
+      { ...host, dataFolder: path },
+      { members: record.members, ports: ports.byName },
+    );
+    const started = await proxies.start();
+    if (!started.ok) return fail({ ...started.error, code: 'engineUnavailable' });
+    return ok(new ZooKeeperDriver(ensembleStore, installation, { ports, proxies }));
+  } catch (failure) {
+    return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
+  }
+}
+
+/** Writes the files that are missing, and for a new ensemble the data directories. */
+function prepareDirectories(
+  ensembleStore: EnsembleStore,
+  installation: Installation,
+  ports: ServerPorts,
+): Result<null, StartError> {
+  const { path, record } = ensembleStore;
+  const directories = record.members.map(({ id }) => new ServerDirectory(path, id));
+  const logging = loggingConfigurations[installation.logging];
+  try {
     for (const directory of directories) {
       directory.recordExit();
       writeIfMissing(directory.configurationFile, defaultConfiguration(directory.id, record, ports));
@@ -63,15 +86,9 @@ export async function openZooKeeperDriver(
       mkdirSync(directory.dataFolders().snapshots, { recursive: true });
     }
     const members = record.members.map((member) => ({ ...member, standing: 'voter' as const }));
-    const saved =
-      record.state === 'created'
-        ? ok(null)
-        : ensembleStore.updateWithDirectories({ state: 'created', members });
-    if (!saved.ok) return saved;
-    const proxies = new ProxyProcess({ ...host, dataFolder: path }, { members, ports: ports.byName });
-    const started = await proxies.start();
-    if (!started.ok) return fail({ ...started.error, code: 'engineUnavailable' });
-    return ok(new ZooKeeperDriver(ensembleStore, installation, { ports, proxies }));
+    return record.state === 'created'
+      ? ok(null)
+      : ensembleStore.updateWithDirectories({ state: 'created', members });
   } catch (failure) {
     return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
   }
@@ -84,7 +101,7 @@ export class ZooKeeperDriver implements MemberDriver {
   readonly #proxies: ProxyProcess;
   readonly #ensembleStore: EnsembleStore;
   readonly #installation: Installation;
-  readonly #leadership = new Leadership();
+  #leadership = new Leadership();
   readonly #launches = new Map<number, number>();
   /** The servers that are being launched or are running under the supervisor. */
   readonly #supervised = new Set<number>();
@@ -124,6 +141,11 @@ export class ZooKeeperDriver implements MemberDriver {
     }
     const todo = zookeeperMessages.correctSetting({ member: id, name });
     return { code: 'unsupportedSetting', what, meaning: reason, todo };
+  }
+
+  createDirectories(): Result<null, StartError> {
+    this.#leadership = new Leadership();
+    return prepareDirectories(this.#ensembleStore, this.#installation, this.ports);
   }
 
   isDirectoryMissing(id: number): boolean {

@@ -32,6 +32,7 @@ export function sampleContext(
     nowMs,
     history,
     backups: null,
+    steps: [],
     readOnlyUntilRoom: false,
     ensemble: {
       name: 'sample',

@@ -77,6 +77,8 @@ export interface OwnedZnodes extends Znodes {
   readonly runRequest: RunRequest;
   /** Null while no session is open. */
   readonly connection: ClientState | null;
+  /** Lets the session move to a new ensemble, whose zxids are lower. */
+  forgetZxid(): void;
   readonly close: StopAsync;
 }
 
@@ -135,6 +137,7 @@ export function createZnodes(options: {
       return session.current?.state ?? null;
     },
     runRequest,
+    forgetZxid: () => session.current?.forgetZxid(),
     ...createReads(runRequest),
     ...createWrites(runRequest, { session, rereads, requiring }, options.ownerCredential === null),
     ...createWatches(runRequest, { session, rereads, requiring }),

@@ -11,9 +11,11 @@ import { Panel } from '../../../ui/panel.tsx';
 import { Tabs } from '../../../ui/tabs.tsx';
 import { OpenCopiesPanel } from '../../copies/open-copies.tsx';
 import { MemberTabLabel } from '../../member-tab-label.tsx';
+import { useNextStep } from '../../next-step/use-next-step.ts';
 import { useOperations } from '../../operations-context.tsx';
 import { IncidentOffer, selectOffersIncident } from '../incident-offer.tsx';
 import { RepairsPanel } from '../repairs-panel.tsx';
+import { StatusPanel } from '../status-panel.tsx';
 import { CompareButton } from './compare-button.tsx';
 import { ServerDirectory } from './server-directory.tsx';
 
@@ -23,6 +25,8 @@ export function ServerRecovery({ ensemble }: { readonly ensemble: EnsembleView }
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
   const offersIncident = useSelect(selectOffersIncident);
+  const isPractice = useSelect(({ run }) => run.facts?.purpose === 'ensemble');
+  const step = useNextStep();
   const { members } = ensemble;
   const requested = route.screen === 'recovery' ? route.member : null;
   // The first member that is down, when the screen opens. The tab must not change while the operator works.
@@ -30,6 +34,7 @@ export function ServerRecovery({ ensemble }: { readonly ensemble: EnsembleView }
   const selected = members.find(({ id }) => id === (requested ?? initial)) ?? members[0];
   return (
     <div className={classNames('flex flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
+      {isPractice && <StatusPanel ensemble={ensemble} step={step} />}
       {offersIncident && <IncidentOffer />}
       <RepairsPanel ensemble={ensemble} />
       <Panel title={t('recovery.directories')} aside={<CompareButton />} className="@container">

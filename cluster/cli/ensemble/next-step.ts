@@ -1,0 +1,45 @@
+/** Reads and prints the next step in the repair of a local ensemble. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { NextStep } from '../../api/next-step.ts';
+import { ok, type Result } from '../../base/result.ts';
+import { quoteArgument } from '../../control/console-server/invocation.ts';
+import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';
+import type { CliFailure } from '../shared/outcome.ts';
+
+const pollMs = 100;
+const inspectionTimeoutMs = 60_000;
+
+/** Waits for a running inspection of the data directories. The commands repeat `--data`. */
+export async function readNextStep(
+  send: InstanceClient['send'],
+  { data }: InstanceOptions,
+): Promise<Result<NextStep | null, CliFailure>> {
+  const untilMs = performance.now() + inspectionTimeoutMs;
+  for (; ; await sleep(pollMs)) {
+    const read = await send('recovery.next', {});
+    if (!read.ok || read.value === null) return read;
+    const step = read.value;
+    if (step.kind === 'inspect' && performance.now() < untilMs) continue;
+    const option = data === undefined ? '' : ` --data ${quoteArgument(data)}`;
+    // The option precedes a confirmation, which the advice of a finding leaves out.
+    const withData = (command: string) => command.replace(/( --confirm \w+| --yes)?$/, (end) => option + end);
+    return ok({ ...step, calls: step.calls.map((call) => ({ ...call, command: withData(call.command) })) });
+  }
+}
+
+export function stepJson({ calls, ...step }: NextStep) {
+  return { ...step, commands: calls.map(({ command }) => `muster ${command}`) };
+}
+
+export function nextStepLines(step: NextStep): readonly string[] {
+  const { title, why, preview, commands } = stepJson(step);
+  const labelled = (label: string, lines: readonly unknown[]) =>
+    lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(7)}  ${line}`);
+  return [
+    `Next step: ${title}`,
+    ...labelled('why', [why]),
+    ...labelled('preview', preview),
+    ...labelled('run', commands),
+  ];
+}

@@ -1,0 +1,106 @@
+/** The steps that repair a local ensemble: a title, the reason, and a preview of any loss. */
+import { defineErrors } from '../define-errors.ts';
+import { defineMessages } from '../message.ts';
+
+export const nextStepMessages = defineMessages('nextStep', {
+  members: { one: 'member {members}', other: 'members {members}' },
+  permissions: 'write permission of the data directory',
+
+  wait: 'Wait',
+  waitForOperation: 'An injection or a recovery is in progress.',
+  waitForProcess: 'Member {member} is starting or stopping.',
+  waitForChange: 'The membership change of member {member} is in progress.',
+  waitForElection: 'The running members are trying to elect a leader.',
+  waitForMember: 'Member {member} is joining the leader and catching up.',
+  waitForMeasurements:
+    'Muster knows of nothing more to repair. The remaining warnings cover up to the last minute.',
+  inspect: 'Wait for the inspection',
+  inspectWhy: 'Muster is reading the data directories, because their contents decide which step is safe.',
+
+  resume: 'Resume member {member}',
+  resumeWhy: 'Its process is suspended, and continues with its memory and its data intact.',
+  repairLinks: 'Repair the network of {who}',
+  repairLinksWhy: 'Members can vote and replicate only over links that deliver their messages in time.',
+  repairClientLinks: 'Repair the client network of {who}',
+  repairClientLinksWhy: 'Clients lose their sessions if their requests do not arrive in time.',
+  repairDisk: 'Repair the disk of {who}',
+  repairDiskWhy: 'A member may acknowledge a write only after its disk has stored it.',
+  repairClock: 'Correct the clock of {who}',
+  repairClockWhy: 'The timestamps of znodes come from the clock of whichever member leads.',
+  repairLoad: 'Stop the misbehaving clients of {who}',
+  repairLoadWhy: 'They compete with the other clients, and restarting a member would only add load.',
+  repairStrays: 'Stop the old process of {who}',
+  repairStraysWhy: 'It runs on a data directory that was removed from the ensemble.',
+  correct: 'Correct the configuration of member {member}',
+  correctWhy: 'The member cannot work properly until this is corrected: {settings}.',
+  ownHistoryPreview:
+    'Member {member} has been the leader of an ensemble of its own. Its data is moved to its `aside` folder, so the ensemble will not have the writes that it accepted alone.',
+
+  start: 'Start member {member}',
+  startWhy: 'Its data directory is usable, so it only needs the writes that it has missed.',
+  startForQuorumWhy: 'Its data directory is usable, and the ensemble needs a majority of its voters.',
+  startBehindWhy: 'It lacks data, but the other members have a leader from which it can synchronize.',
+  restart: 'Restart member {member}',
+  restartWhy: 'The problem is in its running process, and a new process rebuilds its state from the disk.',
+  restartStuckWhy:
+    'It has not recovered within {seconds} s, although Muster finds no fault in its network or its files.',
+  stop: 'Stop {who}',
+  stopWhy:
+    'They have elected a leader that lacks the data of member {member}, and must accept no more writes before a recovery.',
+  campaign: 'Call an election on member {member}',
+  campaignWhy:
+    'Elections are manual, and no member that may lead has a more recent log than member {member}.',
+
+  replace: 'Replace member {member}',
+  replaceWhy: 'A replacement receives all data from the leader.',
+  resynchronize: 'Resynchronize member {member}',
+  resynchronizeWhy: 'With its files moved aside, it receives all data from the leader at its next start.',
+  directoryMissing: 'Member {member} has lost its data directory.',
+  directoryDamaged: 'The data directory of member {member} is damaged.',
+  directoryRejected: 'Member {member} has refused to start on its data directory.',
+  directoryUnusable: 'The data directory of member {member} may not rejoin the ensemble.',
+  cannotJoin: 'Member {member} does not catch up with the data that it has.',
+  remove: 'Remove member {member}',
+  removeWhy: 'It has no process, but still counts toward the quorum.',
+  finishChange: 'Continue the change of member {member}',
+  finishChangeWhy: 'No other membership change can begin until this one is complete.',
+
+  recover: 'Force a recovery from member {member}',
+  recoverWhy:
+    'The remaining data directories cannot elect a leader, and member {member} has the most recent log.',
+  recoverServersWhy:
+    'Too few servers have all their data for a safe election, and member {member} has the most recent transaction.',
+  recoverKeeps: 'The log of member {member} is kept up to entry {index}.',
+  recoverLoses: {
+    one: 'At least 1 later entry is lost, and it may have been acknowledged.',
+    other: 'At least {count} later entries are lost, and they may have been acknowledged.',
+  },
+  recoverLosesUnknown: 'No later entry is known, but one that only the lost data held would be lost.',
+  recoverRemoves: 'The other members ({members}) are removed, and must then be replaced.',
+  installs: 'Every member gets {znodes} znodes as of zxid {zxid}, and the old files are archived.',
+  nothingMissing: 'No transaction is known to be missing.',
+  rebuild: 'Rebuild from the latest backup',
+  rebuildWhy: 'No data directory is readable, so the backup is the only copy of the data.',
+  rebuildLoses: 'All writes after the backup {backup} are lost.',
+
+  reset: 'Start again',
+  resetWithoutData: 'No data directory is readable and there is no backup, so the data cannot be recovered.',
+  resetUnrecoverable: 'The data cannot be recovered. {problem}',
+  inspectionFailed: 'The data directories could not be inspected, and Muster will try again. {problem}',
+  resetStuck: 'The members have not recovered after restarts, and Muster knows no other repair.',
+  resetPreview:
+    'The new ensemble has no znodes. The old data is moved to the archive, the traffic and all faults end, and your own clients must be restarted. Settings and backups are kept.',
+});
+
+export const nextStepErrors = defineErrors('nextStep', {
+  notPractice: {
+    code: 'refused',
+    what: 'Only the practice ensemble can be replaced with a new one.',
+    todo: 'End the drill or the rehearsal, or select the practice ensemble with --data.',
+  },
+  notHealthy: {
+    code: 'operationFailed',
+    what: 'The old ensemble was archived in {archive}, but the new one has not become healthy.',
+    todo: 'Run `muster doctor` for the next step.',
+  },
+});

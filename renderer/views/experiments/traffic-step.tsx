@@ -1,0 +1,37 @@
+/** Stops the traffic, which checks that no acknowledged write was lost and needs a quorum. */
+import { Square } from 'lucide-react';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { CommandError } from '../command-error.tsx';
+import { VerdictSummary } from '../overview/workload-verdict.tsx';
+import { useCommand } from '../use-command.ts';
+
+/** Give it the key of the latest failure, so that a verdict does not stay under a later one. */
+export function TrafficStep() {
+  const t = useTranslate();
+  const workload = useSelect((state) => state.workload.view?.state);
+  const isRepaired = useSelect(
+    ({ ensemble: { view } }) => view !== null && view.health.working === view.health.total,
+  );
+  const stoppedAtMs = useSelect((state) => state.workload.view?.seconds.at(-1)?.atMs ?? 0);
+  const { state, send } = useCommand('workload.stop');
+  if (workload === 'off' && state.kind === 'done')
+    return <VerdictSummary verdict={state.value} atMs={stoppedAtMs} />;
+  const canStop = workload === 'stopping' || (workload === 'running' && isRepaired);
+  return (
+    <>
+      {canStop && (
+        <Button
+          changes
+          unavailable={workload === 'stopping' ? t('workload.verifying') : null}
+          icon={<Square size="0.75rem" aria-hidden />}
+          onClick={() => void send({ cuts: [] })}
+        >
+          {t('repair.stopTraffic')}
+        </Button>
+      )}
+      <CommandError state={state} />
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+/** The button that takes a step. A step that can lose data first shows its preview. */
+import { LoaderCircle } from 'lucide-react';
+import { useState } from 'react';
+import type { CommandName } from '../../../cluster/api/commands.ts';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { selectIsLive } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
+import { CommandError } from '../command-error.tsx';
+import { CommandText } from '../host-context.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { ServerText } from '../server-text.tsx';
+import type { CommandState } from '../use-command.ts';
+
+/** The step that is being confirmed or taken stays on the button, even if the server's answer changes meanwhile. */
+export function useTakeStep() {
+  const { sendCommand, read, dispatch } = useOperations();
+  const [state, setState] = useState<CommandState<null>>({ kind: 'idle' });
+  const [held, hold] = useState<NextStep | null>(null);
+  async function take(step: NextStep): Promise<void> {
+    hold(step);
+    setState({ kind: 'running' });
+    let ended: CommandState<null> = { kind: 'idle' };
+    for (const { name, input } of step.calls) {
+      // The server has typed the call, and validates it again.
+      const outcome = await sendCommand(name as CommandName, input as never);
+      if (outcome.ok) continue;
+      ended = { kind: 'failed', failure: outcome.error };
+      break;
+    }
+    if (step.kind === 'reset') dispatch({ kind: 'frame.changed', change: { experiment: null } });
+    await read('recovery.next', {});
+    setState(ended);
+    hold(null);
+  }
+  return { state, held, hold, take };
+}
+
+export function StepButton(props: {
+  readonly step: NextStep;
+  readonly taking: ReturnType<typeof useTakeStep>;
+  readonly tone: 'primary' | 'quiet';
+}) {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const live = useSelect(selectIsLive);
+  const { step, taking } = props;
+  const { state, held, hold, take } = taking;
+  const isRunning = state.kind === 'running';
+  const title = localize(step.title);
+  const needsConfirmation = step.preview.length > 0;
+  return (
+    <>
+      <Button
+        changes
+        tone={props.tone}
+        disabled={!live || isRunning}
+        className="h-auto! min-h-7 text-left whitespace-normal!"
+        icon={isRunning && <Spinner />}
+        onClick={() => (needsConfirmation ? hold(step) : void take(step))}
+      >
+        {title}
+        {needsConfirmation && '…'}
+      </Button>
+      <CommandError state={state} className="w-full text-xs" />
+      <Dialog
+        title={title}
+        closeLabel={t('common.close')}
+        open={held !== null && !isRunning}
+        onClose={() => hold(null)}
+      >
+        <div className="flex flex-col gap-2">
+          {step.preview.map((line) => (
+            <p key={String(line)} className="wrap-anywhere">
+              <ServerText text={line} />
+            </p>
+          ))}
+          <StepCommands calls={step.calls} />
+        </div>
+        <DialogButtons>
+          <Button onClick={() => hold(null)}>{t('common.cancel')}</Button>
+          <Button changes tone="danger" onClick={() => void take(step)}>
+            {title}
+          </Button>
+        </DialogButtons>
+      </Dialog>
+    </>
+  );
+}
+
+export function Spinner() {
+  return <LoaderCircle size="0.875rem" aria-hidden className="shrink-0 animate-[turn_1s_linear_infinite]" />;
+}
+
+export function StepCommands({ calls }: Pick<NextStep, 'calls'>) {
+  return calls.map(({ command }) => (
+    <code key={command} className="block font-mono text-xs whitespace-pre-wrap text-ink-3 wrap-anywhere">
+      <CommandText text={`muster ${command}`} />
+    </code>
+  ));
+}

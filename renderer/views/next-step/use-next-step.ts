@@ -1,0 +1,25 @@
+/** The server's next step in the repair of the ensemble. */
+import { useEffect } from 'react';
+import type { NextStep } from '../../../cluster/api/next-step.ts';
+import { selectQuery } from '../../store/queries.ts';
+import { selectEnsemble, selectIsUnassisted } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useQuery } from '../use-query.ts';
+
+const pollMs = 500;
+
+/** A problem begins with a timeline event, so the step is polled only while there is one. */
+export function useNextStep(): NextStep | null {
+  const isEnabled = !useSelect(selectIsUnassisted);
+  const isOpen = useSelect(
+    (state) =>
+      selectEnsemble(state)?.health.level !== 'healthy' ||
+      Boolean(selectQuery(state.queries, 'recovery.next', {}).last?.value),
+  );
+  const { query, refetch } = useQuery('recovery.next', {}, { everyMs: isOpen ? pollMs : null, isEnabled });
+  const lastEvent = useSelect(({ timeline }) => (isOpen || !isEnabled ? 0 : timeline.last));
+  useEffect(() => {
+    if (lastEvent > 0) refetch();
+  }, [lastEvent, refetch]);
+  return (isEnabled && query.last?.value) || null;
+}
