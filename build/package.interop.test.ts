@@ -120,7 +120,7 @@ function expectOnlyProduct(target: string): void {
   ]);
   expect(
     readdirSync(join(packageFolder, 'dist/node')).filter((name) =>
-      /^(bench|chaos|drills|outages|sim|tools|\.)/.test(name),
+      /^(bench|chaos|drills|outages|repairs|sim|tools|\.)/.test(name),
     ),
   ).toEqual([]);
   const licences = readFileSync(join(packageFolder, 'dist/THIRD-PARTY-LICENSES.txt'), 'utf8');

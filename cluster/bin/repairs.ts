@@ -1,0 +1,50 @@
+/** `npm run repairs`: breaks ensembles in generated ways, and repairs each by taking only the offered steps. */
+
+import { randomInt } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Command, Option } from 'commander';
+import { type EngineName, engineNames } from '../api/engines.ts';
+import { integerParser } from '../cli/shared/option-values.ts';
+import { runRepair } from '../verify/repair-runs/run.ts';
+import { generateScenario } from '../verify/repair-runs/scenario.ts';
+
+const options = new Command('repairs')
+  .description(
+    'Break ensembles in generated ways, and repair each by taking only the steps that Muster offers.',
+  )
+  .option('--from <seed>', 'the first seed (default: random)', integerParser({ min: 0 }), randomInt(2 ** 30))
+  .option('--seeds <count>', 'the number of consecutive seeds', integerParser({ min: 1 }), 10)
+  .addOption(new Option('--engine <name>', 'use this engine, whatever the seed selects').choices(engineNames))
+  .addHelpText(
+    'after',
+    '\nA seed reproduces the failures, but not their timing. The files of a failed run are kept.',
+  )
+  .parse()
+  .opts<{ readonly from: number; readonly seeds: number; readonly engine?: EngineName }>();
+
+for (let seed = options.from; seed < options.from + options.seeds; seed += 1) {
+  const scenario = generateScenario(String(seed), options.engine);
+  const folder = mkdtempSync(join(tmpdir(), 'muster-repair-'));
+  const startedMs = performance.now();
+  const log = (line: string) =>
+    console.log(`  ${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`);
+  const title = `seed ${seed}: ${scenario.engine}, ${scenario.members} members ${scenario.settings.join(' ')}`;
+  console.log(title);
+  try {
+    await runRepair(scenario, {
+      folder,
+      log,
+      program: fileURLToPath(new URL('./muster.js', import.meta.url)),
+    });
+    rmSync(folder, { recursive: true, force: true });
+    console.log(`PASSED ${title}`);
+  } catch (failure) {
+    console.log(
+      `FAILED ${title}: ${failure instanceof Error ? failure.message : failure} (files in ${folder})`,
+    );
+    process.exitCode = 1;
+  }
+}

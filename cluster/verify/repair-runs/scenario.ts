@@ -1,0 +1,92 @@
+/** Generates a way to break a local ensemble: its engine, size and settings, and one to three failures. */
+
+import { type EngineName, engineNames } from '../../api/engines.ts';
+import { availableFields, faultRefusal, kindUnavailableReason } from '../../api/fault-support.ts';
+import { type Fault, type FaultKind, fault } from '../../api/faults.ts';
+import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
+import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
+
+/** What a user can do from a shell. The files are changed while the member runs, or after it was killed. */
+const signals = ['SIGKILL', 'SIGSTOP', 'SIGTERM'] as const;
+const fileDamage = [
+  'deleteDirectory',
+  'emptyDirectory',
+  'deleteFile',
+  'overwriteFile',
+  'truncateFile',
+] as const;
+
+export type Breakage = { readonly target: string } & (
+  | { readonly kind: 'fault'; readonly fault: Fault }
+  | { readonly kind: 'signal'; readonly signal: (typeof signals)[number] }
+  | { readonly kind: 'files'; readonly damage: (typeof fileDamage)[number]; readonly isKilled: boolean }
+);
+
+export interface Scenario {
+  readonly seed: string;
+  readonly engine: EngineName;
+  readonly members: number;
+  /** Options of `muster up`. */
+  readonly settings: readonly string[];
+  readonly breakages: readonly Breakage[];
+  /** The operator pastes the printed commands into a shell, instead of sending the API commands of the buttons. */
+  readonly usesShell: boolean;
+}
+
+const targets = ['leader', 'leader', 'follower', 'follower', 'minority', 'majority', 'majority', 'all'];
+
+const properties = [
+  { name: 'tickTime', value: 5 },
+  { name: 'initLimit', value: 'x' },
+  { name: 'maxClientCnxns', value: 1 },
+];
+
+export function generateScenario(seed: string, only?: EngineName): Scenario {
+  const random = createSeededRandom(seed);
+  const drawn = random.pick([...engineNames, 'raft', 'paxos'] as const);
+  const engine = only ?? drawn;
+  const options = [
+    ['--elections', 'manual'],
+    ['--pre-vote', 'off'],
+    ['--check-quorum', 'off'],
+    ['--snapshot-every', '100'],
+  ];
+  return {
+    seed,
+    engine,
+    members: random.pick([3, 3, 5]),
+    settings: engine === 'zookeeper' ? [] : options.filter(() => random.chance(0.25)).flat(),
+    breakages: Array.from({ length: random.between({ min: 1, max: 3 }) }, () => drawBreakage(random, engine)),
+    usesShell: random.chance(0.5),
+  };
+}
+
+function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
+  const target = random.pick(targets);
+  if (random.chance(0.1)) return { kind: 'signal', target, signal: random.pick(signals) };
+  if (random.chance(0.2))
+    return { kind: 'files', target, damage: random.pick(fileDamage), isKilled: random.chance(0.7) };
+  const kinds = (Object.keys(faultCatalogue) as FaultKind[]).filter(
+    (kind) => kindUnavailableReason(engine, kind) === null,
+  );
+  // These have the most variants, and the most ways to go wrong.
+  const kind = random.pick([...kinds, 'deleteFiles', 'flipBits', 'misconfigure', 'misconfigure'] as const);
+  for (;;) {
+    const choices = availableFields(engine, kind).flatMap(({ name, choices: values }) =>
+      values.length === 0 ? [] : [[name, random.pick(values)]],
+    );
+    const drawn: Record<string, unknown> = Object.fromEntries(choices);
+    const parsed = fault.parse({
+      kind,
+      ...drawn,
+      ...(drawn['what'] === 'property' && random.pick(properties)),
+      ...(drawn['what'] === 'systemProperty' && { name: 'jute.maxbuffer', value: 100 }),
+      // A light load, because several runs share a machine.
+      ...(kind === 'load' && { clients: 4, perSecond: 100, sizeBytes: 10_000 }),
+    });
+    // A partition of all members from the others would cut no link.
+    const isWhole = target === 'all' && kind === 'partition';
+    if (faultRefusal(engine, parsed) === null)
+      return { kind: 'fault', target: isWhole ? 'leader' : target, fault: parsed };
+  }
+}
