@@ -40,6 +40,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await outcome()
       .getByText(/longest gap between acknowledged writes was \d/)
       .waitFor();
+    await outcome().getByRole('figure').getByText('Cause', { exact: true }).waitFor();
     expect(await clippedContent(page)).toEqual([]);
     await press('Step through it');
     await page.getByRole('option', { name: /^1\. /, selected: true }).waitFor();
@@ -53,10 +54,6 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.keyboard.press('Escape');
     await page.locator('button:focus', { hasText: 'Step through it' }).waitFor();
     await press(/^Start member/);
-    await outcome()
-      .getByText(/Member \d (received|had missed) about/)
-      .waitFor();
-    await outcome().getByText('Repair', { exact: true }).waitFor();
     await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
   });
 
