@@ -48,6 +48,8 @@ export interface InstanceOptions extends SupervisorOptions, RehearsalOption {
     readonly name: string;
     readonly interceptor: CommandInterceptor;
     readonly unassisted: boolean;
+    /** Receives each command that is typed in the terminal of a member. */
+    readonly onTyped?: (member: number, command: string) => void;
   } | null;
   /** 0 picks a free port. */
   readonly consolePort: number;
@@ -92,6 +94,7 @@ export async function startInstance(
   const terminals = new TerminalService({
     access: options.terminal,
     dataFolder: supervisor.value.dataFolder,
+    onTyped: options.run?.onTyped,
     memberIds: () => supervisor.value.view().members.map(({ id }) => id),
   });
   // The shells end last, so that a server that was started in one is stopped like any other.

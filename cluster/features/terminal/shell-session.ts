@@ -2,6 +2,7 @@
 
 import type { CommandOutput } from '../../api/commands.ts';
 import type { Pty } from './pty.ts';
+import type { TypedCommands } from './typed-commands.ts';
 
 const retainedCharactersMax = 256 * 1024;
 /** Below the timeout of a command. */
@@ -11,6 +12,7 @@ const burst = { charactersMax: 32 * 1024, pauseMs: 50 };
 
 export class ShellSession {
   readonly pty: Pty;
+  readonly #commands: TypedCommands | undefined;
   readonly #readers = new Set<() => void>();
   #output = '';
   /** The number of characters printed so far. */
@@ -18,8 +20,9 @@ export class ShellSession {
   #pausedAtPosition = 0;
   #hasExited = false;
 
-  constructor(pty: Pty) {
+  constructor(pty: Pty, commands?: TypedCommands) {
     this.pty = pty;
+    this.#commands = commands;
     pty.onData((text) => this.#append(text));
     pty.onExit(() => {
       this.#hasExited = true;
@@ -29,6 +32,16 @@ export class ShellSession {
 
   get hasExited(): boolean {
     return this.#hasExited;
+  }
+
+  write(text: string): void {
+    this.#commands?.input(text);
+    this.pty.write(text);
+  }
+
+  resize(columns: number, rows: number): void {
+    if (this.#commands !== undefined) this.#commands.columns = columns;
+    this.pty.resize(columns, rows);
   }
 
   async read(after: number): Promise<CommandOutput<'terminal.read'>> {
@@ -52,6 +65,7 @@ export class ShellSession {
   }
 
   #append(text: string): void {
+    this.#commands?.output(text);
     this.#output += text;
     this.#position += text.length;
     if (this.#position - this.#pausedAtPosition > burst.charactersMax) {

@@ -17,8 +17,9 @@ import { errorText } from '../../i18n/error.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { terminalErrors } from '../../i18n/messages/terminal.en.ts';
 import { endShells } from './end-shells.ts';
-import { loadPtyLibrary, type Pty } from './pty.ts';
+import { loadPtyLibrary } from './pty.ts';
 import { ShellSession } from './shell-session.ts';
+import { TypedCommands } from './typed-commands.ts';
 
 export interface TerminalAccess {
   /** Clients must present it in addition to the console's token. */
@@ -32,6 +33,8 @@ interface TerminalOptions {
   readonly access: TerminalAccess | undefined;
   readonly dataFolder: string;
   readonly memberIds: () => readonly number[];
+  /** Without it, the typed commands are not looked at. */
+  readonly onTyped?: ((member: number, command: string) => void) | undefined;
 }
 
 type Target = Pick<CommandInput<'terminal.open'>, 'key' | 'member'>;
@@ -58,9 +61,9 @@ export class TerminalService {
         const shell = this.#find(input);
         return shell.ok ? ok(await shell.value.read(input.after)) : shell;
       },
-      'terminal.write': async (input) => this.#whileRunning(input, (pty) => pty.write(input.text)),
+      'terminal.write': async (input) => this.#whileRunning(input, (shell) => shell.write(input.text)),
       'terminal.resize': async (input) =>
-        this.#whileRunning(input, (pty) => pty.resize(input.columns, input.rows)),
+        this.#whileRunning(input, (shell) => shell.resize(input.columns, input.rows)),
     } satisfies Handlers;
   }
 
@@ -83,10 +86,10 @@ export class TerminalService {
   }
 
   /** The client learns of an exit from `terminal.read`. */
-  #whileRunning(target: Target, action: (pty: Pty) => void): Result<null, ApiError> {
+  #whileRunning(target: Target, action: (shell: ShellSession) => void): Result<null, ApiError> {
     const shell = this.#find(target);
     if (!shell.ok) return shell;
-    if (!shell.value.hasExited) action(shell.value.pty);
+    if (!shell.value.hasExited) action(shell.value);
     return ok(null);
   }
 
@@ -101,7 +104,7 @@ export class TerminalService {
     if (!this.#options.memberIds().includes(member)) return fail(supervisorErrors.unknownMember({ member }));
     const previous = this.#current.get(member);
     if (previous?.hasExited === false) {
-      previous.pty.resize(columns, rows);
+      previous.resize(columns, rows);
       return ok({ isNew: false });
     }
     const library = loadPtyLibrary();
@@ -118,7 +121,9 @@ export class TerminalService {
         env: this.#environment(access.value),
       };
       const pty = library.value.spawn(existsSync(serverShell) ? serverShell : userShell, [], options);
-      this.#current.set(member, new ShellSession(pty));
+      const { onTyped } = this.#options;
+      const commands = onTyped && new TypedCommands(columns, (command) => onTyped(member, command));
+      this.#current.set(member, new ShellSession(pty, commands));
     } catch (failure) {
       return fail(terminalErrors.notStarted({ problem: errorText(failure) }));
     }
