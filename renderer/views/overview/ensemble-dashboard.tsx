@@ -182,7 +182,7 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
           {t('overview.injectFault')}
         </Button>
       )}
-      {canAdd && (
+      {canAdd && !isDrill && (
         <Button
           ref={addButton}
           changes

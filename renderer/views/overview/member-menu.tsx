@@ -78,7 +78,7 @@ interface ItemsProps {
 function Items(props: ItemsProps) {
   const t = useTranslate();
   const [isExpanded, setExpanded] = useState(false);
-  const hasToggle = useSelect(selectHidesDetails);
+  const hasToggle = useSelect((state) => selectHidesDetails(state) || state.run.facts?.purpose === 'drill');
   const isShort = hasToggle && !isExpanded;
   const Chevron = isShort ? ChevronDown : ChevronUp;
   return (

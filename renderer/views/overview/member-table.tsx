@@ -25,11 +25,14 @@ export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
   const isPast = useIsReplay();
+  const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
   const { engine, members } = ensemble;
   const rows = members.map((member): ServerRow => {
     const { id, report, reportedAtMs } = member;
     const condition = conditionOf(member, live ? livenessReferenceTime(ensemble, nowMs) : null);
     const isStale = !live || !isCurrent(condition) || report === null;
+    const figures = figuresOf(engine, member);
+    const { term, zxid, connections, latency } = figures;
     return {
       id,
       address: `:${member.clientPort}`,
@@ -54,7 +57,8 @@ export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
         </>
       ),
       figures: {
-        ...figuresOf(engine, member),
+        // The Metrics screen has the other figures.
+        ...(isDrill ? { term, zxid, connections, latency } : figures),
         lag: <LagFigure lag={memberLag(id, ensemble)} />,
       },
       isStale,

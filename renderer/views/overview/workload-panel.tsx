@@ -28,11 +28,13 @@ export function WorkloadPanel() {
   const isStopping = stopResult.kind === 'waiting' && view?.state === 'stopping';
   const isRunning = view?.state === 'running';
   const isPast = useIsReplay();
+  // A drill starts and stops its own workload.
+  const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
   return (
     <Panel
       title={t('workload.title')}
       className="grow overflow-hidden"
-      aside={isRunning && !isStopping && !isPast ? <StopButton /> : undefined}
+      aside={isRunning && !isStopping && !isPast && !isDrill ? <StopButton /> : undefined}
     >
       <div className="flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3">
         {view?.application && view.state !== 'off' && (
@@ -42,7 +44,7 @@ export function WorkloadPanel() {
           <Message kind="waiting" title={t('app.loading')} />
         ) : isPast ? (
           <ReplayContent view={view} />
-        ) : (
+        ) : isDrill && view.state === 'off' ? null : (
           <Content view={view} />
         )}
       </div>

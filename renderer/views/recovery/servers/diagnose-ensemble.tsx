@@ -22,7 +22,7 @@ export function DiagnoseEnsemble({ sources }: { readonly sources: string[] }) {
   return (
     <div className="flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-line bg-surface px-3 py-2">
       <Button
-        tone="primary"
+        tone={isDrill ? 'quiet' : 'primary'}
         icon={<Stethoscope size="0.875rem" aria-hidden />}
         disabled={state.kind === 'running'}
         onClick={() => void diagnose()}
