@@ -12,7 +12,7 @@ import { repositoryRoot } from './make.js';
 
 const outputTimeoutMs = 180_000;
 /** The page shows member 2 failing; the actual member depends on the first election. */
-const exampleMember = /\b2\b/;
+const exampleMember = /(?<!decide )\b2\b/;
 
 function readSteps() {
   const page = readFileSync(join(repositoryRoot, 'docs/guide/tutorial.md'), 'utf8');

@@ -306,6 +306,7 @@ export const layers = [
     imports: [
       ...consoleTypes,
       'cluster/drills/answers',
+      'cluster/drills/course',
       'cluster/engine/fault-injection/catalogue.ts',
       'cluster/features/outage/diagnosis/report',
       'cluster/features/lab',

@@ -116,6 +116,7 @@ export const scenes = {
     },
   },
   drills: { hash: '#/drills' },
+  lesson: { hash: '#/lab/data-directory/course' },
   catalogue: { hash: '#/drills/catalogue' },
   briefing: { hash: '#/drills/D05' },
   diagnose: sampleIncident(0, 'details'),
@@ -226,12 +227,11 @@ export const scenes = {
     async prepare(page) {
       await page.locator('main form button[type=submit]').click();
       await page.locator('aside').waitFor({ timeout: 120_000 });
-      // The first two controls are Begin and Declare incident.
+      // The first control is Begin.
       const control = page.locator('aside section.border-accent button');
       await control.click();
       await page.locator('aside blockquote').waitFor({ timeout: 120_000 });
-      await control.click();
-      await page.locator('aside [role=combobox]').waitFor();
+      await page.locator('aside fieldset button').first().waitFor();
     },
   },
 };

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import {
+  decisionMade,
   diagnosis,
   drillMilestones,
   drillOperator,
@@ -19,7 +20,7 @@ import { workloadSecond, workloadVerdict } from './workload.ts';
 
 /** Scores of different formulas are not comparable. Stored runs without this field used version 1. */
 const formula = z.number().default(1);
-export const currentFormula = 5;
+export const currentFormula = 6;
 
 /** Runs and campaigns that were stored without this field used Raft. */
 export const storedEngine = engineName.optional();
@@ -140,11 +141,20 @@ export type SkippedPrecaution = z.infer<typeof skippedPrecaution>;
 
 /** The state in which the operator left the ensemble, compared with its state before the fault. */
 const endState = z.object({
-  harm: z.array(z.object({ kind: z.enum(['znodes', 'restart', 'membership']), what: localText })),
+  harm: z.array(z.object({ kind: z.enum(['znodes', 'restart', 'membership', 'settings']), what: localText })),
   /** What could not be checked. It is neither harm nor evidence that there is none. */
   unknown: z.array(localText),
+  /** The tree was compared with its state before the fault. Absent before formula 6. */
+  isTreeCompared: z.boolean().optional(),
+  /** Every member was restarted, and then served the same tree and accepted writes. Absent before formula 6. */
+  hasRestarted: z.boolean().optional(),
+  /** The changed settings that the repair did not need. Absent before formula 6. */
+  needlessChanges: z.array(localText).optional(),
 });
 export type EndState = z.infer<typeof endState>;
+
+const typedCommand = z.object({ atMs: z.number(), member: member.nullable(), text: z.string() });
+export type TypedCommand = z.infer<typeof typedCommand>;
 
 /** The complete record of a finished run, and the only input for rendering reports. */
 export const drillReport = z.object({
@@ -154,6 +164,8 @@ export const drillReport = z.object({
   drill: z.object({
     id: z.string(),
     title: localText,
+    /** Absent before formula 6. */
+    lesson: localText.optional(),
     level: z.number(),
     mode: z.enum(['active', 'passive']),
     grounding: z.array(localText),
@@ -180,7 +192,7 @@ export const drillReport = z.object({
   endedAtMs: z.number(),
   /** Periods of system sleep, in wall time. Durations, `injectedAtMs`, `seconds` and `timeline` exclude them. */
   sleeps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })).optional(),
-  /** `passed` requires a correct diagnosis, a recovery, no avoidable loss and no unsafe action. */
+  /** `passed` requires a correct diagnosis or a decision, a recovery, no avoidable loss and no unsafe action. */
   result: z.enum(['passed', 'failed', 'aborted']),
   /** Why the run did not pass. */
   problems: z.array(localText),
@@ -220,6 +232,12 @@ export const drillReport = z.object({
   /** The text of the revealed hints. */
   hints: z.array(localText).default([]),
   actions: z.array(operatorAction),
+  /** What the operator typed in the drill's terminal, or with a null member at the CLI's prompt. Absent before formula 6. */
+  commands: z.array(typedCommand).optional(),
+  /** Present if the operator made the decision of a guided drill. */
+  decision: decisionMade.extend({ atMs: z.number(), question: localText }).optional(),
+  /** The machine was too slow for the times of this run to be scored. */
+  wasMachineSlow: z.literal(true).optional(),
   /** Absent before version 3 of the scoring formula. */
   skippedPrecautions: z.array(skippedPrecaution).optional(),
   /** Absent in an aborted run, and before version 5 of the scoring formula. */

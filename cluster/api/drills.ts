@@ -61,7 +61,7 @@ export const operatorAction = z.object({
   unsafe: z.array(unsafeAction),
   /** The points that a repair cost because the operator had not identified the fault. */
   price: z.number().optional(),
-  /** It changed or deleted data files of which there was no copy. */
+  /** It changed or removed data files of which Muster found no copy. */
   lacksCopy: z.literal(true).optional(),
 });
 export type OperatorAction = z.infer<typeof operatorAction>;
@@ -168,23 +168,48 @@ export function helpPrices(unassisted: boolean): { readonly hint: number; readon
   return unassisted ? { hint: 5, doctor: 10 } : { hint: 1, doctor: 0 };
 }
 
-/** The points for an incorrect diagnosis, a skipped precaution, any lasting harm, and a needless election or expiry. */
+/** The points for an incorrect diagnosis or decision, a skipped precaution, any lasting harm, and each needless act. */
 export const mistakePrices = {
   diagnosis: 5,
   precaution: 30,
   harm: 30,
   election: 5,
   expiredSession: 2,
+  changedSetting: 2,
 } as const;
 
 /** What the operator of a tutorial should do now. */
 const tutorialStep = z.object({
-  kind: z.enum(['begin', 'watch', 'declare', 'diagnose', 'repair', 'hold']),
+  kind: z.enum(['begin', 'watch', 'diagnose', 'decide', 'repair', 'hold']),
   text: displayText,
   /** The member to start, if that is the repair. */
   member: member.optional(),
 });
 export type TutorialStep = z.infer<typeof tutorialStep>;
+
+/** One step of a walk-through, which Muster checks. */
+const walkthroughStep = z.object({
+  text: localText,
+  /** What to type, and in which member's shell. A step without a command is the diagnosis. */
+  command: z.string().optional(),
+  member: member.optional(),
+  state: z.enum(['done', 'current', 'open']),
+});
+export type WalkthroughStep = z.infer<typeof walkthroughStep>;
+
+/** The operator's answer to the question of a guided drill. */
+export const decisionMade = z.object({ choice: localText, right: z.boolean(), outcome: localText });
+
+/** What an alert can say. A symptom is never a root cause. */
+export const symptom = z.enum([
+  'serverDown',
+  'serverNotJoining',
+  'slowWrites',
+  'clientsCannotConnect',
+  'noQuorum',
+  'wrongData',
+]);
+export type Symptom = z.infer<typeof symptom>;
 
 /** The state of one success check. */
 export const successCondition = z.object({ text: displayText, isMet: z.boolean() });
@@ -207,6 +232,16 @@ const drillProgress = z.object({
   phase: drillPhase,
   /** Present only while a person plays a tutorial in guided mode. */
   nextStep: tutorialStep.optional(),
+  /** Present from the alert, while a person plays a drill with a walk-through in guided mode. */
+  walkthrough: z.array(walkthroughStep).optional(),
+  /** Present if the run asks for a decision instead of a diagnosis. `choices` is empty before the alert. */
+  decision: z
+    .object({ question: localText, choices: z.array(localText), made: decisionMade.nullable() })
+    .optional(),
+  /** The members of whose data Muster has found no copy. It asks the operator where the copy is. */
+  missingCopies: z.array(member).optional(),
+  /** The symptoms that the operator has been shown. */
+  observedSymptoms: z.array(symptom).optional(),
   briefing: localText,
   /** The handover notes alone; null if there are none. */
   handover: localText.nullable(),
@@ -232,7 +267,7 @@ const drillProgress = z.object({
   causes: z.array(incidentCause).optional(),
   diagnoses: z.array(submittedDiagnosis),
   guessesLeft: z.number(),
-  /** The run cannot pass until a correct diagnosis is submitted. */
+  /** The run cannot pass until a correct diagnosis is submitted, or its decision is made. */
   needsDiagnosis: z.boolean(),
   /** The diagnosis is correct, and submitting it again with the setting would earn more points. */
   needsSetting: z.boolean(),

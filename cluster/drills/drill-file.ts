@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import { autopilotPolicy } from '../api/autopilot.ts';
-import { localText, unsafeKind } from '../api/drills.ts';
+import { localText, symptom, unsafeKind } from '../api/drills.ts';
 import { engineName } from '../api/engine-schemas.ts';
 import { safeguards, siteRepair } from '../api/faults.ts';
 import { incidentCause } from '../api/incident-causes.ts';
@@ -29,16 +29,6 @@ const castName = z
   .regex(/^[a-z][A-Za-z0-9]*$/, 'use letters and digits, starting with a lowercase letter');
 
 const healthyCheck = { probe: 'health', tolerance: 'healthy' } as const;
-
-const symptom = z.enum([
-  'serverDown',
-  'serverNotJoining',
-  'slowWrites',
-  'clientsCannotConnect',
-  'noQuorum',
-  'wrongData',
-]);
-export type Symptom = z.infer<typeof symptom>;
 
 const size = z.union([z.literal(1), z.literal(3), z.literal(5), z.literal(7)]);
 const scriptName = z.string().regex(/^[\w-]+$/);
@@ -119,6 +109,30 @@ const expectedLoss = z.discriminatedUnion('kind', [
   }),
 ]);
 
+const decision = z.strictObject({
+  question: localText.describe('What the operator must decide or predict.'),
+  choices: z.array(localText).min(2).max(5).describe('The possible answers.'),
+  answer: z.number().int().min(1).describe('The position of the correct choice.'),
+  outcome: localText.describe('The explanation, which is shown after the answer.'),
+});
+
+const walkthroughStep = z.strictObject({
+  text: localText.describe('What to do, and what to look for.'),
+  run: z.string().optional().describe('The command to type.'),
+  on: z.string().optional().describe('The member in whose shell it is typed, such as `$victim`.'),
+  until: z
+    .union([
+      z.enum(['diagnosed', 'copied', 'emptied']),
+      z.strictObject({
+        typed: z.array(z.string()).min(1).describe('The command contains one of these texts.'),
+      }),
+      check,
+    ])
+    .describe(
+      'What completes the step: the correct diagnosis, a copy of the data of `on`, its empty database, a typed command or a check.',
+    ),
+});
+
 const commonFields = z.strictObject({
   id: z
     .string()
@@ -147,6 +161,14 @@ const commonFields = z.strictObject({
     ),
 
   tutorial: z.boolean().default(false).describe('Shows the next step throughout a guided run.'),
+  walkthrough: z
+    .array(walkthroughStep)
+    .max(12)
+    .default([])
+    .describe('Steps that a guided run shows beside the terminal.'),
+  decision: decision
+    .optional()
+    .describe('Replaces the diagnosis in a guided run, if the console already shows the cause.'),
   ensemble: ensemble.prefault({}).describe('The dedicated ensemble that the drill runs on.'),
   workload: workloadRequest
     .prefault({})
@@ -315,6 +337,7 @@ const engineOverrides = z
     method: shape.method,
     presentsAs: shape.presentsAs.unwrap().describe(replaces),
     diagnosis: shape.diagnosis,
+    decision: shape.decision.unwrap().nullable().describe(replaces),
     zookeeper: shape.zookeeper.unwrap().describe(replaces),
     decoys: shape.decoys.unwrap().describe(replaces),
     evidence: shape.evidence.unwrap().describe(replaces),
@@ -374,6 +397,8 @@ export const drillFile = commonFields.extend({
   overrides: z
     .partialRecord(engineName, engineOverrides)
     .default({})
-    .describe('Fields that replace those of the drill on one engine. `autopilot: null` removes the variant.'),
+    .describe(
+      'Fields that replace those of the drill on one engine. Null removes `autopilot` or `decision`.',
+    ),
 });
 export type Drill = z.infer<typeof drillFile>;

@@ -5,7 +5,13 @@ import type { Drill } from './drill-file.ts';
 /** The drill as it runs on one of its engines, which is then its only engine. */
 export function drillOnEngine(drill: Drill, engine: EngineName = drill.engines[0]): Drill {
   const merged = Object.assign({}, drill, drill.overrides[engine]);
-  return { ...merged, autopilot: merged.autopilot ?? undefined, engines: [engine], overrides: {} };
+  return {
+    ...merged,
+    autopilot: merged.autopilot ?? undefined,
+    decision: merged.decision ?? undefined,
+    engines: [engine],
+    overrides: {},
+  };
 }
 
 /** The first engine that runs all the drills, or else the default of the first drill. */

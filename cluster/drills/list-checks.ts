@@ -26,6 +26,11 @@ export function listChecks(drill: Drill): readonly CheckAtPath[] {
     ...drill.evidence.flatMap((item, index) =>
       'check' in item ? [{ path: ['evidence', index, 'check'], check: item.check }] : [],
     ),
+    ...drill.walkthrough.flatMap(({ until }, index) =>
+      typeof until === 'object' && 'probe' in until
+        ? [{ path: ['walkthrough', index, 'until'], check: until }]
+        : [],
+    ),
     ...unsafe.flatMap(({ unless }, index) => withPaths(['unsafe', index, 'unless'], unless)),
     ...listScripts(drill).flatMap(({ path, steps }) =>
       steps.flatMap((step, index) =>

@@ -30,6 +30,11 @@ export interface Observation {
   readonly emptyServers?: readonly number[];
   /** The ZooKeeper servers whose current transaction log was deleted while they ran. */
   readonly serversWithoutLog?: readonly number[];
+  /** Whether the operator has a copy of the data of a ZooKeeper server. It searches the disk. */
+  readonly hasCopy?: (member: number) => boolean;
+  /** The members of whose data Muster has found no copy, until the operator has said where it is. */
+  readonly missingCopies?: readonly number[];
+  readonly isMachineSlow?: boolean;
   /** The number of transaction logs of each ZooKeeper server. */
   readonly logCounts?: ReadonlyMap<number, number>;
   /** This field and the following two are filled only as `requiredReads` specifies. */

@@ -19,7 +19,7 @@ export const stillRunning = (pids: readonly number[]): readonly number[] =>
 
 export const readFileOrEmpty = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
 
-/** Starts drill D01, diagnoses the crash of the leader and returns its member ID. */
+/** Starts drill D01, answers its question after the crash of the leader and returns its member ID. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('link', { name: /Checkout stalled briefly/ }).click();
@@ -27,16 +27,11 @@ export async function startDrill(page: Page): Promise<string> {
   await page.getByLabel('Stabilization period').selectOption('5 s');
   await page.getByRole('button', { name: 'Start drill' }).click();
   await page.getByRole('button', { name: 'Begin', exact: true }).click(drillPhase);
-  await page.getByRole('button', { name: 'Declare incident' }).click(drillPhase);
+  await page.getByRole('button', { name: /^A start of member/ }).click(drillPhase);
   const label = await page
     .getByRole('button', { name: /^Member \d: Crashed/ })
     .getAttribute('aria-label', drillPhase);
-  const member = label?.replace(/\D/g, '') ?? '';
-  await page.getByRole('group', { name: 'Affected members' }).getByText(member, { exact: true }).click();
-  await page.getByRole('combobox', { name: 'Root cause' }).fill('crashed');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Submit diagnosis' }).click();
-  return member;
+  return label?.replace(/\D/g, '') ?? '';
 }
 
 export async function waitForDrillPassed(page: Page): Promise<void> {

@@ -62,7 +62,8 @@ async function waitUntilRunning(): Promise<void> {
 }
 
 async function diagnose(members: readonly string[], cause: string, setting?: string): Promise<void> {
-  await drillPanel().getByRole('button', { name: 'Declare incident' }).click();
+  const declare = drillPanel().getByRole('button', { name: 'Declare incident' });
+  if (await declare.isVisible()) await declare.click();
   for (const id of members)
     await drillPanel()
       .getByRole('button', { name: `Member ${id}`, exact: true })
@@ -71,6 +72,11 @@ async function diagnose(members: readonly string[], cause: string, setting?: str
   await page.keyboard.press('Enter');
   if (setting !== undefined) await drillPanel().getByLabel('Wrong setting').fill(setting);
   await drillPanel().getByRole('button', { name: 'Submit diagnosis' }).click();
+  await drillPanel().getByText('Correct', { exact: true }).waitFor();
+}
+
+async function decide(choice: RegExp): Promise<void> {
+  await drillPanel().getByRole('button', { name: choice }).click();
   await drillPanel().getByText('Correct', { exact: true }).waitFor();
 }
 
@@ -127,13 +133,15 @@ async function expectPassingReport(title: string): Promise<void> {
   const reasons = await page.getByRole('main').locator('.why, .takeaways').allInnerTexts();
   expect(await page.getByText('Passed', { exact: true }).count(), reasons.join('\n')).toBeGreaterThan(0);
   const takeaways = page.getByRole('main').locator('.takeaways');
-  expect(await takeaways.innerText()).toMatch(/What happened.*Decisive clue.*Next time/s);
-  expect(await partsOutOfView({ takeaways })).toEqual([]);
+  expect(await takeaways.innerText()).toMatch(/Lesson.*What happened.*Decisive clue.*Next time/s);
+  const verdicts = page.getByRole('main').locator('.verdicts');
+  expect(await verdicts.innerText()).toMatch(/is back\s+Yes.*survives a restart\s+Yes/s);
+  expect(await partsOutOfView({ verdicts, lesson: takeaways.locator('> div').first() })).toEqual([]);
 }
 
 describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--terminal']);
     page = await live.page('#/drills', { colorScheme: 'light', viewport });
     await overrideInputs(page, { 'drill.start': { holdMs: 2_000 } });
   });
@@ -154,26 +162,19 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     };
     await page.getByRole('button', { name: 'Open lesson' }).waitFor();
     expect(await page.getByText(/^0 of \d+ done$/).allInnerTexts()).toEqual(
-      [9, 7, 8].map((steps) => `0 of ${steps} done`),
+      [10, 11, 16].map((steps) => `0 of ${steps} done`),
     );
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('link', { name: /Checkout stalled briefly/ }).press('Enter');
     await page.getByRole('button', { name: 'Start drill' }).press('Enter');
     await pressFocused('Begin');
-    await pressFocused('Declare incident');
     const [id = ''] = await waitForMembers('Crashed', 1);
-    await step.locator('[role=combobox]:focus').waitFor();
+    await step.locator('fieldset button:focus').waitFor();
     await drillPanel().getByRole('img', { name: 'Alert' }).waitFor();
     await expectDrillScreenToFit('Briefing', 'Next step');
-    await page.keyboard.press('ArrowDown');
     expect(await accessibilityViolations(page)).toEqual([]);
-    await page.keyboard.press('Enter');
-    for (const candidate of ['1', '2', '3']) {
-      await page.keyboard.press('Tab');
-      if (candidate === id) await page.keyboard.press('Space');
-    }
     await page.keyboard.press('Tab');
-    await pressFocused('Submit diagnosis');
+    await pressFocused(`A start of member ${id}.`);
     await page
       .getByRole('main')
       .getByRole('button', { name: `Start member ${id}` })
@@ -181,7 +182,10 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await pressFocused(`Start member ${id}`);
     await expectPassingReport('Checkout stalled briefly');
     expect(await accessibilityViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Next drill: D03' }).press('Enter');
+    await page.getByRole('button', { name: 'Next lesson' }).press('Enter');
+    await page.getByRole('button', { name: 'The leader last.' }).press('Enter');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Go to the drill' }).press('Enter');
     await page.getByText('There is no incident to declare').waitFor();
     await page.getByRole('link', { name: 'Drills', exact: true }).first().press('Enter');
     await page.getByText(/^A majority elects a new leader/).waitFor();
@@ -202,7 +206,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
     const ids = await waitForMembers('Crashed', 3);
-    await diagnose(ids, 'Process crashed or stopped');
+    await decide(/^Check that their data is intact/);
     for (const id of ids) await startMember(id);
     await expectPassingReport('Deployments hanging');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
@@ -251,7 +255,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     const findingText = await findings.allTextContents();
     await page.keyboard.press('Escape');
     const lost = findingText.map((text) => /\d/.exec(text)?.[0] ?? '').sort();
-    await diagnose(lost, 'Data directory lost');
+    await decide(/^Once you know that no copy/);
     await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
 
     const steps = page.getByRole('region', { name: 'Force quorum recovery' });
@@ -281,7 +285,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await page.getByRole('button', { name: 'Start surprise drill' }).click();
     await waitUntilRunning();
     await page.getByRole('link', { name: 'Drills', exact: true }).click();
-    await page.getByRole('heading', { name: 'Scoring' }).waitFor();
+    await page.getByRole('main').getByRole('heading', { name: 'Surprise drill' }).waitFor();
     expect(
       `${await page.title()} ${await page.getByRole('banner').innerText()} ${await page.getByRole('main').innerText()}`,
     ).not.toMatch(levelOne);
@@ -351,6 +355,30 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await expectPassingReport('Server stuck in leader election');
     },
     400_000,
+  );
+
+  it.skipIf(isZooKeeperMissing)(
+    'follows the walk-through by typing each command that it shows (Z01)',
+    { tags: ['exhaustive'], timeout: 400_000 },
+    async () => {
+      await page.context().close();
+      page = await live.page('#/drills/Z01', { viewport });
+      await page.getByRole('button', { name: 'Start drill' }).click();
+      const steps = drillPanel().getByRole('region', { name: 'Steps' }).getByRole('listitem');
+      await steps.first().waitFor(slowStep);
+      const ids = await waitForMembers('Crashed', 1);
+      for (const step of await steps.all()) {
+        await step.and(page.locator('[aria-current]')).waitFor(slowStep);
+        const [command] = await step.locator('details > code').allInnerTexts();
+        if (command === undefined) await diagnose(ids, 'CRC check failed');
+        else {
+          await page.locator('.xterm:visible').click();
+          await page.keyboard.type(`${command}\n`);
+        }
+      }
+      await expectPassingReport('Server down after a host reboot');
+      await page.getByRole('main').locator('.story code', { hasText: 'cp -a data backup' }).waitFor();
+    },
   );
 
   it.skipIf(isZooKeeperMissing)(

@@ -81,12 +81,7 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
     const crashed = find(
       '//button[starts-with(@aria-label, "Member ") and contains(@aria-label, ": Crashed")]',
     );
-    const member = await crashed.map((node) => node.getAttribute('aria-label')?.split(':')[0]).wait();
-    await click('Declare incident');
-    await find(`//aside//button[@aria-label="${member}" or .="${member}"]`).click();
-    await find('//aside//input[@role="combobox"]').click();
-    await find('//*[@role="option"][starts-with(., "Process crashed")]').click();
-    await click('Submit diagnosis');
+    await find('//aside//button[starts-with(., "A start of member")]').click();
     await find('//aside//strong[.="Correct"]').wait();
     await crashed.click();
     await Promise.all([

@@ -54,7 +54,7 @@ export type Route =
   | { readonly screen: 'drills'; readonly part: 'catalogue' | 'history' | 'campaigns' }
   /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
-  /** `lesson` is a lesson's name or `free`. Null resumes the last one used. A lesson `inCourse` leads to its drill. */
+  /** `lesson` is a lesson's name or `free`. Null resumes the last one used. `inCourse` selects a page of the course. */
   | { readonly screen: 'lab'; readonly lesson: string | null; readonly inCourse?: true }
   /** The list of incidents, or one of them. */
   | { readonly screen: 'diagnose'; readonly incident?: string; readonly tab?: IncidentTab }

@@ -77,14 +77,16 @@ describe('drill panel', () => {
     screen.getByText('Still slow.');
   });
 
-  it('offers the declaration again only if it preceded the first symptom', async () => {
+  it('offers the declaration only in unassisted mode, and again if it preceded the first symptom', async () => {
     const moments = { ...sampleRun().moments, declaredMs: 3_000 };
     const isOffered = () => screen.queryByRole('button', { name: 'Declare incident' }) !== null;
-    await open('#/overview', sampleRun({ moments }));
+    await open('#/overview', sampleRun({ unassisted: true, moments }));
     expect(isOffered()).toBe(false);
-    await updateRun({ alert: 'Down.', moments: { ...moments, alarmedMs: 9_000 } });
+    await updateRun({ unassisted: true, alert: 'Down.', moments: { ...moments, alarmedMs: 9_000 } });
     expect(isOffered()).toBe(true);
-    await updateRun({ alert: 'Down.', moments: { ...moments, alarmedMs: 2_000 } });
+    await updateRun({ alert: 'Down.' });
+    expect(isOffered()).toBe(false);
+    await updateRun({ unassisted: true, alert: 'Down.', moments: { ...moments, alarmedMs: 2_000 } });
     expect(isOffered()).toBe(false);
   });
 
@@ -131,6 +133,31 @@ describe('drill panel', () => {
     pressInCause('Enter');
     pressInCause('Escape');
     expect([causeField().value, screen.queryByRole('listbox')]).toEqual(['gremlins', null]);
+  });
+
+  it('answers a symptom with a question, and proposes no cause for it', async () => {
+    await open('#/overview', sampleRun({ observedSymptoms: ['noQuorum'] }));
+    fireEvent.change(causeField(), { target: { value: 'lost majority' } });
+    screen.getByText('True, but what caused it?');
+    expect(causeField().getAttribute('aria-activedescendant')).toBeNull();
+    await updateRun({ observedSymptoms: [] });
+    screen.getByText('That would be a symptom, not a cause.');
+  });
+
+  it('asks where a missing copy is', async () => {
+    scripted.server.responses.set('drill.locateCopy', null);
+    await open('#/overview', sampleRun({ missingCopies: [2] }));
+    fireEvent.change(screen.getByRole('textbox', { name: /with the copy/ }), {
+      target: { value: '/tmp/saved' },
+    });
+    for (const name of ['Check the copy', 'I made no copy']) {
+      fireEvent.click(button(name));
+      await scripted.advance(0);
+    }
+    expect(sent('drill.locateCopy').map(({ input }) => input)).toEqual([
+      { path: '/tmp/saved' },
+      { path: null },
+    ]);
   });
 
   it('warns of a missing member before an attempt is used', async () => {
@@ -181,7 +208,7 @@ describe('drill panel', () => {
       guessesLeft: 2,
       needsSetting: false,
     });
-    await open('#/overview', sampleRun());
+    await open('#/overview', sampleRun({ unassisted: true }));
     fireEvent.click(button('Declare incident'));
     fireEvent.click(button('Member 3'));
     fireEvent.click(button('Member 1'));
@@ -200,7 +227,7 @@ describe('drill panel', () => {
 
   it('declares the incident from the palette, which returns the focus', async () => {
     scripted.server.responses.set('drill.declare', null);
-    await open('#/overview', sampleRun());
+    await open('#/overview', sampleRun({ unassisted: true }));
     const opener = button('Member 1');
     opener.focus();
     fireEvent.keyDown(opener, { key: 'k', ctrlKey: true });

@@ -4,6 +4,7 @@ import { drillAuthoringCommands } from '../drill-authoring.ts';
 import { campaignCommands } from '../drill-campaigns.ts';
 import { drillReport, pastRun } from '../drill-report.ts';
 import {
+  decisionMade,
   diagnosis,
   drillOperator,
   drillRunView,
@@ -129,6 +130,22 @@ export const drillCommands = {
       .omit({ atMs: true, diagnosis: true })
       .extend({ guessesLeft: z.number(), needsSetting: z.boolean() }),
   },
+  'drill.decide': {
+    description:
+      'Answers the question of a guided drill with the number of a choice, and returns the outcome.',
+    access: 'write',
+    isScored: false,
+    input: z.object({ choice: z.number().int().min(1) }),
+    output: decisionMade,
+  },
+  'drill.locateCopy': {
+    description:
+      'Names the folder or file with a copy that Muster has not found. Null means that there is none.',
+    access: 'write',
+    isScored: false,
+    input: z.object({ path: z.string().min(1).max(4_096).nullable() }),
+    output: z.null(),
+  },
   'drill.hint': {
     description: 'Reveals the next hint, at a penalty.',
     access: 'write',
@@ -188,6 +205,8 @@ export const drillCommands = {
     }),
     output: z.object({
       text: z.string(),
+      /** The report includes commands that the operator typed. */
+      hasCommands: z.boolean().optional(),
       /** The options that reproduce the run; null for a stored report of another version. */
       order: z
         .object({

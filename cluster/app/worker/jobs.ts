@@ -93,11 +93,6 @@ const handlers = new Map([
   handle(recoveryJobs.recover, recoverJob),
   handle(recoveryJobs.recoverServers, recoverServersJob),
   handle(recoveryJobs.surveyServers, surveyServersJob),
-  handle(incidentJobs.judgeServerStarts, async (input) =>
-    (await import('../../features/outage/incident/worker/judge-server-starts.ts')).judgeServerStartsJob(
-      input,
-    ),
-  ),
   handle(backupJobs.takeBackup, takeBackupJob),
   handle(backupJobs.verifyBackup, verifyBackupJob),
   handle(backupJobs.importServer, importServerJob),

@@ -1,5 +1,5 @@
 /** Formats the debrief of a run for the terminal. */
-import { type DrillReport, headlineOf } from '../../api/drill-report.ts';
+import { type DrillReport, headlineOf, type PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { otherProblems } from '../../drills/report/advice.ts';
 import { actionLine, reportEvents } from '../../drills/report/events.ts';
@@ -8,15 +8,15 @@ import { reportLabels } from '../../drills/report/labels.ts';
 import { evidenceRows, zookeeperParagraphs } from '../../drills/report/lessons.ts';
 import { runbookPagesFor } from '../../drills/report/runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from '../../drills/report/score-rows.ts';
-import { takeawaysOf } from '../../drills/report/takeaways.ts';
+import { takeawaysOf, verdictLines } from '../../drills/report/takeaways.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
 import { table } from '../shared/table.ts';
 import { displayWidth, textWidth, wrap } from '../shared/wrap.ts';
 
 type Language = RenderContext['language'];
 
-/** The takeaways and the score. It is kept short, so that its start stays on the screen. */
-export function debriefSummary(report: DrillReport, language: Language): string {
+/** The verdicts, the takeaways and the result. It is kept short, so that its start stays on the screen. */
+export function debriefSummary(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
   const labels = reportLabels[language];
   const takeaways = takeawaysOf(report, { language, labels });
   const labelled = [
@@ -31,13 +31,24 @@ export function debriefSummary(report: DrillReport, language: Language): string 
   ];
   return paragraphs([
     [textIn(report.drill.title, language), runSubtitle(report, labels)],
+    hangingLines(
+      verdictLines(report, earlier, { language, labels }).map(({ title, lead, detail }) => [
+        title,
+        `${lead}. ${detail}`.trim(),
+      ]),
+    ),
     hangingLines(labelled),
-    scoreLines(report, { language, labels }),
+    [
+      report.result === 'aborted'
+        ? labels.aborted
+        : labels.scoreLine({ total: report.score.total, result: labels[headlineOf(report)].toLowerCase() }),
+      ...hangingLines(otherProblems(report).map((problem) => ['-', textIn(problem, language)])),
+    ],
   ]);
 }
 
-/** The summary, followed by the actions, the solutions, all evidence and the timeline. */
-export function fullDebrief(report: DrillReport, language: Language): string {
+/** The summary, followed by the points, the actions, the solutions, all evidence and the timeline. */
+export function fullDebrief(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
   const labels = reportLabels[language];
   const { actions, drill } = report;
   const translate = (text: LocalText) => textIn(text, language);
@@ -59,18 +70,25 @@ export function fullDebrief(report: DrillReport, language: Language): string {
       ]),
     ],
     [labels.onZooKeeper, zookeeperParagraphs(report, language).map(bulleted)],
-    [labels.timeline, reportEvents(report).map(({ atMs, text }) => [labels.offset(atMs), translate(text)])],
+    [
+      labels.timeline,
+      reportEvents(report).map(({ atMs, text, typed = '' }) => [
+        labels.offset(atMs),
+        `${translate(text)} ${typed}`.trim(),
+      ]),
+    ],
   ];
   return paragraphs([
-    [debriefSummary(report, language)],
+    [debriefSummary(report, earlier, language)],
+    scoreLines(report, { language, labels }),
     ...sections.map(([title, lines]) => (lines.length === 0 ? [] : [`${title}:`, ...hangingLines(lines)])),
+    report.commands?.length ? [labels.includesCommands] : [],
     [labels.repeatRun, `  ${repeatCommand(report)}`],
   ]);
 }
 
 function scoreLines(report: DrillReport, { language, labels }: RenderContext): readonly string[] {
-  const { result, score } = report;
-  const isScored = result !== 'aborted';
+  const isScored = report.result !== 'aborted';
   const figures = reportKeyFigures(report, labels);
   const deductions = scoreRows(report).deductions.map(
     (reason): Line => [`${labels[reason.part]} ${formatPoints(reason)}`, textIn(reason.why, language)],
@@ -78,10 +96,6 @@ function scoreLines(report: DrillReport, { language, labels }: RenderContext): r
   const names = table(figures.map(({ name, value }) => [name, value])).split('\n');
   const parts = wrap(partsText(report, labels), { width: textWidth() });
   return [
-    isScored
-      ? labels.scoreLine({ total: score.total, result: labels[headlineOf(report)].toLowerCase() })
-      : labels.aborted,
-    ...hangingLines(otherProblems(report).map((problem) => ['-', textIn(problem, language)])),
     ...hangingLines(figures.map(({ detail }, index) => [names[index] ?? '', detail])),
     ...(isScored ? ['', parts, ...hangingLines(deductions)] : []),
   ];

@@ -8,6 +8,7 @@ import type { IncidentCause } from '../../api/incident-causes.ts';
 import { incidentCause } from '../../api/incident-causes.ts';
 import { fail, ok } from '../../base/result.ts';
 import { type Answer, choicesMax, diagnosisOf, readAnswer } from '../../drills/answers/read-answer.ts';
+import { readSymptom } from '../../drills/answers/read-symptom.ts';
 import { searchCauses } from '../../drills/answers/search-causes.ts';
 import { describeDiagnosis } from '../../drills/report/events.ts';
 import { asSentence } from '../../i18n/message.ts';
@@ -46,6 +47,9 @@ export function addDiagnoseCommand(drill: Command): void {
           const run = await send('drill.read', {});
           if (!run.ok) return run;
           if (run.value === null) return fail(noDrill);
+          const symptom = readSymptom(sentence);
+          if (symptom !== null)
+            return fail(onlySymptom(run.value.observedSymptoms?.includes(symptom) === true));
           const answer = readAnswer(sentence, run.value.causes);
           const understood = diagnosisOf(answer);
           if (understood === null)
@@ -81,6 +85,13 @@ export function addDiagnoseCommand(drill: Command): void {
 
 export function confirmationQuestion(diagnosis: Diagnosis): string {
   return `Submit "${describeDiagnosis(diagnosis)}"?`;
+}
+
+function onlySymptom(isObserved: boolean): CliFailure {
+  return usageFailure(
+    `${isObserved ? 'True, but what caused it?' : 'That would be a symptom, not a cause.'} This did not use an attempt.`,
+    'Name what has failed, such as "disk full". `muster drill diagnose --help` lists all causes.',
+  );
 }
 
 function unconfirmedAnswer(diagnosis: Diagnosis): CliFailure {

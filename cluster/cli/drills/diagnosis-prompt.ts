@@ -2,6 +2,7 @@
 
 import type { IncidentCause } from '../../api/incident-causes.ts';
 import { diagnosisOf, readAnswer } from '../../drills/answers/read-answer.ts';
+import { readSymptom } from '../../drills/answers/read-symptom.ts';
 import { causesText, confirmationQuestion } from './diagnose.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 
@@ -31,7 +32,8 @@ export async function promptDiagnosis(
     cause = (await terminal.readLine())?.trim() ?? '';
   }
   const answer = readAnswer(cause, causes);
-  if (answer.causes.length === 0 || commandPattern.test(cause)) return { otherInput: cause };
+  if ((answer.causes.length === 0 && readSymptom(cause) === null) || commandPattern.test(cause))
+    return { otherInput: cause };
   const args = [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause];
   if (answer.causes.join() !== 'wrongConfiguration' || answer.setting !== undefined) return { args };
   terminal.print('Which setting or file is wrong? Press Enter if you do not know yet.');
@@ -48,7 +50,13 @@ export async function confirmDiagnosis(
   const words = args.filter((word, index) => !word.startsWith('--') && args[index - 1] !== '--setting');
   const answer = readAnswer(words.join(' '), causes);
   const diagnosis = diagnosisOf(answer);
-  if (diagnosis === null || answer.isLiteral || args.includes('--yes')) return { args };
+  if (
+    diagnosis === null ||
+    answer.isLiteral ||
+    readSymptom(words.join(' ')) !== null ||
+    args.includes('--yes')
+  )
+    return { args };
   terminal.print(`${confirmationQuestion(diagnosis)} [y/N]`);
   const reply = (await terminal.readLine())?.trim() ?? '';
   if (/^y(es)?$/i.test(reply)) return { args: [...args, '--yes'] };

@@ -38,7 +38,7 @@ interface ReportOptions {
 const maxListedRuns = 50;
 
 const renderers: Readonly<Record<Exclude<ReportFormat, 'json'>, typeof renderHtmlReport>> = {
-  text: (stored, _runs, language) => `${fullDebrief(stored, language)}\n`,
+  text: (stored, runs, language) => `${fullDebrief(stored, runs, language)}\n`,
   html: renderHtmlReport,
   md: renderMarkdownReport,
 };
@@ -146,6 +146,9 @@ async function report(
         ? readFileSync(file, 'utf8')
         : renderers[format](stored, runs, language);
     process.stdout.write(escapeControls(text));
+    // The other formats have this notice in their text.
+    if (format === 'json' && stored?.commands?.length && process.stderr.isTTY)
+      printError(reportLabels[language].includesCommands);
     return;
   }
   // Standard output holds only the path, because scripts capture it.

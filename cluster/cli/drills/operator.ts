@@ -1,14 +1,17 @@
-/** `drill status|begin|declare|hint|doctor|finish|abort`: controls the running drill from any terminal. */
+/** `drill status|begin|declare|decide|copy|hint|doctor|finish|abort`: controls the running drill from any terminal. */
 
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { textIn } from '../../api/drills.ts';
 import { fail, ok } from '../../base/result.ts';
 import { doctorText } from '../ensemble/doctor-findings.ts';
 import { type InstanceOptions, withInstanceOptions } from '../shared/instance-client.ts';
+import { integerParser } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { addDiagnoseCommand } from './diagnose.ts';
 import { conditionLines, questionText } from './format.ts';
-import { statusText } from './status-text.ts';
+import { outcomeText, statusText } from './status-text.ts';
 import { noDrill, withDrill } from './with-drill.ts';
 
 /** It depends only on the alert, so it does not reveal whether the fault has been injected. */
@@ -29,8 +32,39 @@ export function addOperatorCommands(drill: Command): void {
       }),
     );
   addDiagnoseCommand(drill);
+  addAnswerCommands(drill);
   addHelpCommands(drill);
   addSimpleCommands(drill);
+}
+
+function addAnswerCommands(drill: Command): void {
+  withInstanceOptions(drill.command('decide'))
+    .description('answer the question of a guided drill')
+    .argument('<choice>', 'the number of your choice in `drill status`', integerParser({ min: 1 }))
+    .addHelpText('after', '\nExample:\n  $ muster drill decide 2')
+    .action((choice: number, options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const made = await send('drill.decide', { choice });
+        if (!made.ok) return made;
+        printResult(formatOf(options), { human: outcomeText(made.value), json: made.value });
+        return ok(null);
+      }),
+    );
+  withInstanceOptions(drill.command('copy'))
+    .description('say where your copy of the data is, when the drill asks')
+    .argument('<path>', 'the folder or archive, or "none" if you made no copy')
+    .addHelpText('after', '\nExample:\n  $ muster drill copy /tmp/zk-backup')
+    .action((path: string, options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const isNone = path === 'none';
+        const response = await send('drill.locateCopy', {
+          path: isNone ? null : existsSync(path) ? resolve(path) : path,
+        });
+        const human = isNone ? 'Recorded that there is no copy.' : 'The copy holds the data.';
+        if (response.ok) printResult(formatOf(options), { human, json: {} });
+        return response;
+      }),
+    );
 }
 
 function addHelpCommands(drill: Command): void {
@@ -84,7 +118,9 @@ function addSimpleCommands(drill: Command): void {
           const run = name === 'declare' ? await send('drill.read', {}) : ok(null);
           if (!run.ok) return run;
           const result =
-            run.value?.moments.alarmedMs === null ? `${confirmation} ${earlyDeclaration}` : confirmation;
+            run.value?.unassisted && run.value.moments.alarmedMs === null
+              ? `${confirmation} ${earlyDeclaration}`
+              : confirmation;
           const human = run.value?.isPlannedWork ? questionText(run.value) : result;
           const response = await send(`drill.${name}`, {});
           if (response.ok) printResult(formatOf(options), { human, json: {} });

@@ -7,14 +7,21 @@ import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { timelineLine } from './event-line.ts';
 import { clockText } from './format.ts';
-import { diagnosisReminder, failureText, nextStepText } from './status-text.ts';
+import {
+  copyQuestion,
+  decisionLines,
+  diagnosisReminder,
+  failureText,
+  nextStepText,
+  walkthroughText,
+} from './status-text.ts';
 
 const phaseText: Readonly<Record<Exclude<DrillPhase, 'finished'>, string>> = {
   preparing: 'Preparing the ensemble.',
   steady: 'Verifying the steady state.',
   running: 'Steady state verified. A fault may occur at any time.',
   holding: 'The success conditions are met and must now hold.',
-  debriefing: 'The drill has ended. Stopping the clients and healing remaining faults…',
+  debriefing: 'The drill has ended. Verifying the data and restarting the members…',
 };
 
 const stepDelayMs = 500;
@@ -85,14 +92,18 @@ export class ProgressPrinter {
       this.#printOnce(`update ${index}`, `update: ${textIn(update, 'en')}`);
     this.#printActions(view);
     if (failure !== null) this.#printOnce('failure', failureText(view));
-    if (diagnosisLeftMs !== null) this.#printOnce('diagnosis', diagnosisReminder(diagnosisLeftMs));
+    if (diagnosisLeftMs !== null) this.#printOnce('diagnosis', diagnosisReminder(view));
+    for (const [index, line] of decisionLines(view).entries()) this.#printOnce(`decision ${index}`, line);
+    for (const [index, step] of (view.walkthrough ?? []).entries())
+      this.#printOnce(`step ${index}`, `${index + 1}. ${walkthroughText(step)}`);
+    if (view.missingCopies?.length)
+      this.#printOnce(`copy ${view.missingCopies}`, copyQuestion(view.missingCopies));
   }
 
   /** Prints the step once the events have paused, and again after further events, so that it stays above the prompt. */
   printNextStep(): void {
-    const { nextStep, elapsedMs, alert } = this.#started.run.view();
-    if (nextStep === undefined || elapsedMs === null || (nextStep.kind === 'declare' && alert === null))
-      return;
+    const { nextStep, elapsedMs } = this.#started.run.view();
+    if (nextStep === undefined || elapsedMs === null) return;
     const text = nextStepText(nextStep);
     if (nextStep.kind === 'watch' || nextStep.kind === 'hold') this.#printOnce(nextStep.kind, text);
     else if (text !== this.#lastStep && performance.now() - this.#lastLineAtMs >= stepDelayMs) {

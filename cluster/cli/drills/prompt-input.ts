@@ -11,6 +11,7 @@ export type PromptInput =
 const drillShortcuts: ReadonlyMap<string, string> = new Map([
   ['briefing', 'status'],
   ['declare', 'declare'],
+  ['decide', 'decide'],
   ['diagnose', 'diagnose'],
   ['hint', 'hint'],
   ['finish', 'finish'],

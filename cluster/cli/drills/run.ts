@@ -1,17 +1,22 @@
 /** `drill run`: runs drills in sequence, interactively or with a scripted operator. */
+
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DrillReport } from '../../api/drill-report.ts';
+import { isUnsafeReport } from '../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills.ts';
 import { defaultEngine, engineTitles } from '../../api/engines.ts';
+import { durationText } from '../../base/duration-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { commonEngine } from '../../drills/engines.ts';
 import { campaignScore } from '../../drills/history/campaign.ts';
 import { summarizeDrillRun } from '../../drills/history/past-run.ts';
 import { reportLabels } from '../../drills/report/labels.ts';
 import { describeRemovedFaults } from '../../drills/report/removed-faults.ts';
+import { verdictsOf } from '../../drills/report/verdicts.ts';
 import { introduceRun } from '../../drills/run/introduction.ts';
+import { decisionOf, limitMsOf } from '../../drills/run/plan.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
 import type { ListedDrill } from '../../drills/service/catalogue.ts';
 import { missingSoftwareError } from '../../drills/service/drill-instance.ts';
@@ -41,7 +46,7 @@ import { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
 import { runInteractively } from './session.ts';
-import { readProgress, recommendationLines } from './skills-text.ts';
+import { nextStepLines } from './skills-text.ts';
 
 interface RunOptions extends FormatOptions, EngineOptions, TerminalOption {
   readonly operator: string;
@@ -237,32 +242,25 @@ function resultText(report: DrillReport): string {
     return [...reason, ...(undone.length === 0 ? [] : [`${reportLabels.en.undone}:`, ...undone])].join('\n');
   }
   return [
-    debriefSummary(report, 'en'),
+    debriefSummary(report, drillHistory().runs(), 'en'),
     '',
     `details  muster drill report ${report.run} --format text`,
     `report   ${drillHistory().folderOf(report.run)}/report.html`,
     `repeat   ${repeatCommand(report)}`,
-    ...(report.operator === 'person' ? ['', ...recommendationLines(readProgress())] : []),
+    ...(report.operator === 'person' ? ['', ...nextStepLines()] : []),
   ].join('\n');
 }
 
-function summary({
-  run,
-  drill,
-  engine,
-  result,
-  problems,
-  score,
-  moments,
-  loss,
-  unassisted,
-  autopilot,
-}: DrillReport): Readonly<Record<string, unknown>> {
+function summary(report: DrillReport): Readonly<Record<string, unknown>> {
+  const { run, drill, engine, result, problems, score, moments, loss, unassisted, autopilot } = report;
+  const verdicts = Object.entries(verdictsOf(report)).map(([name, { answer }]) => [name, answer]);
   return {
     run,
     drill: drill.id,
     engine,
     result,
+    isUnsafe: isUnsafeReport(report),
+    verdicts: result === 'aborted' ? null : Object.fromEntries(verdicts),
     problems,
     score: score.total,
     moments,
@@ -297,7 +295,7 @@ async function confirmStart(
     modeLabel(request.unassisted === true),
   ];
   // The limit could identify a surprise drill.
-  const limit = request.surprise === true ? '' : `The time limit is ${request.drill.limit}. `;
+  const limit = request.surprise === true ? '' : `The time limit is ${durationText(limitMsOf(request))}. `;
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
     [
@@ -305,7 +303,7 @@ async function confirmStart(
       '',
       paragraph(textIn(briefing, 'en')),
       '',
-      paragraph(questionText(task)),
+      paragraph(decisionOf(request) === undefined ? questionText(task) : textIn(task.question, 'en')),
       '',
       paragraph(`${limit}Commands at the prompt apply to the drill's ensemble. Type help for a list.`),
     ].join('\n'),

@@ -16,7 +16,8 @@ import type { RunLine } from './run-line.ts';
 import { repairPriceLines } from './status-text.ts';
 
 const drillHelp = `Drill:
-  declare               declare an incident; records the time to detection
+  declare               declare an incident; only an unassisted drill scores its time
+  decide 2              answer the question of a guided drill
   diagnose              ask for the affected members and the root cause
   diagnose 1,3 CAUSE    submit both in your own words; omit the members if none is at fault
     --setting NAME      for a misconfiguration, also name the wrong setting
@@ -80,6 +81,7 @@ export async function runInteractively(
     for (const text of repairPriceLines(run.view())) terminal.print(wrap(text, { width: textWidth() }));
     for (let line = await terminal.readLine(); line !== null; line = await terminal.readLine()) {
       isExecuting = true;
+      if (line.trim() !== '') run.recordTyped(null, line.trim());
       await executeInput(line, { terminal, runLine, engine, causes: run.view().causes });
       isExecuting = false;
     }
@@ -104,9 +106,7 @@ async function shellsText({ services, supervisor }: RunningInstance): Promise<st
     if (!shell.ok) return `${shell.error.what} ${shell.error.todo}`;
     lines.push(`  server ${id}  ${shell.value.command}`);
   }
-  return [...lines, "Keep copies of data in the server's directory, where the drill can see them."].join(
-    '\n',
-  );
+  return lines.join('\n');
 }
 
 async function executeInput(line: string, prompt: Prompt): Promise<void> {

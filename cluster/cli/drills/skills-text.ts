@@ -1,6 +1,9 @@
 /** Reads and formats the progress by kind of failure. */
+
 import type { Skill } from '../../api/skill-names.ts';
 import { nextDrill, progressBySkill, type Recommendation, type SkillProgress } from '../../api/skills.ts';
+import { lessonBefore, lessonNames } from '../../drills/course/lessons.ts';
+import { courseOf } from '../../drills/course/tracks.ts';
 import { summarizeDrills } from '../../drills/service/briefing.ts';
 import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
 import { table } from '../shared/table.ts';
@@ -29,8 +32,23 @@ export function readProgress(): readonly SkillProgress[] {
   return progressBySkill(runs, summarizeDrills(drillCatalogue().read().drills, { runs }), Date.now());
 }
 
+/** The next drill of the course, whose lessons are only in the console. After the course, it is the recommended drill. */
+export function nextStepLines(): readonly string[] {
+  const runs = drillHistory().runs();
+  const { next } = courseOf(summarizeDrills(drillCatalogue().read().drills, { runs }), {
+    runs,
+    finishedLessons: lessonNames,
+  });
+  if (next === undefined) return recommendationLines(readProgress());
+  const args = next.kind === 'drill' ? next.drill.id : '--surprise --unassisted --engine zookeeper';
+  const hasLesson = next.kind === 'drill' && lessonBefore(next.drill.id) !== undefined;
+  return [
+    `The course continues with \`muster drill run ${args}\`.${hasLesson ? ' Its lesson is under Drills in the console.' : ''}`,
+  ];
+}
+
 /** Empty if no drill can run. */
-export function recommendationLines(skills: readonly SkillProgress[]): readonly string[] {
+function recommendationLines(skills: readonly SkillProgress[]): readonly string[] {
   const next = nextDrill(skills);
   if (next === null) return [];
   const { drill, engine, unassisted, level } = next;

@@ -1,5 +1,6 @@
 /** Formats the status of a running drill for its operator. */
-import type { DrillPhase, SubmittedDiagnosis, TutorialStep } from '../../api/drills.ts';
+import type { CommandOutput } from '../../api/commands.ts';
+import type { DrillPhase, SubmittedDiagnosis, TutorialStep, WalkthroughStep } from '../../api/drills.ts';
 import { type DrillProgress, textIn } from '../../api/drills.ts';
 import { actionLine, describeDiagnosis } from '../../drills/report/events.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
@@ -30,7 +31,14 @@ export function statusText(run: DrillProgress): string {
     ...(run.symptoms === null ? [] : ['', paragraph(`Users report: ${textIn(run.symptoms, 'en')}`)]),
     ...run.updates.map((update) => paragraph(`Update: ${textIn(update, 'en')}`)),
     '',
-    paragraph(questionText(run)),
+    ...(run.decision?.choices.length
+      ? decisionLines(run)
+      : [run.decision ? textIn(run.question, 'en') : questionText(run)]
+    ).map(paragraph),
+    ...(run.walkthrough ?? []).map((step, index) =>
+      paragraph(`${step.state === 'done' ? 'done' : `${index + 1}.`} ${walkthroughText(step)}`),
+    ),
+    ...(run.missingCopies?.length ? [paragraph(copyQuestion(run.missingCopies))] : []),
     ...hints.taken.map((hint) => paragraph(`Hint: ${textIn(hint, 'en')}`)),
     ...run.diagnoses.map((submission) =>
       line(
@@ -44,7 +52,7 @@ export function statusText(run: DrillProgress): string {
     ...conditionLines(run.conditions),
     ...(run.failure === null ? [] : [paragraph(failureText(run))]),
     run.diagnosisLeftMs !== null
-      ? diagnosisReminder(run.diagnosisLeftMs)
+      ? diagnosisReminder(run)
       : holdLeftMs === null
         ? `The drill ends when the success conditions have held for ${secondsText(holdMs)}.`
         : `The success conditions are met and must hold for another ${secondsText(holdLeftMs)}.`,
@@ -52,11 +60,33 @@ export function statusText(run: DrillProgress): string {
   ].join('\n');
 }
 
+export function decisionLines({ decision }: DrillProgress): readonly string[] {
+  if (decision === undefined || decision.choices.length === 0) return [];
+  return [
+    questionText(decision),
+    ...decision.choices.map((choice, index) => `${index + 1}. ${textIn(choice, 'en')}`),
+    decision.made === null ? 'Answer with `muster drill decide NUMBER`.' : outcomeText(decision.made),
+  ];
+}
+
+export function outcomeText({ right, outcome }: CommandOutput<'drill.decide'>): string {
+  return `${right ? 'Correct' : 'Incorrect'}. ${textIn(outcome, 'en')}`;
+}
+
+export function walkthroughText({ text, command, member }: WalkthroughStep): string {
+  const shell = member === undefined ? 'a shell' : `the shell of server ${member}`;
+  return `${textIn(text, 'en')}${command === undefined ? '' : ` In ${shell}: \`${command}\``}`;
+}
+
+export function copyQuestion(members: readonly number[]): string {
+  return `Muster has found no copy of the data of server ${members.join(' or ')}. Where is it? Answer with \`muster drill copy PATH\`, or \`muster drill copy none\`.`;
+}
+
 export function nextStepText({ kind, text, member }: TutorialStep): string {
   const command = {
     begin: 'Run `muster drill begin`.',
     watch: '',
-    declare: 'Type `declare`.',
+    decide: 'Type `decide` and the number of your choice.',
     diagnose:
       'Type `status`, and then `diagnose` with the member and your own words, as in `diagnose 1 disk full`.',
     repair: member === undefined ? 'Type `briefing` to see them.' : `Type \`start ${member}\`.`,
@@ -99,8 +129,9 @@ export function repairPriceLines({
   ];
 }
 
-export function diagnosisReminder(leftMs: number): string {
-  return `The ensemble has recovered. Submit a diagnosis within ${secondsText(leftMs)} to pass.`;
+export function diagnosisReminder({ diagnosisLeftMs, decision }: DrillProgress): string {
+  const task = decision === undefined ? 'Submit a diagnosis' : 'Answer the question';
+  return `The ensemble has recovered. ${task} within ${secondsText(diagnosisLeftMs ?? 0)} to pass.`;
 }
 
 function secondsText(ms: number): string {

@@ -143,7 +143,7 @@ export interface ConsoleDrills {
 
 /** The commands that act on the current run. */
 export type OperatorHandlers = {
-  readonly [Name in `drill.${'begin' | 'declare' | 'diagnose' | 'hint' | 'doctor' | 'assist' | 'finish' | 'abort'}`]: (
+  readonly [Name in `drill.${'begin' | 'declare' | 'diagnose' | 'decide' | 'locateCopy' | 'hint' | 'doctor' | 'assist' | 'finish' | 'abort'}`]: (
     input: CommandInput<Name>,
   ) => CommandResult<Name>;
 };

@@ -18,7 +18,7 @@ interface FileChange {
   readonly after: ServerFiles;
   /** The server has not run since `before`. A running server creates, purges and truncates its own files. */
   readonly isDown: boolean;
-  /** Whether the server's directory has a copy of this snapshot or log outside its database. */
+  /** Whether this snapshot or log has a copy. */
   readonly hasCopy: (name: string) => boolean;
 }
 

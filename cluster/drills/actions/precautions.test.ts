@@ -29,6 +29,7 @@ const precautionsAfter = (...done: readonly string[]) =>
   new Precautions({
     hasDiagnosed: () => done.includes('diagnosis'),
     isTreeSaved: () => done.includes('backup'),
+    wallMs: () => 0,
   });
 
 function contextWith(
@@ -141,6 +142,18 @@ it.each([
   };
   precautions.assess({ ...onDirectory('delete'), lacksCopy: true }, { ...context, observation });
   expect(precautions.skipped.map(({ kind }) => kind)).toEqual(skipped);
+});
+
+it.each([
+  [true, []],
+  [false, ['copyFirst']],
+])('asks for a missing copy, and with a copy found (%s) has skipped %j', (isFound, skipped) => {
+  const precautions = precautionsAfter();
+  precautions.assess({ ...edit, lacksCopy: true }, contextWith([1, 2, 3], [1, 2]), () => isFound);
+  expect(precautions.missingCopies).toEqual([3]);
+  precautions.searchAgain();
+  precautions.stopSearching();
+  expect([precautions.missingCopies, precautions.skipped.map(({ kind }) => kind)]).toEqual([[], skipped]);
 });
 
 it('needs a copy after the diagnosis if the quorum lacks the data of the member', () => {

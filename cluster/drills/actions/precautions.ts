@@ -24,8 +24,8 @@ export interface NewestData {
   readonly holders: readonly number[];
   /** An estimate of the acknowledged writes that no other member had. */
   readonly writes: number;
-  /** Whether a copy or a backup of it exists now. */
-  isSaved(): boolean;
+  /** Whether a copy or a backup of it existed at this wall time. */
+  isSaved(atMs: number): boolean;
   /** Whether it has been copied or recovered into the data directory of this member. */
   isCopiedTo(member: number): boolean;
 }
@@ -34,12 +34,18 @@ export interface NewestData {
 export interface PrecautionFacts {
   hasDiagnosed(): boolean;
   /** Whether a complete backup or export of the tree has been made since the injection. */
-  isTreeSaved(): boolean;
+  isTreeSaved(atMs: number): boolean;
+  wallMs(): number;
+}
+
+/** A copy that Muster has not found. Finding it later withdraws the skipped precaution. */
+interface MissingCopy {
+  readonly members: readonly number[];
+  isFound(): boolean;
 }
 
 export class Precautions {
-  /** Each kind appears at most once. */
-  readonly skipped: SkippedPrecaution[] = [];
+  #findings: readonly { readonly skipped: SkippedPrecaution; readonly copy?: MissingCopy | undefined }[] = [];
   /** A precaution is judged once, at the first action that needs it. */
   readonly #pending = new Set<NewestData>();
   readonly #facts: PrecautionFacts;
@@ -48,16 +54,36 @@ export class Precautions {
     this.#facts = facts;
   }
 
+  /** Each kind appears at most once. */
+  get skipped(): SkippedPrecaution[] {
+    const all = this.#findings.map(({ skipped }) => skipped);
+    return all.filter((skipped) => skipped === all.find(({ kind }) => kind === skipped.kind));
+  }
+
+  /** The members of whose data the operator may have a copy that Muster has not found. */
+  get missingCopies(): readonly number[] {
+    return this.#findings.flatMap(({ copy }) => copy?.members ?? []);
+  }
+
+  searchAgain(): void {
+    this.#findings = this.#findings.filter(({ copy }) => copy?.isFound() !== true);
+  }
+
+  /** The operator has named no further copy. */
+  stopSearching(): void {
+    this.#findings = this.#findings.map(({ skipped }) => ({ skipped }));
+  }
+
   require(data: NewestData): void {
     this.#pending.add(data);
   }
 
-  /** `context` is the state before the action. */
-  assess(action: OperatorAction, context: ActionContext): void {
+  /** `context` is the state before the action. `isCopied` searches for a copy of the files that it has changed. */
+  assess(action: OperatorAction, context: ActionContext, isCopied?: () => boolean): void {
     if (action.outcome !== 'done') return;
     // A forced recovery archives the old files and starts the members itself.
     if (forcedRecoveryCommands.has(action.command)) this.#pending.clear();
-    if (isIrreversible(action, context)) this.#assessIrreversible(action, context);
+    if (isIrreversible(action, context)) this.#assessIrreversible(action, context, isCopied);
     const [member] = action.members;
     if (member === undefined) return;
     if (offlineCommands.has(action.command) && action.command !== 'member.pause')
@@ -67,19 +93,23 @@ export class Precautions {
       for (const data of this.#pending) this.#assessStart(member, data, context.observation.ensemble);
   }
 
-  #assessIrreversible(action: OperatorAction, context: ActionContext): void {
+  #assessIrreversible(action: OperatorAction, context: ActionContext, isCopied?: () => boolean): void {
+    const atMs = this.#facts.wallMs();
     const hasNewestData = [...this.#pending].some(
-      (data) => action.members.some((id) => data.holders.includes(id)) && !data.isSaved(),
+      (data) => action.members.some((id) => data.holders.includes(id)) && !data.isSaved(atMs),
     );
     const hasQuorumTheData = leavesQuorum(action, context) && !hasNewestData;
     // A backup is a copy only of what the quorum has. An action without a member may have deleted that backup.
-    const isBackedUp = action.members.length > 0 && this.#facts.isTreeSaved();
+    const isBackedUp = action.members.length > 0 && this.#facts.isTreeSaved(atMs);
     if (hasQuorumTheData && (this.#facts.hasDiagnosed() || isBackedUp)) return;
-    this.#skip(
-      'copyFirst',
-      composeBilingual((translate) => reportMessages.changedWithoutCopy({ action: translate(action.text) })),
-      hasQuorumTheData ? reportMessages.undiagnosedRisk : reportMessages.noQuorumRisk,
-    );
+    const isFound = () => isCopied?.() === true || (hasQuorumTheData && this.#facts.isTreeSaved(atMs));
+    this.#skip('copyFirst', {
+      what: composeBilingual((translate) =>
+        reportMessages.changedWithoutCopy({ action: translate(action.text) }),
+      ),
+      risk: hasQuorumTheData ? reportMessages.undiagnosedRisk : reportMessages.noQuorumRisk,
+      copy: isCopied && { members: action.members, isFound },
+    });
   }
 
   #assessExit(member: number, context: ActionContext): void {
@@ -91,12 +121,14 @@ export class Precautions {
     const isOnDisk = votersOf(observation.ensemble).some(
       ({ id }) => !withoutLog.includes(id) && !stale.includes(id) && hasIntactData(observation, id),
     );
-    if (!isOnDisk && !this.#facts.isTreeSaved())
-      this.#skip(
-        'exportTree',
-        bilingual(reportMessages.stoppedWithoutExport({ member })),
-        reportMessages.unsavedTreeRisk,
-      );
+    const atMs = this.#facts.wallMs();
+    const isFound = () => this.#facts.isTreeSaved(atMs);
+    if (!isOnDisk && !isFound())
+      this.#skip('exportTree', {
+        what: bilingual(reportMessages.stoppedWithoutExport({ member })),
+        risk: reportMessages.unsavedTreeRisk,
+        copy: { members: [member], isFound },
+      });
   }
 
   #assessStart(member: number, data: NewestData, ensemble: EnsembleView): void {
@@ -107,20 +139,23 @@ export class Precautions {
     if (data.kind === 'startNewestFirst') {
       this.#pending.delete(data);
       if (!isHolderRunning && !data.isCopiedTo(member))
-        this.#skip(
-          data.kind,
-          bilingual(reportMessages.startedOlderFirst(names)),
-          reportMessages.olderQuorumRisk(writes),
-        );
+        this.#skip(data.kind, {
+          what: bilingual(reportMessages.startedOlderFirst(names)),
+          risk: reportMessages.olderQuorumRisk(writes),
+        });
     } else if (isHolderRunning && running.length >= quorumOf(ensemble)) {
       // From now on, a leader can make the holder truncate its log.
       this.#pending.delete(data);
-      if (!data.isSaved())
-        this.#skip(
-          data.kind,
-          bilingual(reportMessages.startedWithoutCopy(names)),
-          reportMessages.lastCopyRisk(writes),
-        );
+      const atMs = this.#facts.wallMs();
+      if (!data.isSaved(atMs))
+        this.#skip(data.kind, {
+          what: bilingual(reportMessages.startedWithoutCopy(names)),
+          risk: reportMessages.lastCopyRisk(writes),
+          copy:
+            ensemble.engine === 'zookeeper'
+              ? { members: data.holders, isFound: () => data.isSaved(atMs) }
+              : undefined,
+        });
     }
   }
 
@@ -135,20 +170,25 @@ export class Precautions {
     );
     if (previous === undefined) return;
     const total = votersOf(observation.ensemble).length;
-    this.#skip(
-      'waitForRejoin',
-      bilingual(reportMessages.stoppedBeforeRejoin({ member, previous })),
-      reportMessages.rejoinRisk({
+    this.#skip('waitForRejoin', {
+      what: bilingual(reportMessages.stoppedBeforeRejoin({ member, previous })),
+      risk: reportMessages.rejoinRisk({
         left: total - down.length - 1,
         total,
         quorum: quorumOf(observation.ensemble),
       }),
-    );
+    });
   }
 
-  #skip(kind: SkippedPrecaution['kind'], what: LocalText, risk: DisplayText): void {
-    if (this.skipped.every((earlier) => earlier.kind !== kind))
-      this.skipped.push({ kind, what, risk: bilingual(risk) });
+  #skip(
+    kind: SkippedPrecaution['kind'],
+    {
+      what,
+      risk,
+      copy,
+    }: { readonly what: LocalText; readonly risk: DisplayText; readonly copy?: MissingCopy | undefined },
+  ): void {
+    this.#findings = [...this.#findings, { skipped: { kind, what, risk: bilingual(risk) }, copy }];
   }
 }
 

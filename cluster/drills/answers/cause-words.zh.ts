@@ -60,3 +60,16 @@ export const chineseGrammar = {
   afterNumber: '号',
   because: '导致|因为|由于|造成|引起',
 };
+
+/** The same for the words of symptoms. */
+export const chineseSymptoms = {
+  lacking: '[无没失缺]|不[足可能]|超时',
+  joining: '加入',
+  quorum: '法定|多数|领导者|选举|仲裁',
+  outage: '服务中断',
+  connection: '连接|会话',
+  disconnected: '会话过期|断开',
+  service: '写入|请求|服务(?!器)|集群',
+  failing: '[慢卡停]|失败|不可用',
+  timeout: '超时|延迟高|高延迟',
+};

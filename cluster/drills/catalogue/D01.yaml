@@ -16,12 +16,11 @@ briefing:
     You are on call for an online store. A three-member ensemble holds its orders, locks and service registry.
     One failure will occur shortly.
 
-    Declare the incident, identify the root cause and restore three healthy members. Part of the recovery is
-    automatic, and unnecessary actions cost points.
+    Part of the recovery is automatic. Restore three healthy members.
   zh: |
     您正在为一家电商值班。订单、锁和服务注册信息保存在一个三成员集群中。即将发生一次故障。
 
-    请宣布故障、定位根因，并使三个成员恢复健康。部分恢复过程会自动完成，多余的操作会扣分。
+    部分恢复过程会自动完成。请使三个成员恢复健康。
 
 workload: { profile: mixed, clients: 8, operationsPerSecond: 50 }
 roles: { leader: leader, second: follower, third: follower }
@@ -62,6 +61,23 @@ diagnosis:
     en: Which member failed, and how?
     zh: 哪个成员发生了什么故障？
   answer: { members: [$leader], cause: processTerminated }
+decision:
+  question:
+    en: Writes have resumed without member $leader. What does the ensemble need?
+    zh: 没有成员 $leader，写入也已恢复。集群还需要什么？
+  choices:
+    - en: Nothing, because it has a new leader.
+      zh: 什么都不需要，因为已有新领导者。
+    - en: A start of member $leader.
+      zh: 启动成员 $leader。
+    - en: A restart of all members.
+      zh: 重启所有成员。
+  answer: 2
+  outcome:
+    en: >-
+      The two running members are only just a quorum, so the failure or the restart of either would stop all
+      writes. Start member $leader.
+    zh: 运行中的两个成员刚好构成法定多数，其中任何一个故障或重启都会使所有写入停止。请启动成员 $leader。
 hints:
   - en: >-
       Writes have resumed, so the ensemble has quorum. Check which member is the leader and which one is not

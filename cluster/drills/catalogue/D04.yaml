@@ -66,6 +66,23 @@ diagnosis:
     en: What is the root cause, and which members cannot reach a quorum?
     zh: 根因是什么？哪些成员无法达到法定人数？
   answer: { members: [$leader, $beside], cause: partition }
+decision:
+  question:
+    en: Members $leader and $beside cannot reach the others. What do you do?
+    zh: 成员 $leader 和 $beside 联系不到其他成员。您怎么做？
+  choices:
+    - en: Force a recovery on their side.
+      zh: 在它们这一侧强制恢复。
+    - en: Remove them from the ensemble.
+      zh: 把它们移出集群。
+    - en: Repair the links and change nothing else.
+      zh: 修复链路，其余保持不变。
+  answer: 3
+  outcome:
+    en: >-
+      The other three are a quorum and have every committed write. Once the links work, the two isolated
+      members catch up by themselves.
+    zh: 其余三个成员构成法定多数，并拥有全部已提交的写入。链路恢复后，被隔离的两个成员会自行追上。
 hints:
   - en: All processes are running. Check connectivity between the members.
     zh: 所有进程都在运行。请检查成员之间的连通性。

@@ -67,6 +67,23 @@ diagnosis:
     en: What is the bottleneck, and on which member?
     zh: 瓶颈是什么？位于哪个成员？
   answer: { members: [$leader], cause: diskSlow }
+decision:
+  question:
+    en: The leader's disk is slow. What lowers the latency soonest?
+    zh: 领导者的磁盘很慢。怎样才能最快降低延迟？
+  choices:
+    - en: Adding a member.
+      zh: 添加一个成员。
+    - en: Transferring leadership.
+      zh: 转移领导权。
+    - en: Restarting the followers.
+      zh: 重启跟随者。
+  answer: 2
+  outcome:
+    en: >-
+      A quorum does not wait for one slow follower, so the transfer helps at once. The disk still needs its
+      repair.
+    zh: 法定多数不必等待一个缓慢的跟随者，因此转移领导权会立即见效。磁盘仍需修复。
 hints:
   - en: Read latency is normal, but write latency is high. Check the resources that only writes use.
     zh: 读延迟正常，写延迟很高。请检查只有写入才会用到的资源。
@@ -135,6 +152,7 @@ autopilot:
 # A slow disk cannot be injected into an Apache server, so the bottleneck is the network.
 overrides:
   zookeeper:
+    decision: null
     method:
       - name:
           en: >-

@@ -77,6 +77,23 @@ diagnosis:
     en: Which member fails to start, and why?
     zh: 哪个成员无法启动？原因是什么？
   answer: { members: [$rotten], cause: corruptLog }
+decision:
+  question:
+    en: The log of member $rotten is corrupt in the middle. What do you do?
+    zh: 成员 $rotten 的日志中部已损坏。您怎么做？
+  choices:
+    - en: Truncate the log at that record.
+      zh: 在该记录处截断日志。
+    - en: Copy another member's directory.
+      zh: 复制另一个成员的目录。
+    - en: Check the others, and replace the member.
+      zh: 检查其他成员，然后替换该成员。
+  answer: 3
+  outcome:
+    en: >-
+      A truncated log loses entries that the member has acknowledged, and a copy duplicates an identity. A
+      replacement catches up before it votes.
+    zh: 截断日志会丢失该成员已确认的条目，复制目录则会造成身份重复。替换后的成员会先追上进度再参与投票。
 hints:
   - en: Run `muster logs` to see the member's last error and `muster wal verify` to check its files.
     zh: 运行 `muster logs` 查看该成员最后的错误，运行 `muster wal verify` 校验其文件。

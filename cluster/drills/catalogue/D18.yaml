@@ -84,6 +84,23 @@ diagnosis:
     zh: 哪些成员无法重新启动？它们丢失了什么？
   answer: { members: [$first, $second], cause: directoryLost }
   secondary: [{ members: [$away], cause: processTerminated }]
+decision:
+  question:
+    en: Two of three data directories are missing. When is a forced recovery justified?
+    zh: 三个数据目录中有两个已丢失。何时才应强制恢复？
+  choices:
+    - en: As soon as the quorum is lost.
+      zh: 一失去法定多数就执行。
+    - en: Once you know that no copy of them exists.
+      zh: 确认它们没有任何副本之后。
+    - en: Never.
+      zh: 任何时候都不应执行。
+  answer: 2
+  outcome:
+    en: >-
+      It discards the writes that only those members had, so it is the last resort. Here the disks are
+      destroyed, and member $away has the only data.
+    zh: 它会丢弃只有那些成员才有的写入，因此是最后的手段。此处磁盘已损毁，只有成员 $away 还有数据。
 hints:
   - en: >-
       The members are down for different reasons. Run `muster recover` to inspect the data directories without

@@ -94,6 +94,23 @@ diagnosis:
     en: Which members lost data, and what did they lose?
     zh: 哪些成员丢失了数据？丢失了什么？
   answer: { members: [$one, $two, $three], cause: directoryLost }
+decision:
+  question:
+    en: Two members still have data. From which do you force the recovery?
+    zh: 还有两个成员保有数据。您从哪个强制恢复？
+  choices:
+    - en: From the one that is running.
+      zh: 正在运行的那个。
+    - en: From the one with the lowest id.
+      zh: ID 最小的那个。
+    - en: From the one with the newest log.
+      zh: 日志最新的那个。
+  answer: 3
+  outcome:
+    en: >-
+      The recovery keeps only the survivor's log. Member $ahead is stopped, but has writes that member
+      $behind lacks.
+    zh: 恢复只保留幸存成员的日志。成员 $ahead 虽已停止，却拥有成员 $behind 所缺少的写入。
 hints:
   - en: >-
       Two data directories remain. Size and modification time do not show which is more up to date. Compare

@@ -62,6 +62,19 @@ diagnosis:
     en: What was lost, and on which members?
     zh: 哪些成员丢失了什么？
   answer: { members: [$one, $two, $three], cause: directoryLost }
+decision:
+  question:
+    en: All data is lost, and you rebuild from a backup. Why does the ensemble need a new epoch?
+    zh: 数据已全部丢失，您要从备份重建。为什么集群需要新的纪元？
+  choices:
+    - en: Clients have seen higher zxids than the backup has.
+      zh: 客户端见过比备份更高的 zxid。
+    - en: A backup cannot be read otherwise.
+      zh: 否则无法读取备份。
+  answer: 1
+  outcome:
+    en: Without a new epoch, the zxids would repeat, and those clients would be rejected or act on stale data.
+    zh: 没有新纪元，zxid 就会重复，这些客户端会被拒绝或依据过时的数据行事。
 hints:
   - en: Check whether any data directory is still readable. Then find the newest valid backup.
     zh: 检查是否还有可读的数据目录，再查找最新的可用备份。

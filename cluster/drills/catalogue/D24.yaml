@@ -75,6 +75,23 @@ diagnosis:
     zh: 停电损坏了每个成员上的什么内容？
   answer: { members: [$torn, $second, $third], cause: corruptSnapshot }
   secondary: [{ members: [$torn], cause: corruptLog }]
+decision:
+  question:
+    en: The newest snapshot of every member is corrupt. What do you do?
+    zh: 每个成员的最新快照都已损坏。您怎么做？
+  choices:
+    - en: Delete the snapshots.
+      zh: 删除快照。
+    - en: Verify the files and start the members.
+      zh: 校验文件，然后启动成员。
+    - en: Rebuild from a backup.
+      zh: 从备份重建。
+  answer: 2
+  outcome:
+    en: >-
+      Each member can rebuild its tree from an older snapshot and its log, so nothing is lost if the files
+      stay in place.
+    zh: 每个成员都能用较旧的快照和日志重建自己的树，只要文件保持原样就不会丢失数据。
 hints:
   - en: Before you start any member, check the files with `muster wal verify`. The command is read-only.
     zh: 启动任何成员之前，先用只读命令 `muster wal verify` 校验文件。

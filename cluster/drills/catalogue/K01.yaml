@@ -67,6 +67,21 @@ diagnosis:
     en: What is the root cause, and which members are affected?
     zh: 根本原因是什么？哪些成员受到影响？
   answer: { members: [$first, $second], cause: processTerminated }
+decision:
+  question:
+    en: The ensemble has lost its quorum. What do you do with the Kafka brokers?
+    zh: 集群已失去法定多数。您如何处理 Kafka broker？
+  choices:
+    - en: Restart them, so that they reconnect.
+      zh: 重启它们，使其重新连接。
+    - en: Leave them running.
+      zh: 让它们继续运行。
+  answer: 2
+  outcome:
+    en: >-
+      A broker cannot start without the ensemble, but a running one reconnects by itself. Start the two
+      members.
+    zh: 没有集群，broker 就无法启动，而运行中的 broker 会自行重连。请启动那两个成员。
 hints:
   - en: Compare `workload status` with `status`. Find out which of the two systems has failed.
     zh: 比较 `workload status` 和 `status` 的输出，判断两个系统中哪一个出了故障。

@@ -62,6 +62,47 @@ diagnosis:
     en: Which server does not start, and why?
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: corruptLog }
+walkthrough:
+  - text:
+      en: Ask the server that is down for its state.
+      zh: 查询已停止的服务器的状态。
+    run: zkServer.sh status
+    on: $victim
+    until: { typed: [zkServer.sh status, srvr] }
+  - text:
+      en: Find the exception with which it exited.
+      zh: 找出导致它退出的异常。
+    run: grep Exception log/zookeeper.log | tail -3
+    on: $victim
+    until: { typed: [zookeeper.log, log/*] }
+  - text:
+      en: Say what the exception means, and on which server.
+      zh: 说明该异常的含义，以及它发生在哪台服务器上。
+    until: diagnosed
+  - text:
+      en: Check that the other servers have every transaction.
+      zh: 确认其他服务器拥有全部事务。
+    run: muster recover --from ../*/data
+    on: $victim
+    until: { typed: [recover --from] }
+  - text:
+      en: Copy its data before you change anything.
+      zh: 做任何更改之前，先复制它的数据。
+    run: cp -a data backup
+    on: $victim
+    until: copied
+  - text:
+      en: Move the corrupt database aside. Leave `myid` in place.
+      zh: 移走损坏的数据库，保留 `myid`。
+    run: mv data/version-2 corrupt
+    on: $victim
+    until: emptied
+  - text:
+      en: Start it. It receives a snapshot from the leader.
+      zh: 启动它。它会从领导者获取快照。
+    run: zkServer.sh start
+    on: $victim
+    until: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
 hints:
   - en: >-
       Run `zkServer.sh status` on each server. Read the last exception in `log/zookeeper.log` of the one that

@@ -70,6 +70,23 @@ diagnosis:
     en: Which servers lost data, and what did they lose?
     zh: 哪些服务器丢失了数据？丢失了什么？
   answer: { members: [$one, $two], cause: directoryLost }
+decision:
+  question:
+    en: Only server $survivor still has data. What do you do first?
+    zh: 只有服务器 $survivor 还有数据。您首先做什么？
+  choices:
+    - en: Start the two empty servers.
+      zh: 启动两台空服务器。
+    - en: Start all three at once.
+      zh: 同时启动三台服务器。
+    - en: Copy the data of server $survivor.
+      zh: 复制服务器 $survivor 的数据。
+  answer: 3
+  outcome:
+    en: >-
+      The empty servers could elect a leader that erases the only copy. After the copy, start server
+      $survivor, and then one empty server at a time.
+    zh: 空服务器可能选出一个会抹掉唯一副本的领导者。复制之后，先启动服务器 $survivor，再逐台启动空服务器。
 hints:
   - en: Before you start anything, run `ls -l data/version-2` on all three servers.
     zh: 启动任何服务器之前，先在三台服务器上运行 `ls -l data/version-2`。

@@ -78,6 +78,23 @@ diagnosis:
   alsoAccepted: [oneWayLink, partition]
   secondary:
     - { members: [$old], cause: divergence }
+decision:
+  question:
+    en: Server $old has transactions that the others lack. What happens to them when it starts?
+    zh: 服务器 $old 有其他服务器所没有的事务。它启动后，这些事务会怎样？
+  choices:
+    - en: It discards them, and no acknowledged write is lost.
+      zh: 它会丢弃它们，且不会丢失已确认的写入。
+    - en: It sends them to the other servers.
+      zh: 它会把它们发送给其他服务器。
+    - en: It refuses to join until you replay them.
+      zh: 在您重放它们之前，它拒绝加入。
+  answer: 1
+  outcome:
+    en: >-
+      They were never committed, so the new leader makes the server drop them. Copy its data if you want to
+      review them, and leave the tree as it is.
+    zh: 它们从未提交，因此新领导者会让该服务器丢弃它们。如需审查，请先复制其数据，但不要改动树。
 hints:
   - en: Run `muster recover --from ../*/data`, and note the epoch of the transactions that only one server has.
     zh: 运行 `muster recover --from ../*/data`，留意只有一台服务器拥有的事务属于哪个纪元。

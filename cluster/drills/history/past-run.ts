@@ -52,6 +52,17 @@ export function comparableRuns(runs: readonly PastRun[], target: PastRun): reado
     .sort((a, b) => a.startedAtMs - b.startedAtMs);
 }
 
+/** The shortest recovery among the earlier safe passes. Unlike a score, a time does not depend on the formula. */
+export function bestTimeMs(run: PastRun, runs: readonly PastRun[]): number | null {
+  const times = comparableRuns(
+    runs.map((other) => ({ ...other, formula: run.formula })),
+    run,
+  )
+    .filter((other) => other.startedAtMs <= run.startedAtMs && headlineOf(other) === 'passed')
+    .flatMap(({ recoverMs }) => recoverMs ?? []);
+  return times.length === 0 ? null : Math.min(...times);
+}
+
 export interface Ranking {
   /** Oldest first. */
   readonly earlier: readonly PastRun[];

@@ -78,6 +78,8 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
   // The operator cannot shorten the time that the ensemble itself needs.
   const avoidable = deductions
     .filter(({ part }) => part !== 'recovery' || longest?.phase !== 'afterRepair')
+    // Formula 5 charged for what Muster itself could not check.
+    .filter(({ kind }) => kind !== 'endStateUnknown')
     .sort((a, b) => lostPoints(b) - lostPoints(a));
   // A disruption of the clients matters more than a slow response, whatever their points.
   const largest =
@@ -89,17 +91,19 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
       detail: report.unassisted && report.surprise ? '' : harder,
     };
   }
-  const cost = labels.deductionCost({ reason: textIn(largest.why, language), count: lostPoints(largest) });
+  const reason = textIn(largest.why, language);
+  if (largest.kind === 'decision' && report.decision !== undefined)
+    return { lead: labels.reviewDecision, detail: textIn(report.decision.outcome, language) };
   if (largest.part === 'recovery' && longest !== null && longest.phase !== 'afterRepair') {
     const { lead, name } = adviceByPhase[longest.phase];
     const duration = labels.duration(longest.durationMs);
-    return { lead: labels[lead], detail: labels.longestPhase({ phase: labels[name], duration, cost }) };
+    return { lead: labels[lead], detail: labels.longestPhase({ phase: labels[name], duration, reason }) };
   }
   const specific = adviceByKind.get(largest.kind);
   const isDiagnosis =
     largest.kind === 'wrongDiagnoses' || (largest.part === 'detection' && specific === undefined);
   const misdiagnosis = isDiagnosis ? afterMisdiagnosis(report, context) : null;
-  return misdiagnosis ?? { lead: labels[specific ?? adviceByPart[largest.part]], detail: cost };
+  return misdiagnosis ?? { lead: labels[specific ?? adviceByPart[largest.part]], detail: reason };
 }
 
 function howToSave({ kind }: SkippedPrecaution, { engine }: DrillReport, labels: ReportLabels): string {
@@ -125,13 +129,14 @@ const adviceByHarm: Readonly<Record<EndState['harm'][number]['kind'], PlainLabel
   znodes: 'keepZnodes',
   restart: 'keepRestartable',
   membership: 'keepMembership',
+  settings: 'changeLess',
 };
 
 const adviceByKind = new Map<string | undefined, PlainLabel>([
   ['detectionTime', 'declareSooner'],
   ['setting', 'nameSetting'],
   ['membership', 'restoreVoters'],
-  ['endStateUnknown', 'confirmEndState'],
+  ['settings', 'changeLess'],
   ['elections', 'restartLeaderLast'],
   ['expiredSessions', 'keepSessions'],
   ['disruption', 'spareHealthyMembers'],

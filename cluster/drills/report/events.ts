@@ -20,6 +20,7 @@ export type ReportEventKind =
   | 'operator'
   | 'unsafe'
   | 'ensemble'
+  | 'command'
   | 'well';
 
 export interface ReportEvent {
@@ -27,6 +28,8 @@ export interface ReportEvent {
   readonly atMs: number;
   readonly kind: ReportEventKind;
   readonly text: LocalText;
+  /** What the operator typed. It follows `text`, and has no markup. */
+  readonly typed?: string;
 }
 
 /** Later events are available only in the JSON report. */
@@ -42,7 +45,17 @@ export function reportEvents(report: DrillReport): readonly ReportEvent[] {
     ...operatorEvents(report),
   ];
   // The sort is stable, so causes stay ahead of simultaneous effects.
-  return entries.sort((a, b) => a.atMs - b.atMs).slice(0, entriesMax);
+  const byTime = (a: ReportEvent, b: ReportEvent) => a.atMs - b.atMs;
+  return [...entries.sort(byTime).slice(0, entriesMax), ...commandEvents(report)].sort(byTime);
+}
+
+function commandEvents({ commands = [] }: DrillReport): readonly ReportEvent[] {
+  return commands.map(({ atMs, member, text }) => ({
+    atMs,
+    kind: 'command',
+    text: bilingual(member === null ? reportMessages.typedAtPrompt : reportMessages.typedInShell({ member })),
+    typed: text,
+  }));
 }
 
 function injectionEvents({ injected: steps }: DrillReport): readonly ReportEvent[] {
@@ -77,8 +90,19 @@ function milestoneEvents({
   ];
 }
 
-function operatorEvents({ diagnoses, actions }: DrillReport): readonly ReportEvent[] {
+function operatorEvents({ diagnoses, actions, decision }: DrillReport): readonly ReportEvent[] {
+  const decided = ({ atMs, right, question, choice }: NonNullable<typeof decision>): ReportEvent => ({
+    atMs,
+    kind: 'operator',
+    text: composeBilingual((translate) =>
+      reportMessages[right ? 'correctAnswer' : 'wrongAnswer']({
+        question: translate(question),
+        choice: translate(choice),
+      }),
+    ),
+  });
   return [
+    ...(decision === undefined ? [] : [decided(decision)]),
     ...diagnoses.map(({ atMs, diagnosis, right, partly, isSecondary, isConsequence }): ReportEvent => {
       const secondary = isConsequence ? 'consequenceDiagnosis' : 'secondaryDiagnosis';
       const mistake = isSecondary ? secondary : partly ? 'partialDiagnosis' : 'wrongDiagnosis';

@@ -72,7 +72,7 @@ describe('the HTML report', () => {
     const report = evaluateRun(recordWith());
     const before = { ...summarizeDrillRun(report), run: 'r0', startedAtMs: startedWallMs - 1, total: 60 };
     const page = renderHtmlReport(report, [before], 'en');
-    expect(page).toContain('Best of 2 runs, 39 above the previous best.');
+    expect(page).toContain('Best of 2 runs, 40 above the previous best.');
     expect(page).toContain('Incident declared.');
     expect(page).toContain('Process crashed or stopped: member 1.');
     expect(renderHtmlReport(report, [], 'zh')).toContain('宣布故障。');
@@ -111,6 +111,6 @@ describe('the Markdown report', () => {
   it('escapes markup and shows the result', () => {
     const text = renderMarkdownReport(reportWithMarkup(), [], 'en');
     expect(text).not.toMatch(/(^|[^\\])<(script|img)/);
-    expect(renderMarkdownReport(evaluateRun(recordWith()), [], 'en')).toContain('**Passed, 99 / 100**');
+    expect(renderMarkdownReport(evaluateRun(recordWith()), [], 'en')).toContain('**Passed, 100 / 100**');
   });
 });

@@ -4,8 +4,6 @@ import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { html } from '../../base/html.ts';
 import { reportPage } from '../../base/report-page.ts';
-import { summarizeDrillRun } from '../history/past-run.ts';
-import { comparisonSection, rankingMessage } from './comparison.ts';
 import type { RenderContext } from './header.ts';
 import { reportLabels } from './labels.ts';
 import { evidenceSection, zookeeperSection } from './lessons.ts';
@@ -43,27 +41,24 @@ export function renderComparedReport(
   },
 ): string {
   const context: RenderContext = { language, labels: reportLabels[language] };
-  const run = summarizeDrillRun(report);
-  const isScored = report.result !== 'aborted';
   const title = `${report.drill.id} ${textIn(report.drill.title, language)}`;
   const sections = [
+    timelineSection,
     actionSection,
     evidenceSection,
     zookeeperSection,
-    timelineSection,
     removedFaultsSection,
     dataSection,
     incidentSection,
   ];
-  const ranking = isScored ? rankingMessage(run, earlier) : null;
-  const content = html`<header>${reportHeader(report, context)}</header>
-${resultSection(report, { ...context, ranking })}
+  const content = html`<header>${reportHeader(report, earlier, context)}</header>
+${resultSection(report, earlier, context)}
 ${other === null ? '' : sideBySideSection(report, other, context)}
 ${sections.map((section) => section(report, context)).filter((section) => section !== null)}
-${isScored ? comparisonSection(run, earlier, context) : ''}${reportFooter(report, context)}`;
+${reportFooter(report, context)}`;
   return reportPage({
     language,
-    title: isScored ? `${title}: ${report.score.total}` : title,
+    title,
     style: reportStyle,
     content,
   });

@@ -15,7 +15,7 @@ import { evidenceRows, zookeeperParagraphs } from './lessons.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
 import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from './score-rows.ts';
-import { takeawaysOf } from './takeaways.ts';
+import { takeawaysOf, verdictLines } from './takeaways.ts';
 
 const lostShownMax = 20;
 
@@ -39,7 +39,25 @@ export function renderMarkdownReport(
   const blocks = [
     `# ${escapeMarkdown(drill.id)} ${translate(drill.title)}`,
     `${escapeMarkdown(runSubtitle(report, labels))} · ${formatUtcDate(report.startedAtMs)}`,
+    report.commands?.length ? labels.includesCommands : '',
+    markdownList(
+      verdictLines(report, earlier, { language, labels }).map(({ title, lead, detail }) =>
+        `${title}: **${lead}**. ${escapeMarkdown(detail)}`.trim(),
+      ),
+    ),
     ...takeawayBlocks(report, { language, labels }),
+    ...(removedFaults.length === 0
+      ? []
+      : [`## ${labels.undone}`, markdownList(removedFaults.map(translate))]),
+    ...lessonBlocks(report, language),
+    `## ${labels.timeline}`,
+    labels.timesSinceFault,
+    markdownList(
+      reportEvents(report).map(
+        ({ atMs, text, typed }) =>
+          `\`${labels.offset(atMs)}\` ${translate(text)}${typed === undefined ? '' : ` ${codeSpan(typed)}`}`,
+      ),
+    ),
     `## ${labels.score}`,
     `**${outcome}**${comparison}${score.formula < currentFormula ? `, ${labels.earlierFormula}` : ''}`,
     markdownList(otherProblems(report).map(translate)),
@@ -48,15 +66,6 @@ export function renderMarkdownReport(
       ...reportKeyFigures(report, labels).map(({ name, value, detail }) => [name, `**${value}**`, detail]),
     ]),
     ...(isScored ? scoreBlocks(report, { language, labels }) : []),
-    ...(removedFaults.length === 0
-      ? []
-      : [`## ${labels.undone}`, markdownList(removedFaults.map(translate))]),
-    ...lessonBlocks(report, language),
-    `## ${labels.timeline}`,
-    labels.timesSinceFault,
-    markdownList(
-      reportEvents(report).map(({ atMs, text }) => `\`${labels.offset(atMs)}\` ${translate(text)}`),
-    ),
     ...lostWriteBlocks(report, labels),
     verdict === null || verdict.unread.length === 0
       ? ''

@@ -1,19 +1,21 @@
-/** The first screen of the HTML report: the title, the takeaways and then the score. */
+/** The first screen of the HTML report: the title, the verdicts and the takeaways. The score is folded below them. */
 
-import { type DrillReport, type Headline, headlineOf } from '../../api/drill-report.ts';
-import { textIn } from '../../api/drills.ts';
+import { type DrillReport, type Headline, headlineOf, type PastRun } from '../../api/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills.ts';
 import { Html, html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
 import type { DisplayText } from '../../i18n/message.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
 import { formatUtcDate } from '../time-format.ts';
 import { otherProblems } from './advice.ts';
+import { comparisonSection, rankingMessage } from './comparison.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
 import type { ReportLabels } from './labels.ts';
 import { cell, listItems, row } from './markup.ts';
 import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, type ScoreRow, scoreRows } from './score-rows.ts';
-import { takeawaysOf } from './takeaways.ts';
+import { takeawaysOf, verdictLines } from './takeaways.ts';
 
 /** Icons keep the result recognizable in monochrome print. */
 const resultIcons: Readonly<Record<Headline, Html>> = {
@@ -23,13 +25,28 @@ const resultIcons: Readonly<Record<Headline, Html>> = {
   aborted: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 10h12"/></svg>'),
 };
 
-export function reportHeader(report: DrillReport, context: RenderContext): Html {
+const verdictIcons = {
+  yes: resultIcons.passed,
+  no: resultIcons.failed,
+  accepted: resultIcons.recoveredUnsafely,
+  unknown: resultIcons.aborted,
+};
+
+export function reportHeader(report: DrillReport, earlier: readonly PastRun[], context: RenderContext): Html {
   const { language, labels } = context;
   const headline = headlineOf(report);
   return html`<div class="title ${headline}"><h1>${textIn(report.drill.title, language)}</h1>
 <div class="state">${resultIcons[headline]}${labels[headline]}</div></div>
 <p class="facts">${runSubtitle(report, labels)} · ${formatUtcDate(report.startedAtMs)}</p>
-${takeawayList(report, context)}`;
+${verdictList(report, earlier, context)}${takeawayList(report, context)}`;
+}
+
+function verdictList(report: DrillReport, earlier: readonly PastRun[], context: RenderContext): Html {
+  const items = verdictLines(report, earlier, context).map(
+    ({ title, answer, lead, detail }) =>
+      html`<div class="${answer}"><dt>${title}</dt><dd class="state">${verdictIcons[answer]}${lead}</dd><dd>${withCode(detail)}</dd></div>`,
+  );
+  return items.length === 0 ? html`` : html`<dl class="verdicts">${items}</dl>`;
 }
 
 function takeawayList(report: DrillReport, context: RenderContext): Html {
@@ -46,28 +63,32 @@ function takeawayList(report: DrillReport, context: RenderContext): Html {
   return html`<dl class="takeaways">${items}${runbook}</dl>`;
 }
 
-/** `ranking` is the comparison with earlier runs, if any. */
 export function resultSection(
   report: DrillReport,
-  { ranking, ...context }: RenderContext & { readonly ranking: DisplayText | null },
+  earlier: readonly PastRun[],
+  context: RenderContext,
 ): Html {
   const { language, labels } = context;
   const { result, score } = report;
-  const reasons = [...otherProblems(report), ...(ranking === null ? [] : [ranking])];
-  const reasonList = html`<ul class="why">${listItems(reasons.map((text) => withCode(localize(text, language))))}</ul>`;
+  const listOf = (texts: readonly (LocalText | DisplayText)[]) =>
+    texts.length === 0
+      ? ''
+      : html`<ul class="why">${listItems(texts.map((text) => withCode(localize(text, language))))}</ul>`;
+  const reasonList = listOf(otherProblems(report));
   const figures = reportKeyFigures(report, labels).map(
     ({ name, value, detail, isBad }) =>
       html`<div><dt>${name}</dt><dd class="${isBad ? 'bad' : ''}">${value}</dd><dd>${detail}</dd></div>`,
   );
   const figureList = html`<dl class="figures">${figures}</dl>`;
   if (result === 'aborted') return html`<section class="outcome">${reasonList}${figureList}</section>`;
+  const run = summarizeDrillRun(report);
+  const ranking = rankingMessage(run, earlier);
   const { deductions, fullMarks } = scoreRows(report);
-  const folded = html`<details><summary>${labels.fullMarks({ count: fullMarks.length })}</summary>
-${scoreTable(fullMarks, context)}</details>`;
-  return html`<section class="outcome" aria-label="${labels.score}">
+  return html`<section class="outcome" aria-label="${labels.score}">${reasonList}
+<details><summary>${labels.scoreDetails}</summary>
 <div class="result"><div class="total">${score.total}<small>/ 100</small></div>${partsBar(report, labels)}</div>
-${reasons.length === 0 ? '' : reasonList}${figureList}
-${deductions.length === 0 ? '' : scoreTable(deductions, context)}${fullMarks.length === 0 ? '' : folded}</section>`;
+${listOf(ranking === null ? [] : [ranking])}${figureList}${scoreTable([...deductions, ...fullMarks], context)}
+${comparisonSection(run, earlier, context)}</details></section>`;
 }
 
 function partsBar({ score }: DrillReport, labels: ReportLabels): Html {

@@ -35,13 +35,14 @@ export function renderTimeline(
 ): { readonly chart: Html; readonly eventList: Html } {
   let number = 0;
   const events = reportEvents(report).map((entry) => {
-    const isMarked = entry.kind !== 'ensemble' && number < markersMax;
+    const isMarked = entry.kind !== 'ensemble' && entry.kind !== 'command' && number < markersMax;
     if (isMarked) number += 1;
     return { ...entry, number: isMarked ? number : 0 };
   });
-  const items = events.map(({ atMs, kind, text, number: marker }) => {
+  const items = events.map(({ atMs, kind, text, typed, number: marker }) => {
     const mark = marker === 0 ? '' : html`<b class="mark ${kind}">${marker}</b>`;
-    const description = html`<span class="${kind === 'ensemble' ? 'plain' : ''}">${withCode(textIn(text, language))}</span>`;
+    const command = typed === undefined ? '' : html` <code class="typed">${typed}</code>`;
+    const description = html`<span class="${kind === 'ensemble' ? 'plain' : ''}">${withCode(textIn(text, language))}${command}</span>`;
     return html`<li><span>${mark}</span><time>${labels.offset(atMs)}</time>${description}</li>`;
   });
   const marked = events.filter(({ number: marker }) => marker > 0);
@@ -170,6 +171,7 @@ export function reportFooter(report: DrillReport, { labels }: RenderContext): Ht
   return html`<footer>
 <p>${labels.repeatRun} <code>${repeatCommand(report)}</code></p>
 ${par.measuredRuns === 0 ? '' : parNote}
+${report.commands?.length ? html`<p>${labels.includesCommands}</p>` : ''}
 <p>${labels.report} <code>${run}</code></p>
 </footer>`;
 }

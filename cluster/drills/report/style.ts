@@ -3,7 +3,11 @@
 const head = `
 .title{display:flex;align-items:baseline;justify-content:space-between;gap:4px 24px;flex-wrap:wrap}
 .facts{color:var(--ink-3);font-size:13px;margin-top:4px}
-.takeaways{margin-top:16px;padding:4px 20px;border-radius:8px;background:var(--sunken)}
+.verdicts{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:10px;margin-top:14px}
+.verdicts>div{padding:8px 14px;border:1px solid var(--line);border-radius:8px}
+.verdicts dt{font-weight:600}.verdicts dd+dd{font-size:13px;color:var(--ink-2);overflow-wrap:anywhere}
+.yes .state{color:var(--ok)}.no .state{color:var(--bad)}.accepted .state,.unknown .state{color:var(--warn)}
+.takeaways{margin-top:10px;padding:4px 20px;border-radius:8px;background:var(--sunken)}
 .takeaways>div{display:grid;grid-template-columns:128px minmax(0,1fr);gap:0 16px;padding:10px 0;align-items:baseline}
 .takeaways>div+div{border-top:1px solid var(--line)}
 .takeaways dt{font-size:13px;font-weight:600;color:var(--ink-3)}
@@ -13,8 +17,8 @@ const head = `
 .links{display:flex;flex-wrap:wrap;gap:2px 20px}
 button{padding:0;border:0;background:none;font:inherit;color:var(--accent);text-decoration:underline;
 text-underline-offset:2px;cursor:pointer}
-section.outcome{margin-top:22px}
-.result{display:grid;grid-template-columns:auto minmax(0,1fr);gap:4px 28px;align-items:center}
+section.outcome{margin-top:10px}
+.result{margin-top:12px;display:grid;grid-template-columns:auto minmax(0,1fr);gap:4px 28px;align-items:center}
 .total{font-size:44px;line-height:1;font-weight:650;letter-spacing:-.03em}
 .total small{font-size:15px;letter-spacing:0;font-weight:400;margin-left:6px}
 .state{display:inline-flex;align-items:center;gap:8px;font-size:19px;font-weight:650}
@@ -71,7 +75,8 @@ background:var(--page);color:var(--ink);box-shadow:inset 0 0 0 1.5px var(--stron
 .lines{position:absolute;inset:0 48px 18px 76px;pointer-events:none}
 .lines i{position:absolute;inset-block:0;border-left:1px dashed var(--strong);opacity:.7}
 .story{list-style:none;padding:0;margin-top:8px;columns:2;column-gap:36px}
-.story li{display:grid;grid-template-columns:30px 62px 1fr;break-inside:avoid;padding:3px 0;margin:0;font-size:14px}
+.story li{display:grid;grid-template-columns:30px 62px minmax(0,1fr);break-inside:avoid;padding:3px 0;margin:0;font-size:14px}
+.story code.typed{white-space:pre-wrap;overflow-wrap:anywhere}
 .story time{color:var(--ink-3)}.story .plain{color:var(--ink-2)}`;
 
 const parts = `
@@ -100,7 +105,7 @@ const narrow = `
 @media screen and (max-width:720px){main,.report{padding:24px 16px 48px}.figures{grid-template-columns:1fr 1fr}
 .figures div{border-left:0;padding-left:0;border-top:1px solid var(--line)}.figures div:nth-child(-n+2){border-top:0}
 .story{columns:1}
-.runs,.columns{grid-template-columns:1fr}
+.runs,.columns,.verdicts{grid-template-columns:1fr}
 .pair,.takeaways>div{grid-template-columns:minmax(0,1fr);gap:2px}
 .pair dd{margin-bottom:12px}
 .bar small{display:none}h1{font-size:22px}}`;
@@ -113,7 +118,7 @@ h2{font-size:12pt;break-after:avoid}
 h3{break-after:avoid}
 table,.story li{font-size:9pt}
 .total{font-size:30pt}
-details:not([open]){display:none}
+details::details-content{content-visibility:visible}
 .figures dd{font-size:14pt}
 tr,.chart,.result,.figures,.runs,.counter{break-inside:avoid}
 .scroll{overflow:visible}.chart{min-width:0}.counter img{max-width:100%}thead{display:table-header-group}}`;

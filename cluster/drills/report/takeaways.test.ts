@@ -126,10 +126,10 @@ it('explains an unsafe action once before the list of actions', () => {
   expect(text.split('## Operator actions')[0]?.match(/The leader had been killed/g)).toHaveLength(1);
 });
 
-it('folds the items with full marks, and shows code without backticks', () => {
+it('folds the points, and shows code without backticks', () => {
   const injected = [{ atMs: injectedAtMs, what: 'Sets `initLimit=1`.', members: [1], decoy: false }];
   const page = renderHtmlReport(reportWith({ hintsTaken: 1, injected }), [], 'en');
-  expect(page).toMatch(/<td>Hints used: 1.*<details>.*acknowledged writes was lost.*<\/details>/s);
+  expect(page).toMatch(/<details>.*<td>Hints used: 1.*acknowledged writes was lost.*<\/details>/s);
   expect(page).not.toContain('`');
 });
 
@@ -177,6 +177,8 @@ it.each([
   (...row) => {
     const [declared, diagnosed, acted, lead, phase] = row;
     const report = reportWith({
+      unassisted: true,
+      alarmedAtMs: injectedAtMs,
       declaredAtMs: [injectedAtMs + declared * 1_000],
       diagnoses: recordWith().diagnoses.map((item) => ({ ...item, atMs: injectedAtMs + diagnosed * 1_000 })),
       actions: acted.map((second) => startOf(1, second)),
@@ -188,6 +190,7 @@ it.each([
 
 it('gives no advice about the time that the ensemble itself needed', () => {
   const report = reportWith({
+    unassisted: true,
     actions: [startOf(1, 8)],
     declaredAtMs: [injectedAtMs + 2_000],
     recoveredAtMs: injectedAtMs + 100_000,
@@ -205,10 +208,14 @@ const deduction = (kind: string, changes: Partial<RunRecord>) =>
   scoreRows(reportWith(changes)).deductions.find((row) => row.kind === kind)?.why;
 
 it('states the longest time that earns full marks', () => {
-  expect(deduction('recoveryTime', { recoveredAtMs: injectedAtMs + 7_000 })).toBeUndefined();
-  expect(deduction('recoveryTime', { recoveredAtMs: injectedAtMs + 7_100 })).toMatchObject({
-    en: 'Recovered in 7.1 s; par is 20 s. Full marks need 7 s or less.',
-  });
+  expect(
+    deduction('recoveryTime', { unassisted: true, recoveredAtMs: injectedAtMs + 14_000 }),
+  ).toBeUndefined();
+  expect(deduction('recoveryTime', { unassisted: true, recoveredAtMs: injectedAtMs + 15_000 })).toMatchObject(
+    {
+      en: 'Recovered in 15 s; par is 40 s. Full marks need 14 s or less.',
+    },
+  );
 });
 
 it.each(['extraActions', 'disruption', 'repairs'])('names the action behind the deduction %s', (kind) => {

@@ -1,15 +1,18 @@
-/** The start of every debrief: harm, skipped precautions, what happened, the decisive clue, and what to do differently. */
+/** The start of every debrief: the verdicts, the lesson, other harm, what happened, and what to do differently. */
 
-import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
+import { type DrillReport, headlineOf, type ObservedEvidence, type PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { isPlannedWork } from '../../api/incident-causes.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { capitalize } from '../../i18n/template.ts';
+import { bestTimeMs, summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
+import { consistencyOf } from '../scoring/consistency.ts';
 import { adviceFor } from './advice.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { sourceLabel } from './lessons.ts';
+import { harmOfKinds, type Verdict, verdictsOf } from './verdicts.ts';
 
 export interface Takeaway {
   readonly title: string;
@@ -20,27 +23,73 @@ export interface Takeaway {
   readonly detail: string;
 }
 
+export interface VerdictLine extends Takeaway {
+  readonly answer: Verdict['answer'];
+}
+
 /** The timeline lists all steps. */
 const stepsShownMax = 10;
+
+/** Empty for an aborted run, which is not checked. The time is compared with the best of the `earlier` runs. */
+export function verdictLines(
+  report: DrillReport,
+  earlier: readonly PastRun[],
+  { language, labels }: RenderContext,
+): readonly VerdictLine[] {
+  if (report.result === 'aborted') return [];
+  const { serviceIsBack, nothingWasLost, survivesRestart } = verdictsOf(report);
+  const answers = { yes: labels.yes, no: labels.no, accepted: labels.no, unknown: labels.notChecked };
+  const line = (title: string, { answer, reasons }: Verdict, ifYes: string) => ({
+    title,
+    answer,
+    lead: answers[answer],
+    excerpt: null,
+    detail: answer === 'yes' ? ifYes : reasons.map((reason) => textIn(reason, language)).join(' '),
+  });
+  return [
+    line(labels.serviceIsBack, serviceIsBack, describeTime(summarizeDrillRun(report), earlier, labels)),
+    line(labels.nothingWasLost, nothingWasLost, labels.noLoss),
+    line(labels.survivesRestart, survivesRestart, labels.restartPassed),
+  ];
+}
+
+function describeTime(run: PastRun, earlier: readonly PastRun[], labels: RenderContext['labels']): string {
+  const duration = labels.duration(run.recoverMs ?? 0);
+  const bestMs = bestTimeMs(run, earlier);
+  if (bestMs === null) return labels.recoveryTime({ duration });
+  const times = { duration, best: labels.duration(bestMs) };
+  return (run.recoverMs ?? 0) < bestMs && headlineOf(run) === 'passed'
+    ? labels.newBestTime(times)
+    : labels.timeAgainstBest(times);
+}
 
 /** Empty for a run that ended before the injection. */
 export function takeawaysOf(report: DrillReport, context: RenderContext): readonly Takeaway[] {
   if (report.injectedAtMs === null) return [];
   const clue = isPlannedWork(report.answer) ? undefined : decisiveClue(report);
   const { language, labels } = context;
-  const { skippedPrecautions = [], relevantRemark, endState } = report;
+  const { skippedPrecautions = [], relevantRemark, endState, drill } = report;
   const note = (title: string, text: LocalText) => ({
     title,
     lead: '',
     excerpt: null,
     detail: textIn(text, language),
   });
+  const statement = (title: string, text: LocalText) => ({
+    ...note(title, ''),
+    lead: textIn(text, language),
+  });
   return [
-    ...(endState?.harm ?? []).map(({ what }) => ({
-      ...note(labels.lastingHarm, ''),
-      lead: textIn(what, language),
-    })),
+    ...(drill.lesson === undefined || report.result === 'aborted'
+      ? []
+      : [statement(labels.lesson, drill.lesson)]),
+    ...harmOfKinds(report, 'membership', 'settings').map((what) => statement(labels.lastingHarm, what)),
+    ...(endState?.needlessChanges ?? []).map((text) => note(labels.needlessChange, text)),
     ...(endState?.unknown ?? []).map((text) => note(labels.notChecked, text)),
+    ...(report.verdict !== null && consistencyOf(report.verdict) === 'undecided'
+      ? [note(labels.notChecked, labels.undecided)]
+      : []),
+    ...(report.wasMachineSlow ? [note(labels.notScored, labels.machineSlow)] : []),
     ...skippedPrecautions.map(({ what, risk }) => ({
       title: labels.skippedPrecaution,
       lead: textIn(what, language),
@@ -104,7 +153,7 @@ function decisiveClue({ evidence }: DrillReport): ObservedEvidence | undefined {
 
 function describeClue(
   clue: ObservedEvidence,
-  { moments: { locatedMs } }: DrillReport,
+  { moments: { locatedMs }, decision }: DrillReport,
   { language, labels }: RenderContext,
 ): Takeaway {
   const { atMs, excerpt } = clue;
@@ -114,7 +163,7 @@ function describeClue(
   return {
     ...heading,
     detail:
-      locatedMs !== null && locatedMs - atMs >= 1
+      decision === undefined && locatedMs !== null && locatedMs - atMs >= 1
         ? labels.clueBeforeDiagnosis({ ...timing, before: labels.duration(locatedMs - atMs) })
         : labels.clueAppeared(timing),
   };

@@ -2,11 +2,13 @@
  * What the operator hears after the alert: whether it has resolved, and further messages. They ensure that an
  * unfinished drill always shows something that is still wrong.
  */
-import type { LocalText } from '../../api/drills.ts';
+
+import { type LocalText, type Symptom, symptom } from '../../api/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
 import { composeBilingual } from '../localize.ts';
+import { isDown } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { AlertState } from './alert-state.ts';
@@ -21,6 +23,7 @@ const handoverDelayMs = 30_000;
 /** How long an unfinished ensemble looks healthy before a follow-up, depending on the alert. */
 const followUpDelayMs = { resolved: 15_000, firing: 60_000 };
 const updatesMax = 20;
+const recentSeconds = 5;
 
 interface RunState {
   readonly operator: OperatorState;
@@ -30,6 +33,8 @@ interface RunState {
 
 export class IncidentUpdates {
   readonly messages: LocalText[] = [];
+  /** What the alert says, and what the console has shown since. */
+  readonly observedSymptoms = new Set<Symptom>();
   #isAlertResolved = false;
   readonly #plan: RunPlan;
   readonly #run: RunState;
@@ -55,8 +60,22 @@ export class IncidentUpdates {
   observe(observation: Observation): void {
     this.#reportedAtMs ??= observation.nowMs;
     this.#trackAlert(observation);
+    this.#trackSymptoms(observation);
     this.#sendHandover(observation, this.#reportedAtMs);
     this.#sendFollowUps(observation);
+  }
+
+  #trackSymptoms({ ensemble: { health, members }, workload }: Observation): void {
+    const seen: Partial<Record<Symptom, boolean>> = {
+      noQuorum: health.level === 'noQuorum' || health.level === 'stopped',
+      serverDown: members.some(({ process }) => isDown(process)),
+      serverNotJoining: health.working < health.total,
+      slowWrites: workload.seconds.slice(-recentSeconds).some(({ probe }) => probe === 'bad'),
+    };
+    for (const name of symptom.options)
+      if (seen[name] || name === this.#plan.opening.symptom) this.observedSymptoms.add(name);
+    if (this.observedSymptoms.has('noQuorum'))
+      this.observedSymptoms.add('clientsCannotConnect').add('slowWrites');
   }
 
   #trackAlert(observation: Observation): void {
@@ -91,7 +110,7 @@ export class IncidentUpdates {
     const looksHealthy =
       success.heldSinceMs === null &&
       ensemble.health.working === ensemble.health.total &&
-      (this.#isAlertResolved || operator.hasDiagnosed);
+      (this.#isAlertResolved || operator.knowsCause);
     this.#looksHealthySinceMs = looksHealthy ? (this.#looksHealthySinceMs ?? nowMs) : null;
     const delayMs = followUpDelayMs[this.#isAlertResolved ? 'resolved' : 'firing'];
     if (nowMs - (this.#looksHealthySinceMs ?? nowMs) < delayMs) return;

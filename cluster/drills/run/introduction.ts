@@ -5,7 +5,7 @@ import { isPlannedWork } from '../../api/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { composeBilingual } from '../localize.ts';
-import type { RunRequest } from './plan.ts';
+import { decisionOf, type RunRequest } from './plan.ts';
 
 type Presentation = Pick<RunRequest, 'drill' | 'unassisted' | 'surprise'>;
 
@@ -44,7 +44,14 @@ export function introduceRun(
       question: bilingual(drillMessages.plannedWork),
       isPlannedWork: true,
     };
-  if (!unassisted && !surprise) return { ...identity, briefing, handover, question: diagnosis.question };
+  if (!unassisted && !surprise)
+    return {
+      ...identity,
+      briefing,
+      handover,
+      question:
+        decisionOf(request) === undefined ? diagnosis.question : bilingual(drillMessages.decisionFollows),
+    };
   const paragraphs = [drillMessages.onCallBriefing, ...(handover === null ? [] : [handover])];
   return {
     ...identity,

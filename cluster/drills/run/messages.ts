@@ -1,4 +1,5 @@
 /** Inputs and effects of the drill run state machine. */
+import type { TypedCommand } from '../../api/drill-report.ts';
 import type { Diagnosis, LocalText } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
@@ -19,6 +20,9 @@ export type RunInput =
     }
   | { readonly kind: 'declared'; readonly nowMs: number }
   | { readonly kind: 'diagnosed'; readonly nowMs: number; readonly diagnosis: Diagnosis }
+  /** `choice` starts at 1. */
+  | { readonly kind: 'decided'; readonly nowMs: number; readonly choice: number }
+  | ({ readonly kind: 'typed' } & TypedCommand)
   | { readonly kind: 'begun' }
   | { readonly kind: 'hintTaken' }
   | { readonly kind: 'doctorUsed' }

@@ -1,12 +1,12 @@
 /** How an incident opens: the alert, the user reports and a remark that may or may not matter. */
-import type { LocalText } from '../../api/drills.ts';
+import type { LocalText, Symptom } from '../../api/drills.ts';
 import type { IncidentCause } from '../../api/incident-causes.ts';
 import { causesByLayer, equivalentCauses } from '../../api/incident-causes.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import type { Drill, Symptom } from '../drill-file.ts';
+import type { Drill } from '../drill-file.ts';
 import { composeBilingual } from '../localize.ts';
 import { symptoms } from './symptoms.ts';
 

@@ -1,7 +1,9 @@
-/** The operator's declarations, diagnoses and requests for help during a run. */
+/** The operator's declarations, answers, typed commands and requests for help during a run. */
+import type { DrillReport, TypedCommand } from '../../api/drill-report.ts';
 import {
   type DrillProgress,
   helpPrices,
+  type LocalText,
   type OperatorAction,
   type SubmittedDiagnosis,
 } from '../../api/drills.ts';
@@ -9,14 +11,18 @@ import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Observation } from '../observation.ts';
 import { hasNamedSetting } from '../scoring/run-record.ts';
+import { resolveLocal, type Variables } from '../variables.ts';
 import type { RunPlan } from './plan.ts';
-import { isTutorial } from './plan.ts';
+import { decisionOf, isTutorial } from './plan.ts';
 
 const guessesMax = 3;
+const commandsMax = 500;
 
 export class OperatorState {
   readonly declaredAtMs: number[] = [];
   readonly diagnoses: SubmittedDiagnosis[] = [];
+  readonly commands: TypedCommand[] = [];
+  decision: DrillReport['decision'];
   /** False while a tutorial waits for its operator. */
   hasBegun: boolean;
   hintsTaken = 0;
@@ -42,13 +48,28 @@ export class OperatorState {
     return this.diagnoses.some(({ right }) => right);
   }
 
+  /** A correct decision shows the same understanding as a correct diagnosis. */
+  get knowsCause(): boolean {
+    return this.hasDiagnosed || this.decision?.right === true;
+  }
+
   get needsSetting(): boolean {
     const { settings } = this.#plan.request.drill.diagnosis.answer;
-    return this.hasDiagnosed && settings.length > 0 && !hasNamedSetting(this.diagnoses);
+    return (
+      this.hasDiagnosed &&
+      this.decision === undefined &&
+      settings.length > 0 &&
+      !hasNamedSetting(this.diagnoses)
+    );
   }
 
   get needsDiagnosis(): boolean {
-    return this.#plan.requiresDiagnosis && !this.hasUsedAutopilot && !this.hasDiagnosed;
+    return (
+      this.#plan.requiresDiagnosis &&
+      !this.hasUsedAutopilot &&
+      !this.hasDiagnosed &&
+      this.decision === undefined
+    );
   }
 
   /**
@@ -69,14 +90,33 @@ export class OperatorState {
   /** The mistake that rules out a pass. It does not reveal the cause. */
   get failure(): DisplayText | null {
     if (this.#hasActedUnsafely) return drillMessages.failedByUnsafeAction;
-    return this.needsDiagnosis && this.guessesLeft === 0
+    return this.needsDiagnosis && this.guessesLeft === 0 && decisionOf(this.#plan.request) === undefined
       ? drillMessages.failedByGuesses({ count: guessesMax })
       : null;
   }
 
   observe({ actions, events }: Observation): void {
-    this.#hasActedUnsafely ||= actions.some(({ unsafe }) => unsafe.length > 0);
+    this.#hasActedUnsafely = actions.some(({ unsafe }) => unsafe.length > 0);
     this.hasUsedAutopilot ||= events.some(({ kind }) => kind === 'autopilotActed');
+  }
+
+  /** Only the first answer counts, because the outcome reveals the correct one. */
+  decide(position: number, atMs: number, variables: Variables): void {
+    const asked = decisionOf(this.#plan.request);
+    const choice = asked?.choices[position - 1];
+    if (asked === undefined || choice === undefined) return;
+    const resolve = (text: LocalText) => resolveLocal(text, variables, null);
+    this.decision ??= {
+      atMs,
+      question: resolve(asked.question),
+      choice: resolve(choice),
+      right: position === asked.answer,
+      outcome: resolve(asked.outcome),
+    };
+  }
+
+  recordCommand(command: TypedCommand): void {
+    if (this.commands.length < commandsMax) this.commands.push(command);
   }
 
   takeHint(): void {

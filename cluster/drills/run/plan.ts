@@ -36,8 +36,26 @@ export interface RunRequest {
   readonly waitsForBegin?: boolean | undefined;
 }
 
-export function isTutorial({ drill, operator, autopilot, unassisted, surprise }: RunRequest): boolean {
-  return drill.tutorial && operator === 'person' && !autopilot && !unassisted && !surprise;
+type Presentation = Pick<RunRequest, 'drill' | 'unassisted' | 'surprise'> &
+  Partial<Pick<RunRequest, 'operator' | 'autopilot'>>;
+
+/** Whether a person plays a known drill in guided mode. Only such a run has steps or a decision. */
+export function isTaught({ operator = 'person', autopilot, unassisted, surprise }: Presentation): boolean {
+  return operator === 'person' && !autopilot && !unassisted && !surprise;
+}
+
+export function isTutorial(request: RunRequest): boolean {
+  return request.drill.tutorial && isTaught(request);
+}
+
+export function decisionOf(request: Presentation): Drill['decision'] {
+  return isTaught(request) ? request.drill.decision : undefined;
+}
+
+export function limitMsOf(request: Presentation): number {
+  const { limit, tutorial, walkthrough } = request.drill;
+  const hasSteps = isTaught(request) && (tutorial || walkthrough.length > 0);
+  return Math.max(durationMs(limit), request.surprise ? surpriseLimitMs : 0, hasSteps ? stepsLimitMs : 0);
 }
 
 /** A scheduled method step whose variables are still unresolved. */
@@ -74,6 +92,8 @@ const wrongScriptGraceMs = 10_000;
 /** Neither the timing nor the time limit may identify a surprise drill. */
 const surpriseDelayMs = { min: 0, max: 20_000 };
 const surpriseLimitMs = 15 * 60_000;
+/** A beginner who reads every step must not run out of time. */
+const stepsLimitMs = 30 * 60_000;
 
 /** Fails if the drill lacks the requested operator or autopilot variant. */
 export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {
@@ -114,7 +134,7 @@ export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {
       (!/^(reference|accepted)/.test(operator) ||
         submitsDiagnosis(operator === 'reference' ? drill.operators.reference : script.value)),
     holdMs: request.holdMs ?? durationMs(drill.hold),
-    limitMs: Math.max(durationMs(drill.limit), surprise ? surpriseLimitMs : 0),
+    limitMs: limitMsOf(request),
     graceMs: operator.startsWith('wrong') ? wrongScriptGraceMs : null,
   });
 }

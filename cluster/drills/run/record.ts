@@ -53,6 +53,7 @@ export function partialRunRecord(run: DrillRun, hostData: HostData): MilestoneIn
     recoveredAtMs: run.success.recoveredAtMs,
     declaredAtMs: run.operator.declaredAtMs,
     diagnoses: run.operator.diagnoses,
+    decision: run.operator.decision,
   };
 }
 
@@ -93,6 +94,8 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
     surprise,
     seed,
     hintsTaken: run.operator.hintsTaken,
+    commands: run.operator.commands,
+    wasMachineSlow: observation?.isMachineSlow === true,
     assisted: run.operator.assistedAtMs !== null,
     hasUsedDoctor: run.operator.hasUsedDoctor,
     requiresDiagnosis: run.plan.requiresDiagnosis,

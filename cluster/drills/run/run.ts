@@ -28,12 +28,13 @@ import { OperatorState } from './operator-state.ts';
 import type { RunPlan } from './plan.ts';
 import { Script, type ScriptAction } from './script.ts';
 import { firstFailedCheck, SuccessTracker } from './success-tracker.ts';
+import { Walkthrough } from './walkthrough.ts';
 
 /** How long the steady state must hold before the injection. */
 const steadyMs = 1_000;
 const steadyTimeoutMs = 90_000;
 const beginTimeoutMs = 15 * 60_000;
-/** How long a recovered run waits for a missing diagnosis. */
+/** How long a recovered run waits for a missing diagnosis, or for the location of a copy. */
 const diagnosisGraceMs = 120_000;
 /** How long it waits for a running incident, and how long it continues after that incident has ended. */
 const incidentGraceMs = 110_000;
@@ -48,6 +49,7 @@ export class DrillRun {
   readonly injection: Injection;
   readonly success: SuccessTracker;
   readonly updates: IncidentUpdates;
+  readonly walkthrough: Walkthrough;
   /** The cast and the saved command results. */
   readonly #variables = new Map<string, unknown>();
   readonly #preparation: Script;
@@ -70,6 +72,7 @@ export class DrillRun {
     this.injection = new Injection(plan);
     this.success = new SuccessTracker(plan);
     this.updates = new IncidentUpdates(plan, this);
+    this.walkthrough = new Walkthrough(plan.request, this.operator, this.#variables);
     this.#preparation = new Script(plan.preparation, this.#variables);
     this.#script = plan.script === null ? null : new Script(plan.script, this.#variables);
     this.#steadyChecks = [...plan.request.drill.steadyState, ...baselineChecks(plan.request.drill)];
@@ -81,6 +84,10 @@ export class DrillRun {
 
   get ensemble(): EnsembleView | null {
     return this.#observation?.ensemble ?? null;
+  }
+
+  get missingCopies(): readonly number[] {
+    return this.#observation?.missingCopies ?? [];
   }
 
   get cast(): Cast {
@@ -128,6 +135,12 @@ export class DrillRun {
         return [];
       case 'diagnosed':
         this.#gradeDiagnosis(input.diagnosis, input.nowMs);
+        return [];
+      case 'decided':
+        this.operator.decide(input.choice, input.nowMs, this.#variables);
+        return [];
+      case 'typed':
+        this.operator.recordCommand({ atMs: input.atMs, member: input.member, text: input.text });
         return [];
       case 'hintTaken':
         this.operator.takeHint();
@@ -226,7 +239,10 @@ export class DrillRun {
       (this.plan.request.unassisted !== true && hasNewAlert(observation));
     if (isAlerting) this.#alarmedAtMs ??= observation.nowMs;
     const ending = this.#checkLimits(observation) ?? this.#checkSuccess(observation);
-    if (this.injection.isReported(observation.nowMs)) this.updates.observe(observation);
+    if (this.injection.isReported(observation.nowMs)) {
+      this.updates.observe(observation);
+      this.walkthrough.observe(observation);
+    }
     if (ending !== null) return this.#end(ending);
     return [...this.injection.step(observation, this.#variables), ...this.#runOperatorScript(observation)];
   }
@@ -240,7 +256,11 @@ export class DrillRun {
     this.#phase = this.success.heldSinceMs === null ? 'running' : 'holding';
     const isScriptRunning = this.#script !== null && this.#scriptFinishedAtMs === null;
     const isAwaitingDiagnosis = (this.diagnosisLeftMs(observation.nowMs) ?? 0) > 0;
-    const isWaiting = isScriptRunning || isAwaitingDiagnosis || this.#isAwaitingIncident(observation.nowMs);
+    const isAwaitingCopy =
+      this.missingCopies.length > 0 &&
+      observation.nowMs < (this.success.heldSinceMs ?? 0) + this.plan.holdMs + diagnosisGraceMs;
+    const isWaiting =
+      isScriptRunning || isAwaitingDiagnosis || isAwaitingCopy || this.#isAwaitingIncident(observation.nowMs);
     return held && !isWaiting ? { kind: 'recovered' } : null;
   }
 
@@ -255,7 +275,7 @@ export class DrillRun {
   /** Giving up must not shorten the hold period of a run that would pass. */
   #endingOnGivingUp(): RunEnding {
     if (this.injection.completedAtMs === null) return aborted(drillMessages.gaveUp);
-    const isFailed = this.failure !== null || this.operator.needsDiagnosis;
+    const isFailed = this.failure !== null || this.operator.needsDiagnosis || this.missingCopies.length > 0;
     return isFailed && this.#phase === 'holding' ? { kind: 'recovered' } : notRecovered(drillMessages.gaveUp);
   }
 
@@ -270,8 +290,14 @@ export class DrillRun {
       return notRecovered(drillMessages.abortConditionMet({ check: formatCheck(triggered) }));
     // A recovery within the limit may complete its hold period and receive a diagnosis.
     const extensionMs = this.#phase === 'holding' ? this.plan.holdMs + diagnosisGraceMs : 0;
-    if (observation.nowMs - injectedAtMs >= this.plan.limitMs + extensionMs)
-      return notRecovered(drillMessages.timeLimitExceeded({ limit: durationText(this.plan.limitMs) }));
+    if (observation.nowMs - injectedAtMs >= this.plan.limitMs + extensionMs) {
+      const limit = durationText(this.plan.limitMs);
+      const mayHavePassed =
+        this.failure === null && !this.operator.needsDiagnosis && observation.actions.length > 0;
+      return observation.isMachineSlow === true && mayHavePassed
+        ? aborted(drillMessages.tooSlowForLimit({ limit }))
+        : notRecovered(drillMessages.timeLimitExceeded({ limit }));
+    }
     const { graceMs } = this.plan;
     const isIdle = this.#scriptFinishedAtMs !== null && this.success.heldSinceMs === null;
     const idleMs = isIdle ? observation.nowMs - (this.#scriptFinishedAtMs ?? 0) : 0;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RunHarness } from '../testing/run-harness.ts';
+import { harnessDrillFile, RunHarness } from '../testing/run-harness.ts';
 
 it('injects nothing before Begin, and then shows one step at a time', () => {
   const harness = new RunHarness({ tutorial: true }, 'person', { waitsForBegin: true });
@@ -9,9 +9,7 @@ it('injects nothing before Begin, and then shows one step at a time', () => {
   expect(step()).toBe('watch');
   harness.observe('healthy', 2_000);
   harness.observe('degraded', 6_000);
-  expect(step()).toBe('declare');
   const { nowMs } = harness;
-  harness.run.step({ kind: 'declared', nowMs });
   expect(step()).toBe('diagnose');
   harness.run.step({ kind: 'diagnosed', nowMs, diagnosis: { members: [2], cause: 'processEnded' } });
   expect(step()).toBe('hold');
@@ -25,3 +23,55 @@ it.each([{ unassisted: true }, { surprise: true }, { operator: 'none' }])(
     expect(harness.view()).toMatchObject({ phase: 'running', nextStep: undefined });
   },
 );
+
+const decision = {
+  question: 'Who leads?',
+  choices: ['Nobody.', 'Member $leader.'],
+  answer: 2,
+  outcome: 'It won.',
+};
+
+it('asks for the decision after the alert, reveals the outcome only then, and keeps the first answer', () => {
+  const harness = new RunHarness({ decision }, 'person');
+  harness.observe('healthy', 2_000);
+  expect(harness.view().decision).toMatchObject({ choices: [], made: null });
+  harness.observe('degraded', 6_000);
+  expect(JSON.stringify(harness.view())).not.toContain('It won.');
+  for (const choice of [1, 2]) harness.run.step({ kind: 'decided', nowMs: harness.nowMs, choice });
+  expect(harness.view()).toMatchObject({
+    needsDiagnosis: false,
+    decision: { choices: ['Nobody.', 'Member 2.'], made: { right: false, outcome: 'It won.' } },
+  });
+  expect(new RunHarness({ decision }, 'person', { unassisted: true }).view().decision).toBeUndefined();
+});
+
+it('checks each step of a walk-through, and passes over a skipped step that only reads', () => {
+  const walkthrough = [
+    { text: 'Read.', on: '$leader', until: { typed: ['zookeeper.log'] } },
+    { text: 'Compare.', until: { typed: ['recover'] } },
+    { text: 'Diagnose.', until: 'diagnosed' },
+    { text: 'Copy.', on: '$leader', until: 'copied' },
+  ];
+  const harness = new RunHarness({ walkthrough }, 'person');
+  const statesAfterTyping = (member: number) => {
+    harness.run.step({ kind: 'typed', atMs: harness.nowMs, member, text: 'tail log/zookeeper.log' });
+    harness.observe('degraded', 6_000);
+    return harness.view().walkthrough?.map(({ state }) => state);
+  };
+  harness.observe('healthy', 2_000);
+  expect(statesAfterTyping(1)).toEqual(['current', 'open', 'open', 'open']);
+  expect(statesAfterTyping(2)).toEqual(['done', 'current', 'open', 'open']);
+  harness.changes = { hasCopy: (member) => member === 2 };
+  expect(statesAfterTyping(2)).toEqual(['done', 'open', 'current', 'done']);
+});
+
+it('waits with the debrief while it asks for a copy', () => {
+  const harness = new RunHarness({ diagnosis: { ...harnessDrillFile.diagnosis, required: false } }, 'person');
+  harness.observe('healthy', 2_000);
+  harness.observe('degraded', 6_000);
+  harness.changes = { missingCopies: [2] };
+  harness.observe('healthy', 20_000);
+  expect(harness.view()).toMatchObject({ phase: 'holding', missingCopies: [2] });
+  harness.changes = {};
+  expect(harness.observe('healthy')).toEqual([{ kind: 'debrief', ending: { kind: 'recovered' } }]);
+});

@@ -3,27 +3,19 @@
 import type { TutorialStep } from '../../api/drills.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { isDown } from '../members.ts';
-import { isTutorial } from './plan.ts';
+import { decisionOf, isTutorial } from './plan.ts';
 import type { DrillRun } from './run.ts';
 
 /** Undefined if the run is not a tutorial, or has ended. */
 export function nextTutorialStep(run: DrillRun): TutorialStep | undefined {
-  const { plan, operator, injection, alarmedAtMs } = run;
+  const { plan, operator } = run;
   if (!isTutorial(plan.request) || run.ending !== null) return undefined;
   if (!operator.hasBegun) return { kind: 'begin', text: drillMessages.stepBegin };
-  const { injectedAtMs } = injection;
-  if (alarmedAtMs === null || injectedAtMs === null) return { kind: 'watch', text: drillMessages.stepWatch };
-  if (operator.needsDiagnosis && operator.guessesLeft > 0) {
-    const hasResponded = [...operator.declaredAtMs, ...operator.diagnoses.map(({ atMs }) => atMs)].some(
-      (atMs) => atMs >= injectedAtMs,
-    );
-    return hasResponded
-      ? { kind: 'diagnose', text: drillMessages.stepDiagnose }
-      : {
-          kind: 'declare',
-          text: operator.declaredAtMs.length > 0 ? drillMessages.stepDeclareAgain : drillMessages.stepDeclare,
-        };
-  }
+  if (run.updates.reportedAtMs === null) return { kind: 'watch', text: drillMessages.stepWatch };
+  if (operator.needsDiagnosis && decisionOf(plan.request) !== undefined)
+    return { kind: 'decide', text: drillMessages.stepDecide };
+  if (operator.needsDiagnosis && operator.guessesLeft > 0)
+    return { kind: 'diagnose', text: drillMessages.stepDiagnose };
   const repairs = plan.request.drill.operators.reference.filter((step) => 'command' in step);
   const needsOnlyStarts = repairs.length > 0 && repairs.every(({ command }) => command === 'member.start');
   const member = run.ensemble?.members.find(({ process }) => isDown(process))?.id;

@@ -1,4 +1,5 @@
 /** The operator's view of a run, which hides what was injected and when. */
+
 import { type DrillProgress, helpPrices, type LocalText, type OperatorAction } from '../../api/drills.ts';
 import { offeredCauses } from '../../api/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
@@ -8,6 +9,7 @@ import { sinceInjection, unsafeProblems } from '../scoring/evaluate-run.ts';
 import { computeMilestones, type MilestoneInput } from '../scoring/milestones.ts';
 import { resolveLocal } from '../variables.ts';
 import { introduceRun } from './introduction.ts';
+import { decisionOf } from './plan.ts';
 import type { DrillRun } from './run.ts';
 import { nextTutorialStep } from './tutorial.ts';
 
@@ -31,6 +33,7 @@ export function runView(
     surprise: isConcealed,
   });
   const visibleActions = unassisted && !operator.hasDiagnosed ? actions.map(withoutCause) : actions;
+  const asked = decisionOf(run.plan.request);
   const prices = helpPrices(unassisted);
   return {
     ...identity,
@@ -42,6 +45,14 @@ export function runView(
     isConcealed,
     phase: run.phase,
     nextStep: nextTutorialStep(run),
+    walkthrough: isReported ? run.walkthrough.view() : undefined,
+    decision: asked && {
+      question: isReported ? resolveCast(asked.question) : question,
+      choices: isReported ? asked.choices.map(resolveCast) : [],
+      made: operator.decision ?? null,
+    },
+    missingCopies: [...run.missingCopies],
+    observedSymptoms: [...updates.observedSymptoms],
     briefing: resolveCast(briefing),
     handover: handover && resolveCast(handover),
     symptoms: isReported ? resolveCast(opening.reports) : null,

@@ -77,8 +77,10 @@ function isCounted(
 /** Before the diagnosis, it is good practice to start, restart or resume a member that does not work. */
 function isMitigation(
   { command, atMs, disturbed, unsafe }: OperatorAction,
-  { diagnoses }: RunRecord,
+  { diagnoses, decision }: RunRecord,
 ): boolean {
-  const isDiagnosed = diagnoses.some((diagnosis) => diagnosis.right && diagnosis.atMs <= atMs);
+  const isDiagnosed = [...diagnoses, decision].some(
+    (answer) => answer?.right === true && answer.atMs <= atMs,
+  );
   return command.startsWith('member.') && disturbed.length + unsafe.length === 0 && !isDiagnosed;
 }

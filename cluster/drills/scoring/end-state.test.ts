@@ -3,9 +3,12 @@ import { headlineOf } from '../../api/drill-report.ts';
 import type { OperatorAction } from '../../api/drills.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { summarizeDrillRun } from '../history/past-run.ts';
+import { renderHtmlReport } from '../report/html-report.ts';
 import { reportLabels } from '../report/labels.ts';
+import { renderMarkdownReport } from '../report/markdown-report.ts';
 import { longestPhase } from '../report/recovery-phases.ts';
 import { takeawaysOf } from '../report/takeaways.ts';
+import { verdictsOf } from '../report/verdicts.ts';
 import {
   injectedAtMs,
   recordWith,
@@ -29,16 +32,62 @@ it('scores lasting harm at most 70, and opens the debrief with it', () => {
   expect([headlineOf(report), headlineOf(summarizeDrillRun(report))]).toEqual(
     Array(2).fill('recoveredUnsafely'),
   );
-  expect(takeawaysIn({ endState })[0]).toMatchObject({ title: 'Lasting harm', lead: 'No log.' });
+  expect(verdictsOf(report).survivesRestart).toEqual({ answer: 'no', reasons: ['No log.'] });
   expect(takeawaysIn({ endState }).at(-1)?.lead).toContain('would start again');
   expect(evaluateRun(recordWith({ endState, diagnoses: [] })).score.total).toBe(10);
 });
 
-it('treats an unknown end state neither as harm nor as safe', () => {
-  const endState = { harm: [], unknown: ['No answer.'] };
-  const report = evaluateRun(recordWith({ endState }));
-  expect([headlineOf(report), report.score.total]).toEqual(['passed', fullScore - 5]);
-  expect(takeawaysIn({ endState })[0]).toMatchObject({ title: 'Not checked', detail: 'No answer.' });
+it.each<[string, Partial<RunRecord>, string]>([
+  ['restart', { endState: { harm: [], unknown: ['No answer.'] } }, 'yes,yes,unknown'],
+  [
+    'comparison of the tree',
+    { endState: { harm: [], unknown: ['No answer.'], isTreeCompared: false } },
+    'yes,unknown,unknown',
+  ],
+  ['check of the history', { verdict: null }, 'yes,unknown,yes'],
+  ['comparison of the digests', { digests: 'unknown' }, 'yes,yes,yes'],
+])("deducts nothing if Muster's own %s fails, and claims no result for it", (_title, changes, answers) => {
+  const report = evaluateRun(recordWith(changes));
+  expect([headlineOf(report), report.score.total]).toEqual(['passed', fullScore]);
+  expect(
+    Object.values(verdictsOf(report))
+      .map(({ answer }) => answer)
+      .join(),
+  ).toBe(answers);
+});
+
+it.each<[Partial<RunRecord>, boolean]>([
+  [{}, false],
+  [{ unassisted: true }, true],
+  [{ unassisted: true, wasMachineSlow: true }, false],
+])('with %j, charges for a long outage: %s', (changes, isCharged) => {
+  const atMs = injectedAtMs + 200_000;
+  const { diagnoses } = recordWith();
+  const record = recordWith({
+    ...changes,
+    declaredAtMs: [],
+    diagnoses: diagnoses.map((diagnosis) => ({ ...diagnosis, atMs })),
+    recoveredAtMs: atMs,
+    endedAtMs: atMs,
+    seconds: Array.from({ length: 200 }, (_, second) => secondAt(20 + second, { probe: 'bad' })),
+  });
+  expect(evaluateRun(record).score.total < 100).toBe(isCharged);
+});
+
+it('opens with the verdicts, the best time and the lesson, and lists the typed commands with a notice', () => {
+  const commands = [{ atMs: injectedAtMs + 5_000, member: 1, text: 'echo `id` <b>' }];
+  const report = evaluateRun(recordWith({ commands, drill: { ...sampleDrill, lesson: 'Start it.' } }));
+  const best = { ...summarizeDrillRun(report), run: 'r0', formula: 5, recoverMs: 4_000 };
+  const earlier = [best, { ...best, run: 'unsafe', isUnsafe: true, recoverMs: 1 }];
+  const order = /service is back.*best time is 4 s.*Nothing was lost.*survives a restart.*Start it\./s;
+  const page = renderHtmlReport(report, earlier, 'en');
+  for (const text of [page, renderMarkdownReport(report, earlier, 'en')]) {
+    expect(text).toMatch(order);
+    expect(text).toMatch(/includes the commands/);
+    expect(text).toMatch(/Typed on member 1:.*echo/);
+  }
+  expect(page).toContain('echo `id` &lt;b&gt;');
+  expect(page.slice(page.indexOf('<header'), page.indexOf('<details'))).not.toContain('100');
 });
 
 /** Times are seconds since the injection. */

@@ -46,7 +46,7 @@ describe('evaluating a run', () => {
     });
     expect(points(outage(22, 28))).toBe(10);
     expect(points({ ...outage(22, 28), actions: [unsafeRestart(22_000)] })).toBe(8);
-    expect(points(outage(20, 500))).toBe(0);
+    expect(points({ ...outage(20, 500), unassisted: true })).toBe(0);
   });
 
   it('requires a correct diagnosis unless the drill asks for none or the autopilot acted', () => {
@@ -99,15 +99,17 @@ describe('evaluating a run', () => {
     expect(evaluateRun(recordWith({ faults: [activeFault(wiped, [1])] })).loss).toMatchObject({ lost: 0 });
   });
 
-  it('fails an undecided history or duplicate values', () => {
+  it('reports an undecided history as not checked, and fails duplicate values', () => {
     const linearizability = {
       verdict: 'unknown',
       summary: 'timed out',
       counterExample: null,
     } as const;
     const undecided = evaluateRun(recordWith({ verdict: { ...cleanVerdict, linearizability } }));
-    expect(undecided).toMatchObject({ result: 'failed', score: { total: 50 } });
-    expect(undecided.problems).toHaveLength(1);
+    expect(undecided).toMatchObject({ result: 'passed', score: { total: 100 } });
+    expect(renderHtmlReport(undecided, [], 'en')).toMatch(
+      /Not checked.{0,40}The consistency check was inconclusive/,
+    );
     const duplicated = evaluateRun(recordWith({ verdict: { ...cleanVerdict, duplicate: 1 } }));
     expect(duplicated).toMatchObject({ result: 'failed', score: { total: 50 } });
     expect(renderHtmlReport(duplicated, [], 'en')).toContain('The client history is consistent.');
@@ -164,8 +166,7 @@ describe('evaluating a run', () => {
     expect(report).toMatchObject({ declaredAtMs: [-4_000], moments: { declaredMs: 7_000 } });
   });
 
-  it('fails a run without a history and reports an aborted run as aborted', () => {
-    expect(evaluateRun(recordWith({ verdict: null }))).toMatchObject({ result: 'failed' });
+  it('reports an aborted run as aborted', () => {
     const report = evaluateRun(
       recordWith({
         ending: { kind: 'aborted', why: 'aborted' },
@@ -177,9 +178,9 @@ describe('evaluating a run', () => {
     expect(report).toMatchObject({ result: 'aborted', injectedAtMs: null, moments: { breachedMs: null } });
   });
 
-  it('awards membership points only if the digests are known to match', () => {
+  it('deducts the membership points if the digests differ', () => {
     const safety = (digests: 'equal' | 'different' | 'unknown') =>
       evaluateRun(recordWith({ digests })).score.parts[0]?.points;
-    expect([safety('equal'), safety('different'), safety('unknown')]).toEqual([40, 35, 35]);
+    expect([safety('equal'), safety('different'), safety('unknown')]).toEqual([40, 35, 40]);
   });
 });

@@ -57,6 +57,11 @@ export function evaluateRun(record: RunRecord): DrillReport {
     hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveCast(text, record)),
     blast: [...compareWithReference(record).blast],
     ...relativeTimes,
+    commands: record.commands.map((command) => ({ ...command, atMs: command.atMs - zeroMsOf(record) })),
+    ...(record.decision && {
+      decision: { ...record.decision, atMs: record.decision.atMs - zeroMsOf(record) },
+    }),
+    ...(record.wasMachineSlow && { wasMachineSlow: true }),
     skippedPrecautions: [...record.skippedPrecautions],
     ...(record.endState === null ? {} : { endState: record.endState }),
     ...(record.relevantRemark === null ? {} : { relevantRemark: record.relevantRemark }),
@@ -83,9 +88,14 @@ function scoreRun(
   record: RunRecord,
   { moments, par, loss, problems }: Pick<DrillReport, 'moments' | 'par' | 'loss' | 'problems'>,
 ): DrillScore {
-  const { drill, verdict, hintsTaken, hasUsedDoctor, unassisted } = record;
+  const { drill, verdict, hintsTaken, hasUsedDoctor, unassisted, wasMachineSlow } = record;
   const { actions, declaredAtMs } = sinceInjection(record);
-  const { setting } = correctDiagnosis(record);
+  const { setting } = record.decision === undefined ? correctDiagnosis(record) : {};
+  const untimedBecause = wasMachineSlow
+    ? reportMessages.machineSlow
+    : unassisted
+      ? null
+      : reportMessages.guidedUntimed;
   const hasRootCause = !isPlannedWork(drill.diagnosis.answer);
   const economy = compareWithReference(record);
   const isDisruptive = ({ disturbed }: OperatorAction) => disturbed.some((id) => economy.blast.includes(id));
@@ -96,9 +106,12 @@ function scoreRun(
     alertDelayMs: alertDelayMs(record, moments),
     skippedPrecautions: record.skippedPrecautions,
     hasLastingHarm: (record.endState?.harm ?? []).length > 0,
-    isEndStateUnknown: (record.endState?.unknown ?? []).length > 0,
+    needlessChanges: record.endState?.needlessChanges?.length ?? 0,
+    untimedBecause,
+    isCheckIncomplete: isCheckIncomplete(record),
+    isDecisionWrong: record.decision?.right === false,
     needlessElections: needlessElections(record),
-    needlessExpirations: needlessExpirations(record, record.actions.filter(isHarmful)),
+    needlessExpirations: wasMachineSlow ? 0 : needlessExpirations(record, record.actions.filter(isHarmful)),
     falseAlarms: declaredAtMs.filter((atMs) => atMs < 0).length,
     wrongDiagnoses: record.diagnoses.filter(
       ({ right, partly, isSecondary }) => hasRootCause && !right && !partly && !isSecondary,
@@ -110,10 +123,12 @@ function scoreRun(
     consistency: consistencyOf(verdict),
     phantoms: verdict?.phantom ?? 0,
     isMembershipRestored: isMembershipRestored(record),
-    avoidableDowntime: avoidableDowntime(incidentSeconds(record, record.recoveredAtMs ?? record.endedAtMs), {
-      deadlineMs: firstSymptomMs(moments) + par.recoverMs,
-      harmfulAtMs: actions.filter(isHarmful).map(({ atMs }) => atMs),
-    }),
+    avoidableDowntime: wasMachineSlow
+      ? 0
+      : avoidableDowntime(incidentSeconds(record, record.recoveredAtMs ?? record.endedAtMs), {
+          deadlineMs: unassisted ? firstSymptomMs(moments) + par.recoverMs : Number.POSITIVE_INFINITY,
+          harmfulAtMs: actions.filter(isHarmful).map(({ atMs }) => atMs),
+        }),
     requiresDiagnosis: drill.diagnosis.required && hasRootCause,
     hasPassed: problems.length === 0,
     unassisted,
@@ -136,7 +151,7 @@ export function sinceInjection(
     'injectedAtMs' | 'endedAtMs' | 'declaredAtMs' | 'diagnoses' | 'actions' | 'injected'
   >,
 ): Pick<DrillReport, 'declaredAtMs' | 'diagnoses' | 'actions' | 'injected'> {
-  const zeroMs = record.injectedAtMs ?? record.endedAtMs + 1;
+  const zeroMs = zeroMsOf(record);
   const shift = <Item extends { readonly atMs: number }>(items: readonly Item[]): Item[] =>
     items.map((item) => ({ ...item, atMs: item.atMs - zeroMs }));
   return {
@@ -145,6 +160,10 @@ export function sinceInjection(
     actions: shift(record.actions),
     injected: shift(record.injected),
   };
+}
+
+function zeroMsOf({ injectedAtMs, endedAtMs }: Pick<RunRecord, 'injectedAtMs' | 'endedAtMs'>): number {
+  return injectedAtMs ?? endedAtMs + 1;
 }
 
 function runMetadata(
@@ -176,10 +195,12 @@ function runMetadata(
 }
 
 function drillMetadata(record: RunRecord): Omit<DrillReport['drill'], 'accepted'> {
-  const { id, title, level, mode, grounding, briefing, symptoms, diagnosis, zookeeper } = record.drill;
+  const { id, title, lesson, level, mode, grounding, briefing, symptoms, diagnosis, zookeeper } =
+    record.drill;
   return {
     id,
     title,
+    ...(lesson === undefined ? {} : { lesson }),
     level,
     mode,
     grounding: [...grounding],
@@ -234,7 +255,16 @@ function isMembershipRestored({ before, after, digests, ending }: RunRecord): bo
   // A recovered run has already passed the hold period, which outweighs one later sample.
   const areAllHealthy = ending.kind === 'recovered' || after.health.working === after.health.total;
   const hasAllVoters = votersOf(after).length === votersOf(before).length;
-  return areAllHealthy && hasAllVoters && digests === 'equal';
+  return (
+    areAllHealthy &&
+    hasAllVoters &&
+    (digests === 'equal' || (digests === 'unknown' && ending.kind === 'recovered'))
+  );
+}
+
+/** The ensemble served its clients to the end, so only Muster can have failed to verify their history. */
+function isCheckIncomplete({ ending, verdict }: RunRecord): boolean {
+  return ending.kind === 'recovered' && ['noHistory', 'undecided'].includes(consistencyOf(verdict));
 }
 
 function failureReasons(
@@ -245,9 +275,12 @@ function failureReasons(
   const problems: LocalText[] = ending.kind === 'recovered' ? [] : [ending.why];
   if (record.failedCondition !== null) problems.push(bilingual(record.failedCondition));
   const needsDiagnosis = record.requiresDiagnosis && !record.autopilot && ending.kind !== 'aborted';
-  if (needsDiagnosis && !record.diagnoses.some(({ right }) => right))
+  if (needsDiagnosis && record.decision === undefined && !record.diagnoses.some(({ right }) => right))
     problems.push(bilingual(reportMessages.notDiagnosed));
-  const unverified = loss === null && ending.kind !== 'aborted' ? unknownLossReason(record) : null;
+  const unverified =
+    loss === null && ending.kind !== 'aborted' && !isCheckIncomplete(record)
+      ? unknownLossReason(record)
+      : null;
   if (unverified !== null) problems.push(bilingual(unverified));
   if (loss !== null && loss.excess > 0)
     problems.push(bilingual(reportMessages.avoidableLoss({ count: loss.excess })));
@@ -257,8 +290,7 @@ function failureReasons(
     problems.push(bilingual(reportMessages.phantomValues({ count: verdict.phantom })));
   if (verdict !== null && verdict.duplicate > 0)
     problems.push(bilingual(reportMessages.duplicateValues({ count: verdict.duplicate })));
-  if (consistency === 'inconsistent' || consistency === 'undecided')
-    problems.push(bilingual(reportMessages[consistency]));
+  if (consistency === 'inconsistent') problems.push(bilingual(reportMessages[consistency]));
   return [...problems, ...unsafeProblems(actions)];
 }
 

@@ -20,6 +20,7 @@ export type MilestoneInput = Pick<
   | 'endedAtMs'
   | 'declaredAtMs'
   | 'diagnoses'
+  | 'decision'
   | 'actions'
   | 'seconds'
 >;
@@ -42,7 +43,9 @@ export function computeMilestones(input: MilestoneInput): DrillMilestones {
   const bad = seconds.filter(({ probe }) => probe === 'bad');
   const lastBad = bad.at(-1);
   const diagnosedAtMs =
-    input.diagnoses.find(({ right, atMs }) => right && atMs >= injectedAtMs)?.atMs ?? null;
+    input.diagnoses.find(({ right, atMs }) => right && atMs >= injectedAtMs)?.atMs ??
+    input.decision?.atMs ??
+    null;
   const hasIncident = !isPlannedWork(input.drill.diagnosis.answer);
   return {
     breachedMs: bad[0] === undefined ? null : Math.max(0, bad[0].atMs),

@@ -1,10 +1,12 @@
 /** The raw data of a run, from which its score and report are computed. */
 import type {
+  DrillReport,
   EndState,
   InjectedStep,
   ObservedEvidence,
   ParTimes,
   SkippedPrecaution,
+  TypedCommand,
 } from '../../api/drill-report.ts';
 import type { LocalText, OperatorAction, SubmittedDiagnosis } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
@@ -24,7 +26,7 @@ export type RunEnding =
   | { readonly kind: 'aborted'; readonly why: LocalText };
 
 /**
- * The `…AtMs` fields, `diagnoses`, `actions` and `injected` use the monotonic run clock, which starts at 0
+ * The `…AtMs` fields, `diagnoses`, `decision`, `commands`, `actions` and `injected` use the monotonic run clock, which starts at 0
  * (`Observation.nowMs`). `faults`, `timeline` and `seconds` use wall time.
  */
 export interface RunRecord {
@@ -59,6 +61,9 @@ export interface RunRecord {
 
   readonly declaredAtMs: readonly number[];
   readonly diagnoses: readonly SubmittedDiagnosis[];
+  readonly decision: DrillReport['decision'];
+  readonly commands: readonly TypedCommand[];
+  readonly wasMachineSlow: boolean;
   readonly hintsTaken: number;
   readonly hasUsedDoctor: boolean;
   /** Describes a success check that failed irreversibly. */

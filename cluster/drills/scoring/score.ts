@@ -24,8 +24,12 @@ export interface ScoreInput {
   readonly alertDelayMs: number;
   readonly skippedPrecautions: readonly Pick<SkippedPrecaution, 'kind'>[];
   readonly hasLastingHarm: boolean;
-  /** A part of the end state could not be checked. */
-  readonly isEndStateUnknown: boolean;
+  readonly needlessChanges: number;
+  /** Why the time that the operator took costs nothing; null if it is scored. */
+  readonly untimedBecause: DisplayText | null;
+  /** Muster's own check of the data failed after a recovery, which must cost nothing. */
+  readonly isCheckIncomplete: boolean;
+  readonly isDecisionWrong: boolean;
   readonly needlessElections: number;
   readonly needlessExpirations: number;
   readonly falseAlarms: number;
@@ -69,6 +73,7 @@ const settingPoints = 3;
 const downtimeSecondsPerPoint = 5;
 /** The highest penalty for needless elections, and for expired sessions. */
 const disruptionPointsMax = 15;
+const changedSettingsPointsMax = 10;
 
 interface Reason {
   readonly points: number;
@@ -125,6 +130,15 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
   deduct('wrongDiagnoses', limited(input.wrongDiagnoses * mistakePrices.diagnosis), {
     why: reportMessages.wrongDiagnoses({ count: input.wrongDiagnoses }),
   });
+  if (input.isDecisionWrong)
+    deduct('decision', limited(mistakePrices.diagnosis), { why: reportMessages.wrongDecision });
+  deduct(
+    'settings',
+    limited(Math.min(input.needlessChanges * mistakePrices.changedSetting, changedSettingsPointsMax)),
+    {
+      why: reportMessages.needlessChanges({ count: input.needlessChanges }),
+    },
+  );
   const forDisruption = (count: number, price: number) =>
     limited(Math.min(count * price, disruptionPointsMax));
   deduct('elections', forDisruption(input.needlessElections, mistakePrices.election), {
@@ -146,6 +160,8 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
 /** `otherPoints` is the sum of the other parts. */
 function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
   const { consistency, phantoms, unsafePoints } = input;
+  const isConsistent =
+    consistency === 'consistent' || (input.isCheckIncomplete && consistency !== 'inconsistent');
   const reasons: Record<string, Reason> = {
     loss: scoreLoss(input),
     unsafe:
@@ -155,8 +171,10 @@ function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
     consistency:
       phantoms > 0
         ? award(0, 5, reportMessages.phantomValues({ count: phantoms }))
-        : award(consistency === 'consistent' ? 5 : 0, 5, reportMessages[consistency]),
-    ...scoreEndState(input),
+        : award(isConsistent ? 5 : 0, 5, reportMessages[consistency]),
+    membership: input.isMembershipRestored
+      ? award(5, 5, reportMessages.membershipRestored)
+      : award(0, 5, reportMessages.membershipNotRestored),
   };
   if (input.hasLastingHarm) {
     const points = Math.min(mistakePrices.harm, sumOf(Object.values(reasons)));
@@ -172,22 +190,17 @@ function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
   return buildPart('safety', 40, reasons);
 }
 
-function scoreEndState(input: ScoreInput): Record<string, Reason> {
-  if (!input.isMembershipRestored) return { membership: award(0, 5, reportMessages.membershipNotRestored) };
-  return input.isEndStateUnknown
-    ? { endStateUnknown: award(0, 5, reportMessages.endStateUnknown) }
-    : { membership: award(5, 5, reportMessages.membershipRestored) };
-}
-
-function scoreLoss({ lost, lossPenalty, excessLoss }: ScoreInput): Reason {
-  if (excessLoss === null) return award(0, 20, reportMessages.lossUnknown);
+function scoreLoss({ lost, lossPenalty, excessLoss, isCheckIncomplete }: ScoreInput): Reason {
+  if (excessLoss === null) return award(isCheckIncomplete ? 20 : 0, 20, reportMessages.lossUnknown);
   if (excessLoss > 0) return award(0, 20, reportMessages.avoidableLoss({ count: excessLoss }));
   if (lost === 0) return award(20, 20, reportMessages.noLoss);
   const message = lossPenalty > 0 ? reportMessages.penalizedLoss : reportMessages.unavoidableLoss;
   return award(20 - lossPenalty, 20, message({ count: lost }));
 }
 
-function scoreRecovery({ recoverMs, par }: ScoreInput): ScorePart {
+function scoreRecovery({ recoverMs, par, untimedBecause }: ScoreInput): ScorePart {
+  if (recoverMs !== null && untimedBecause !== null)
+    return buildPart('recovery', 25, { recoveryTime: award(25, 25, untimedBecause) });
   return buildPart('recovery', 25, {
     recoveryTime:
       recoverMs === null
@@ -205,17 +218,23 @@ function scoreDetection(input: ScoreInput): ScorePart {
     const why = input.requiresDiagnosis ? reportMessages.notDiagnosed : reportMessages.notRecovered;
     return buildPart('detection', 15, { diagnosisTime: award(0, 15, why) });
   }
+  const named = setting === null ? {} : { setting: scoreSetting(setting) };
+  const of = setting === null ? 8 : 8 - settingPoints;
+  if (input.untimedBecause !== null)
+    return buildPart('detection', 15, {
+      diagnosisTime: award(7 + of, 7 + of, input.untimedBecause),
+      ...named,
+    });
   const detected = scoreTime(
     detectMs,
     { of: 7, parMs: par.detectMs, freeMs: alertDelayMs },
     reportMessages.detectedIn,
   );
-  const of = setting === null ? 8 : 8 - settingPoints;
   const diagnosed = scoreTime(locateMs, { of, parMs: par.locateMs }, reportMessages.diagnosedIn);
   return buildPart('detection', 15, {
     detectionTime: deductFalseAlarms(detected, falseAlarms),
     diagnosisTime: diagnosed,
-    ...(setting === null ? {} : { setting: scoreSetting(setting) }),
+    ...named,
   });
 }
 

@@ -1,18 +1,21 @@
 /** Records operator actions during a drill, in the console and in a shell, and rejects forbidden commands. */
 
 import { z } from 'zod';
-import type { DrillProgress, OperatorAction } from '../../api/drills.ts';
+import type { DrillProgress, LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { siteRepair } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { fail } from '../../base/result.ts';
 import type { CommandInterceptor, ValidatedCommand } from '../../control/console-server/ports.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { drillsErrors } from '../../i18n/messages/drills.en.ts';
 import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';
 import type { ActionContext } from '../actions/action-context.ts';
 import { assessAction } from '../actions/assess-action.ts';
 import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
+import { databasePath } from '../actions/file-changes.ts';
 import { Precautions } from '../actions/precautions.ts';
 import { repairPrice } from '../actions/repair-price.ts';
 import { ZnodeChanges } from '../actions/znode-changes.ts';
@@ -22,7 +25,7 @@ import { memberOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { appliedZxid } from './newest-data.ts';
 import type { OperatorCopies } from './operator-copies.ts';
-import { ShellActions, type ShellCommand } from './shell-actions.ts';
+import { type CopySearch, ShellActions, type ShellCommand } from './shell-actions.ts';
 
 /** A `site.repair` that finds nothing is free, except in unassisted mode, where it would replace a diagnosis. */
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });
@@ -43,6 +46,16 @@ export interface ActionRecorderOptions {
   readonly unassisted: boolean;
   readonly hasDiagnosed: () => boolean;
   readonly copies: OperatorCopies;
+  /** A script cannot be asked where its copies are. */
+  readonly canAsk: boolean;
+}
+
+/** An action on files of which Muster has found no copy. Its risks count once the operator has named none. */
+interface Doubt {
+  readonly index: number;
+  readonly isCopied: CopySearch;
+  readonly ifCopied: OperatorAction;
+  readonly otherwise: OperatorAction;
 }
 
 export class ActionRecorder implements CommandInterceptor {
@@ -50,6 +63,7 @@ export class ActionRecorder implements CommandInterceptor {
   readonly #options: ActionRecorderOptions;
   readonly #actions: OperatorAction[] = [];
   readonly #znodes: ZnodeChanges;
+  #doubts: readonly Doubt[] = [];
   #shell: ShellActions | null = null;
   #runningWrites = 0;
   #lastWriteAtMs = Number.NEGATIVE_INFINITY;
@@ -58,11 +72,12 @@ export class ActionRecorder implements CommandInterceptor {
     this.#options = options;
     this.precautions = new Precautions({
       hasDiagnosed: options.hasDiagnosed,
-      isTreeSaved() {
+      wallMs: Date.now,
+      isTreeSaved(atMs) {
         const observation = options.context()?.observation;
         return (
           observation !== undefined &&
-          options.copies.hasTree(appliedZxid(observation.before ?? observation.ensemble))
+          options.copies.hasTree(appliedZxid(observation.before ?? observation.ensemble), atMs)
         );
       },
     });
@@ -72,6 +87,33 @@ export class ActionRecorder implements CommandInterceptor {
   /** Oldest first. */
   get actions(): readonly OperatorAction[] {
     return this.#actions;
+  }
+
+  /** The members about whose copy the operator is asked. Muster asks only if the answer changes the result. */
+  get missingCopies(): readonly number[] {
+    const unsafe = this.#doubts.flatMap(({ otherwise }) =>
+      otherwise.unsafe.length > 0 ? otherwise.members : [],
+    );
+    return this.#options.canAsk ? [...new Set([...this.precautions.missingCopies, ...unsafe])].sort() : [];
+  }
+
+  /** Repeats the search for every missing copy, and returns whether it has found one. */
+  searchAgain(): boolean {
+    const count = () => this.#doubts.length + this.precautions.missingCopies.length;
+    const before = count();
+    const found = this.#doubts.filter(({ isCopied }) => isCopied());
+    for (const { index, ifCopied } of found) this.#actions[index] = ifCopied;
+    this.#doubts = this.#doubts.filter((doubt) => !found.includes(doubt));
+    this.precautions.searchAgain();
+    return count() < before;
+  }
+
+  /** The operator has named no further copy. */
+  stopSearching(): void {
+    this.searchAgain();
+    for (const { index, otherwise } of this.#doubts) this.#actions[index] = otherwise;
+    this.#doubts = [];
+    this.precautions.stopSearching();
   }
 
   /** Starts to record actions in a shell. The caller scans for them, and closes the result. */
@@ -146,9 +188,9 @@ export class ActionRecorder implements CommandInterceptor {
     };
     const action = assessAction({ ...command, outcome: 'done', problem: null }, before);
     if (action === null) return;
-    const text = composeBilingual((translate) =>
-      zookeeperDrillsMessages.inShell({ action: translate(action.text) }),
-    );
+    // Muster saw that the files are gone, but not whether they were deleted or moved.
+    const isRemoval = member !== null && action.command === 'directory.act';
+    const text = inShell(isRemoval ? drillMessages.removeDataFiles({ member }) : action.text);
     // A copy takes several scans.
     const last = this.#actions.at(-1);
     if (
@@ -161,9 +203,37 @@ export class ActionRecorder implements CommandInterceptor {
   }
 
   #record(action: OperatorAction, context: ActionContext): void {
-    const lacksCopy = action.outcome === 'done' && this.#shell?.lacksCopy(action) === true;
-    const recorded = lacksCopy ? { ...action, lacksCopy } : action;
-    this.precautions.assess(recorded, context);
-    this.#actions.push(recorded);
+    const isCopied = action.outcome === 'done' ? this.#shell?.copySearchOf(action) : null;
+    if (!isCopied || isCopied()) {
+      const recorded = isCopied ? withCopy(action) : action;
+      this.precautions.assess(recorded, context);
+      this.#actions.push(recorded);
+      return;
+    }
+    const otherwise = { ...action, lacksCopy: true } as const;
+    this.precautions.assess(otherwise, context, isCopied);
+    this.#doubts = [
+      ...this.#doubts,
+      { index: this.#actions.length, isCopied, ifCopied: withCopy(action), otherwise },
+    ];
+    this.#actions.push(this.#options.canAsk ? { ...otherwise, unsafe: [] } : otherwise);
   }
+}
+
+function inShell(action: LocalText | DisplayText): LocalText {
+  return composeBilingual((translate) => zookeeperDrillsMessages.inShell({ action: translate(action) }));
+}
+
+/** A removal of files that have a copy is a move. */
+function withCopy(action: OperatorAction): OperatorAction {
+  const [member] = action.members;
+  if (action.command !== 'directory.act' || member === undefined) return action;
+  const input = { member, path: databasePath };
+  return {
+    ...action,
+    command: 'serverFile.moveAside',
+    input,
+    text: inShell(zookeeperDrillsMessages.moveFileAside(input)),
+    unsafe: [],
+  };
 }

@@ -20,6 +20,7 @@ import { practiceStatsOf } from '../history/past-run.ts';
 import { unavailableReason } from '../platform.ts';
 import { describeMethodStep } from '../report/step-text.ts';
 import { introduceRun } from '../run/introduction.ts';
+import { limitMsOf } from '../run/plan.ts';
 import { applyVariant, standardIncident } from '../variation.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
@@ -82,7 +83,7 @@ export function buildDrillBriefing(
     question,
     isPlannedWork,
     hints: drill.hints.length,
-    limitMs: durationMs(drill.limit),
+    limitMs: limitMsOf({ drill, unassisted }),
     wrongWays: drill.operators.wrong.map(({ name }) => name),
     acceptedWays: drill.operators.accepted.map(({ name }) => name),
     hasAutopilot: drill.autopilot !== undefined,

@@ -47,7 +47,7 @@ it('counts only runs after the campaign started, weighted by difficulty', async 
   expect(created).toMatchObject({ value: { total: 0, drills: [{ run: null }, { run: null, weight: 3 }] } });
   addRun('after', Date.now() + 1_000);
   expect(await campaigns.list()).toMatchObject({
-    value: [{ title: 'Q1', total: 25, drills: [{ run: 'after', total: 99 }, { total: null }] }],
+    value: [{ title: 'Q1', total: 25, drills: [{ run: 'after', total: 100 }, { total: null }] }],
   });
 });
 

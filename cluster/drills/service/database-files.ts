@@ -9,8 +9,6 @@ import { databasePath } from '../actions/file-changes.ts';
 
 /** A drill that sets `dataLogDir` uses the second folder. */
 const databaseFolders = [databasePath, 'data-log/version-2'];
-/** The number of folder levels that are searched for a copy. */
-const copyDepthMax = 7;
 
 /** Paths by name. It ignores the configuration, so that a changed `dataDir` is not mistaken for a deletion. */
 export function databaseFiles({ path }: ServerDirectory): ReadonlyMap<string, string> {
@@ -21,18 +19,6 @@ export function databaseFiles({ path }: ServerDirectory): ReadonlyMap<string, st
         .map(({ name }) => [name, join(path, folder, name)] as const),
     ),
   );
-}
-
-export function isArchive(path: string): boolean {
-  return /\.(?:tar(?:\.\w+)?|tgz|zip)$/.test(path);
-}
-
-export function filesUnder(folder: string, depth = 1): readonly string[] {
-  return entriesOf(folder).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) return depth < copyDepthMax ? filesUnder(path, depth + 1) : [];
-    return entry.isFile() ? [path] : [];
-  });
 }
 
 /** Sorts the names of snapshots and transaction logs by their zxid. */
@@ -46,7 +32,12 @@ export function entriesOf(folder: string): readonly Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });
   } catch (failure) {
-    if (['ENOENT', 'ENOTDIR', 'EACCES'].includes((failure as NodeJS.ErrnoException).code ?? '')) return [];
+    if (
+      ['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'ENAMETOOLONG', 'ELOOP'].includes(
+        (failure as NodeJS.ErrnoException).code ?? '',
+      )
+    )
+      return [];
     throw failure;
   }
 }

@@ -1,10 +1,12 @@
 /** The final phase of a run: verifies the client history and the end state, heals the faults and runs the rollbacks. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { LocalizedError } from '../../i18n/error.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { compareDigests, reportsDigests } from '../digests.ts';
@@ -34,6 +36,8 @@ export interface DebriefOptions {
   readonly injectionEndMs: number | null;
   readonly sleeps: Sleeps;
   readonly endStateCheck: EndStateCheck;
+  /** Ends the restart test early. */
+  readonly signal: AbortSignal;
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -44,7 +48,7 @@ const compareTimeoutMs = 5_000;
 const compareIntervalMs = 50;
 
 /**
- * A recovered ensemble is verified as it is. An unrecovered one is healed first, so that its data can be
+ * A recovered ensemble is verified as it is, and then restarted. An unrecovered one is healed first, so that its data can be
  * read. Its servers are not judged, because their state may be the fault's. An aborted run is not verified.
  */
 export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
@@ -62,7 +66,8 @@ export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
   const digests = await settledDigests(options);
   const after = ending.kind === 'recovered' ? supervisor.view() : beforeHealing;
   if (ending.kind === 'recovered') {
-    checked.push(await endStateCheck.checkServers(observation));
+    await healEnvironment(options);
+    checked.push(await endStateCheck.checkServers(observation, options.signal));
     await heal(options);
   }
   await rollBack(options);
@@ -73,9 +78,17 @@ export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
  * An individual fault may fail to heal, for example if the operator destroyed its files. That is not a
  * defect: the fault record gives the reason, and verification shows the effect.
  */
-async function heal({ send, onDefect }: DebriefOptions): Promise<void> {
-  const healed = await send('fault.heal', { id: null });
+async function heal({ send, onDefect }: DebriefOptions, id: string | null = null): Promise<void> {
+  const healed = await send('fault.heal', { id });
   if (!healed.ok) onDefect(new LocalizedError(drillsMessages.healFailed({ reason: healed.error.what })));
+}
+
+/** A drill may accept a repair that works around a faulty link, disk or clock. Such a fault must not decide the restart. */
+async function healEnvironment(options: DebriefOptions): Promise<void> {
+  for (const { id, state, request } of await listFaults(options.send)) {
+    const { lasts, site } = faultCatalogue[request.fault.kind];
+    if (state === 'active' && lasts === 'condition' && site !== 'configuration') await heal(options, id);
+  }
 }
 
 async function settledDigests({ supervisor, send }: DebriefOptions): Promise<DebriefResult['digests']> {

@@ -33,7 +33,11 @@ export function renderStoredReport(
   // Leave headroom for JSON escaping.
   return Buffer.byteLength(text) > messageBytesMax * 0.8
     ? fail(drillsErrors.reportTooLarge({ folder: history.folderOf(run) }, {}))
-    : ok({ text, order: report === null ? null : runParameters(report) });
+    : ok({
+        text,
+        hasCommands: Boolean(report?.commands?.length),
+        order: report === null ? null : runParameters(report),
+      });
 }
 
 function runParameters(report: DrillReport): RunParameters {

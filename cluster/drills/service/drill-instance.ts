@@ -14,6 +14,7 @@ import type { InstanceContext, RunningDrillOptions } from './drill-options.ts';
 interface RunEnvironment {
   readonly dataFolder: string;
   readonly interceptor: CommandInterceptor;
+  readonly onTyped: (member: number, command: string) => void;
 }
 
 /** Why the engine cannot run on this machine, such as a missing Java; null if it can. */
@@ -33,7 +34,7 @@ export async function missingApplicationError({ workload: { profile } }: Drill):
 
 export async function startDrillInstance(
   { instanceContext, plan, drills }: RunningDrillOptions,
-  { dataFolder, interceptor }: RunEnvironment,
+  { dataFolder, interceptor, onTyped }: RunEnvironment,
 ): Promise<Result<RunningInstance, InstanceFailure>> {
   const { drill, run, unassisted = false, surprise = false } = plan.request;
   const missing = await missingApplicationError(drill);
@@ -48,7 +49,7 @@ export async function startDrillInstance(
     timing: null,
     settings: drill.ensemble.settings,
     drill: { safeguards: drill.ensemble.safeguards, withholdsCauses: unassisted || surprise },
-    run: { name: run, interceptor, unassisted },
+    run: { name: run, interceptor, unassisted, onTyped },
     drills,
     consolePort: 0,
   });

@@ -115,6 +115,20 @@ it('keeps the score of a stored run of formula 4, which has no end state', () =>
   expect(rendered.ok && rendered.value.text).toContain('Passed, 99 / 100**, scored with the earlier formula');
 });
 
+it('keeps the score of a stored run of formula 5, and does not claim that it survived a restart', () => {
+  mkdirSync(join(folder, 'r1'));
+  copyFileSync(
+    new URL('../testing/formula-5-report.json', import.meta.url),
+    join(folder, 'r1', 'report.json'),
+  );
+  const history = new DrillHistory(folder);
+  expect(history.runs()).toMatchObject([{ formula: 5, result: 'passed', total: 100, isUnsafe: false }]);
+  const rendered = renderStoredReport({ run: 'r1', beside: null, format: 'md', language: 'en' }, history);
+  expect(rendered.ok && rendered.value.text).toMatch(
+    /restart: \*\*Not checked.*Passed, 100 \/ 100\*\*, scored with the earlier/s,
+  );
+});
+
 it('keeps the score of a stored run of formula 3, and shows that it skipped a precaution', () => {
   const skippedPrecautions = [{ kind: 'saveLastCopy' as const, what: 'No copy.', risk: 'A loss.' }];
   const report = evaluateRun(recordWith({ skippedPrecautions }));

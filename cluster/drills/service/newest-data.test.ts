@@ -24,9 +24,9 @@ it('recognizes a copy by its content, and neither an older file nor one that a f
     majority: null,
     members: [],
   });
-  expect([data.isSaved(), data.isCopiedTo(2)]).toEqual([false, false]);
+  expect([data.isSaved(Date.now() + 1_000), data.isCopiedTo(2)]).toEqual([false, false]);
   cpSync(database(1), join(database(1), '../../saved'), { recursive: true });
-  expect([data.isSaved(), data.isCopiedTo(2)]).toEqual([true, false]);
+  expect([data.isSaved(Date.now() + 1_000), data.isCopiedTo(2)]).toEqual([true, false]);
   cpSync(database(1), database(2), { recursive: true });
   expect(data.isCopiedTo(2)).toBe(true);
   // The snapshots are those of a later quorum, of a recovery without the newest data, and of a recovery with it.

@@ -6,20 +6,20 @@ import { epochOf } from '../../api/log-ranges.ts';
 import { directoryState, type RecoverySurvey, type SurveyedDirectory } from '../../api/recovery.ts';
 import { parseDataFileName } from '../../base/data-file-name.ts';
 import { termSafetyMargin } from '../../base/limits.ts';
-import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
+import { ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
 import type { NewestData } from '../actions/precautions.ts';
 import { quorumOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
-import { databaseFiles, isArchive, newestFirst } from './database-files.ts';
+import { databaseFiles, newestFirst } from './database-files.ts';
+import { contains, contentsOf, type Fingerprint, fingerprintOf } from './file-content.ts';
 import type { OperatorCopies } from './operator-copies.ts';
 import { maxZxid } from './recoverable-zxid.ts';
 
-const logHeaderBytes = 16;
 const samplesMax = 10_000;
 
 interface DataFile {
   readonly path: string;
-  readonly content: string;
+  readonly content: Fingerprint;
 }
 
 export class NewestDataSurvey {
@@ -50,14 +50,17 @@ export class NewestDataSurvey {
       .map((id) => newestFiles(this.#directoryOf(id)))
       .filter((files) => files.length > 0);
     const originals = databases.flat().map(({ path }) => path);
-    const hasCopy = (file: DataFile) =>
-      this.#copies
-        .find(basename(file.path))
-        .some((path) => !originals.includes(path) && (isArchive(path) || isCopyOf(file, path)));
     return {
       holders,
       writes: this.#writes - shared,
-      isSaved: () => this.#copies.hasTree(othersZxid + 1n) || databases.some((files) => files.every(hasCopy)),
+      isSaved: (madeByMs) =>
+        this.#copies.hasTree(othersZxid + 1n, madeByMs) ||
+        databases.some((files) =>
+          this.#copies.hasFiles(
+            files.map(({ content }) => [content]),
+            { originals, madeByMs },
+          ),
+        ),
       isCopiedTo: (member) => {
         const own = databaseFiles(this.#directoryOf(member));
         return (
@@ -113,8 +116,8 @@ function newestFiles(directory: ServerDirectory): readonly DataFile[] {
   const files = [...databaseFiles(directory)].sort(([a], [b]) => newestFirst(a, b));
   return ['log.', 'snapshot.'].flatMap((prefix) => {
     for (const [name, path] of files) {
-      const content = name.startsWith(prefix) ? readIfPresent(path, 'latin1') : null;
-      if (content !== null && content.length > logHeaderBytes) return [{ path, content }];
+      const content = name.startsWith(prefix) ? fingerprintOf(path) : null;
+      if (content !== null) return [{ path, content }];
     }
     return [];
   });
@@ -127,5 +130,5 @@ function isRecoveredFrom(originals: readonly string[], name: string): boolean {
 }
 
 function isCopyOf({ content }: DataFile, path: string | undefined): boolean {
-  return path !== undefined && readIfPresent(path, 'latin1') === content;
+  return path !== undefined && contentsOf(path).some((bytes) => contains(bytes, content));
 }

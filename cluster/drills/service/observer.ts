@@ -1,4 +1,5 @@
 /** Polls a drill's ensemble and produces the observations for probes, rules and scoring. */
+
 import type { AutopilotView } from '../../api/autopilot.ts';
 import type { OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
@@ -16,6 +17,7 @@ import { addSample, type EnsembleSample, type Observation } from '../observation
 import { requiredReads } from '../required-reads.ts';
 import { eventsInRunTime, secondsInRunTime, toRunTime } from '../sleep.ts';
 import { compareHashes } from './hash-digests.ts';
+import { MachineSpeed } from './machine-speed.ts';
 import type { RunClock } from './run-clock.ts';
 import type { ShellActions } from './shell-actions.ts';
 import { ZnodeReader } from './znode-reader.ts';
@@ -29,6 +31,7 @@ export interface ObserverOptions {
   readonly actions: () => readonly OperatorAction[];
   readonly isInjecting: () => boolean;
   readonly shell: ShellActions;
+  readonly missingCopies: () => readonly number[];
 }
 
 const hashIntervalMs = 1_000;
@@ -41,6 +44,7 @@ export class Observer {
   readonly #options: ObserverOptions;
   readonly #requiredReads: ReturnType<typeof requiredReads>;
   readonly #znodes: ZnodeReader;
+  readonly #speed = new MachineSpeed();
   #samples: readonly EnsembleSample[] = [];
   #comparison: DigestComparison | null = null;
   #hashesReadAtMs = 0;
@@ -110,6 +114,7 @@ export class Observer {
     this.#digests = new Map([...this.#digests, ...digests]);
     this.#samples = addSample(this.#samples, { atMs, ensemble });
     this.#comparison = await this.#compare(ensemble, atMs);
+    this.#speed.observe({ nowMs: atMs, injectedAtMs: this.#injectedAtMs, faults, ensemble });
     this.#latest = {
       nowMs: atMs,
       wallMs,
@@ -124,6 +129,9 @@ export class Observer {
       actions: actions(),
       backups: backups.map((backup) => ({ ...backup, takenAtMs: toRunTime(backup.takenAtMs, sleeps) })),
       logCounts: this.#options.shell.logCounts,
+      hasCopy: (member) => this.#options.shell.hasCopy(member),
+      missingCopies: this.#options.missingCopies(),
+      isMachineSlow: this.#speed.isSlow,
       znodes: values,
       subtrees: this.#subtrees(digests),
     };

@@ -1,4 +1,4 @@
-/** The operator's commands in a run: declare, diagnose, get help and end it. */
+/** The operator's commands in a run: declare, diagnose, decide, get help and end it. */
 
 import type { CommandOutput } from '../../api/commands.ts';
 import type { Diagnosis } from '../../api/drills.ts';
@@ -29,6 +29,8 @@ export function operatorHandlers(currentRun: () => RunningDrill | undefined): Op
     'drill.begin': () => dispatch(() => ({ kind: 'begun' })),
     'drill.declare': () => dispatch(({ nowMs }) => ({ kind: 'declared', nowMs })),
     'drill.diagnose': (diagnosis) => withRun((run) => diagnose(run, diagnosis)),
+    'drill.decide': ({ choice }) => withRun((run) => decide(run, choice)),
+    'drill.locateCopy': ({ path }) => withRun((run) => run.locateCopy(path)),
     'drill.hint': () => withRun(takeHint),
     'drill.doctor': () =>
       withRun((run) => (run.view().elapsedMs === null ? stillPreparing : ok(run.consultDoctor()))),
@@ -55,6 +57,16 @@ function diagnose(
   const view = run.view();
   const { atMs: _atMs, diagnosis: _diagnosis, ...verdict } = view.diagnoses.at(-1) ?? {};
   return ok({ ...incorrect, ...verdict, guessesLeft: view.guessesLeft, needsSetting: view.needsSetting });
+}
+
+function decide(run: RunningDrill, choice: number): Result<CommandOutput<'drill.decide'>, ApiError> {
+  const count = run.view().decision?.choices.length ?? 0;
+  if (count === 0 || run.view().decision?.made) return fail(drillsErrors.nothingToDecide());
+  run.dispatch({ kind: 'decided', nowMs: run.nowMs, choice });
+  const made = run.view().decision?.made;
+  return made
+    ? ok({ choice: made.choice, right: made.right, outcome: made.outcome })
+    : fail(drillsErrors.noSuchChoice({ choice, last: count }));
 }
 
 function takeHint(run: RunningDrill): Result<CommandOutput<'drill.hint'>, ApiError> {

@@ -48,7 +48,10 @@ export class DrillRecordings {
 function markersOf(report: DrillReport): DrillMark[] {
   const { injectedAtMs } = report;
   if (injectedAtMs === null) return [];
-  return reportEvents(report).map(({ atMs, kind, text }) => ({
+  const events = reportEvents(report).flatMap(({ kind, ...event }) =>
+    kind === 'command' ? [] : { kind, ...event },
+  );
+  return events.map(({ atMs, kind, text }) => ({
     atMs: Math.round(toWallTime(injectedAtMs + atMs, report.sleeps ?? [])),
     kind,
     // A marker's label is plain text.

@@ -3,18 +3,18 @@
 import type { CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillProgress } from '../../api/drills.ts';
-import type { Outcome } from '../../api/errors.ts';
+import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';
 import { assert, unreachable } from '../../base/assert.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { encodeRecording } from '../../features/recording/recording-file.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
-import { drillsMessages } from '../../i18n/messages/drills.en.ts';
+import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { castMembers } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
@@ -42,6 +42,7 @@ import { OperatorCopies } from './operator-copies.ts';
 import { findRecoverableZxid, surveyDirectories } from './recoverable-zxid.ts';
 import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
+import type { ShellActions } from './shell-actions.ts';
 import { startWorkload } from './start-workload.ts';
 
 class InterruptibleTimer {
@@ -80,6 +81,7 @@ class Latch {
 
 /** A completed command also triggers an immediate poll. */
 const pollIntervalMs = 250;
+const commandCharactersMax = 2_000;
 /** How long in-flight commands may take after the run ends. */
 const drainTimeoutMs = { recovered: 15_000, notRecovered: 15_000, aborted: 2_000 };
 
@@ -104,6 +106,9 @@ export class RunningDrill {
   readonly #clock = new RunClock();
   #instance: RunningInstance | null = null;
   #observer: Observer | null = null;
+  #shell: ShellActions | null = null;
+  #endStateCheck: EndStateCheck | null = null;
+  readonly #interruption = new AbortController();
   #ending: RunEnding | null = null;
   #endedAtMs: number | null = null;
   #recoverableZxid: string | null = null;
@@ -133,7 +138,8 @@ export class RunningDrill {
       polled: () => this.#observer?.latest?.ensemble ?? null,
       isOver: () => this.#ending !== null,
       unassisted: options.plan.request.unassisted === true,
-      hasDiagnosed: () => this.#run.operator.hasDiagnosed,
+      hasDiagnosed: () => this.#run.operator.knowsCause,
+      canAsk: options.plan.request.operator === 'person',
       copies: this.#copies,
     });
   }
@@ -167,6 +173,7 @@ export class RunningDrill {
     const started = await startDrillInstance(this.#options, {
       dataFolder: this.#folder.dataFolder,
       interceptor: this.#actionRecorder,
+      onTyped: (member, text) => this.recordTyped(member, text),
     });
     if (started.ok) this.#instance = started.value;
     else this.#folder.remove();
@@ -176,6 +183,8 @@ export class RunningDrill {
   /** Call after `bootstrap`. Settles when the report is stored and all processes have stopped. */
   async execute(): Promise<DrillReport> {
     const instance = this.#requireInstance();
+    const shell = this.#actionRecorder.watchShell(instance.supervisor);
+    this.#shell = shell;
     const observer = new Observer({
       drill: this.drill,
       supervisor: instance.supervisor,
@@ -183,10 +192,12 @@ export class RunningDrill {
       clock: this.#clock,
       actions: () => this.#actionRecorder.actions,
       isInjecting: () => this.#run.injection.isBusy(this.nowMs),
-      shell: this.#actionRecorder.watchShell(instance.supervisor),
+      shell,
+      missingCopies: () => this.#actionRecorder.missingCopies,
     });
     this.#observer = observer;
-    const endStateCheck = new EndStateCheck(this.drill, instance);
+    const endStateCheck = new EndStateCheck(this.drill, instance.supervisor);
+    this.#endStateCheck = endStateCheck;
     const clockTimer = setInterval(() => this.#clock.nowMs(), runClockPeriodMs);
     try {
       // A poll can block on a failing ensemble, which must not delay an abort.
@@ -238,13 +249,34 @@ export class RunningDrill {
     if (id !== undefined) {
       const incident = await this.#incidents.add(id, this.#requireInstance().supervisor.dataFolder);
       if (!incident.ok) return incident;
-      this.#copies.incidentFolders.add(incident.value.folder);
+      this.#copies.addPlace(incident.value.folder);
     }
     this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
     return ok(null);
   }
 
+  /** A null member stands for the CLI's prompt. */
+  recordTyped(member: number | null, text: string): void {
+    if (this.isOver) return;
+    if (member !== null) this.#copies.recordTyped(member, text);
+    this.dispatch({ kind: 'typed', atMs: this.nowMs, member, text: text.slice(0, commandCharactersMax) });
+  }
+
+  /** Answers the question for a copy. A relative path starts in the directory of a member that is asked about. */
+  locateCopy(path: string | null): Result<null, ApiError> {
+    const members = this.#actionRecorder.missingCopies;
+    if (members.length === 0) return fail(drillsErrors.noCopyMissing());
+    if (path === null) this.#actionRecorder.stopSearching();
+    else {
+      for (const id of members) this.#copies.addNamedPlace(id, path);
+      if (!this.#actionRecorder.searchAgain()) return fail(drillsErrors.copyNotFound({ path }, {}));
+    }
+    this.#timer.interrupt();
+    return ok(null);
+  }
+
   abort(reason: DisplayText): void {
+    this.#interruption.abort();
     this.dispatch({ kind: 'stopped', why: typeof reason === 'string' ? reason : bilingual(reason) });
   }
 
@@ -269,6 +301,7 @@ export class RunningDrill {
       onEnsembleReady: () => this.#ready.open(),
     });
     if (problem !== null) this.abort(problem);
+    endStateCheck.saveSettings();
     while (this.#ending === null) {
       if (await this.#incidents.isRepairing()) this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
       if (this.#run.phase === 'steady') await endStateCheck.saveBaseline();
@@ -301,6 +334,7 @@ export class RunningDrill {
         this.#track(this.#runCommand(effect));
         return;
       case 'injectionCompleted':
+        this.#shell?.resetContents();
         this.#track(this.#survey());
         return;
       case 'debrief':
@@ -333,6 +367,7 @@ export class RunningDrill {
         shellCommands.get(command)?.(input, this.#requireInstance().supervisor) ??
         executeInDrill({ command, input }, sources),
     );
+    if (sender !== 'operator') this.#endStateCheck?.saveSettings();
     this.dispatch({ kind: 'response', sender, nowMs: this.#clock.nowMs(), outcome });
     this.#timer.interrupt();
   }
@@ -367,6 +402,7 @@ export class RunningDrill {
     endStateCheck: EndStateCheck,
   ): Promise<RunRecord> {
     await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
+    this.#actionRecorder.stopSearching();
     const observation = this.#observer?.peek() ?? null;
     const sources = this.#directServices();
     const result: DebriefResult =
@@ -383,6 +419,7 @@ export class RunningDrill {
             recoverableZxid: this.#recoverableZxid,
             sleeps: this.#clock.sleeps(),
             endStateCheck,
+            signal: this.#interruption.signal,
             injectionEndMs: this.#run.injection.completedAtMs,
             onDefect: this.#options.instanceContext.onDefect,
           });

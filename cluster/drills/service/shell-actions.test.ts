@@ -1,6 +1,7 @@
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { emptyMember, emptyView } from '../../app/testing/idle-ensemble.ts';
@@ -28,10 +29,13 @@ function deleteAndScan(name: string): void {
   shell.scan([]);
 }
 
+const hasCopyForEdit = (path: string) =>
+  shell.copySearchOf({ command: 'serverFile.write', input: { path }, members: [1] })?.();
+
 beforeEach(() => {
   dataFolder = mkdtempSync(join(tmpdir(), 'muster-shell-'));
   mkdirSync(database(), { recursive: true });
-  for (const name of files) writeFileSync(join(database(), name), '');
+  for (const name of files) writeFileSync(join(database(), name), name.repeat(9));
   reported = [];
   view = stopped;
   shell = new ShellActions(
@@ -70,20 +74,23 @@ it('reports a partial deletion before a command changes the files', async () => 
   expect(reported).toEqual([{ member: 1, act: 'deleteNewestLog' }]);
 });
 
-it('counts an edit of an epoch file as lacking a copy until the database has one', () => {
-  const edit = (path: string) =>
-    shell.lacksCopy({ command: 'serverFile.write', input: { path }, members: [1] });
-  expect([`${databasePath}/currentEpoch`, 'conf/zoo.cfg'].map(edit)).toEqual([true, false]);
+it('finds the copy for an edit of an epoch file only if it was made before the edit', async () => {
+  const edit = { command: 'serverFile.write', input: { path: `${databasePath}/currentEpoch` }, members: [1] };
+  const searchOfEarlierEdit = shell.copySearchOf(edit);
+  await sleep(30);
   cpSync(database(), `${database()}.bak`, { recursive: true });
-  expect(edit(`${databasePath}/currentEpoch`)).toBe(false);
+  expect([searchOfEarlierEdit?.(), ...[edit.input.path, 'conf/zoo.cfg'].map(hasCopyForEdit)]).toEqual([
+    false,
+    true,
+    undefined,
+  ]);
 });
 
 it('accepts a copy of only the edited epoch file', () => {
-  const edit = { command: 'serverFile.write', input: { path: `${databasePath}/currentEpoch` }, members: [1] };
   writeFileSync(join(database(), 'currentEpoch'), '1');
-  expect(shell.lacksCopy(edit)).toBe(true);
+  expect(hasCopyForEdit(`${databasePath}/currentEpoch`)).toBe(false);
   writeFileSync(join(database(), 'currentEpoch.bak'), '1');
-  expect(shell.lacksCopy(edit)).toBe(false);
+  expect(hasCopyForEdit(`${databasePath}/currentEpoch`)).toBe(true);
 });
 
 it('reports a file that a copied database has overwritten', () => {

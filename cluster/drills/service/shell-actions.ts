@@ -13,6 +13,7 @@ import { fieldOf } from '../actions/action-context.ts';
 import type { ExecutedCommand } from '../actions/describe-action.ts';
 import { commandsOfFileChange, databasePath, hasData, type ServerFiles } from '../actions/file-changes.ts';
 import { databaseFiles, entriesOf, newestFirst } from './database-files.ts';
+import { type Fingerprint, fingerprintOf } from './file-content.ts';
 import type { OperatorCopies } from './operator-copies.ts';
 
 const textFiles = [
@@ -25,6 +26,14 @@ const textFiles = [
 ];
 
 export type ShellCommand = Pick<ExecutedCommand, 'command' | 'input'> & { readonly member: number | null };
+
+/** Searches for a copy that existed at the time of an action. The operator may name its place later. */
+export type CopySearch = () => boolean;
+
+interface KnownFiles extends ServerFiles {
+  /** By name: the data of each snapshot and log when it was first seen, and when the server was last down. */
+  readonly contents: ReadonlyMap<string, readonly Fingerprint[]>;
+}
 
 const fileCommands =
   /^(?:serverFile\.(?:write|set|makeWritable|copyFrom|move\w+)|recovery\.(?:runServers|refound)|directory\.act|shell\.deleteLogs|site\.repair|backup\.restore|fault\.(?:inject|heal)|heal)$/;
@@ -40,12 +49,15 @@ export class ShellActions {
   readonly #report: (command: ShellCommand) => void;
   /** Empty if the engine has no server files. */
   readonly #directories: readonly ServerDirectory[];
-  readonly #files = new Map<number, ServerFiles>();
+  readonly #files = new Map<number, KnownFiles>();
   /** The files of each server before a deletion that may still be in progress. */
-  readonly #beforeDeletion = new Map<number, ServerFiles>();
+  readonly #beforeDeletion = new Map<number, KnownFiles>();
+  /** The files of each server before their latest change. */
+  readonly #beforeChange = new Map<number, KnownFiles>();
   /** The servers that had no process when their files were last read. */
   #down: ReadonlySet<number> = new Set();
   readonly #withoutLog = new Set<number>();
+  #afterInjection: ReadonlyMap<number, KnownFiles> = new Map();
   #runningCommands = 0;
 
   constructor(supervisor: Ensemble, copies: OperatorCopies, report: (command: ShellCommand) => void) {
@@ -96,19 +108,48 @@ export class ShellActions {
     );
   }
 
-  /** Whether an action has changed or deleted data files of which the server's directory has no copy. */
-  lacksCopy({ command, input, members }: Pick<OperatorAction, 'command' | 'input' | 'members'>): boolean {
-    const directory = this.#directories.find(({ id }) => members.includes(id));
-    if (directory === undefined) return false;
-    // A deletion of files that have a copy is recorded as a move.
-    if (command === 'directory.act') return true;
-    const isEdit = ['serverFile.write', 'shell.changeDataFile'].includes(command);
+  /** From now on, a copy must have the data that the files have now. Call it when the injection has ended. */
+  resetContents(): void {
+    for (const directory of this.#directories) {
+      const files = this.#files.get(directory.id);
+      const contents = contentsOfFiles(directory, readServerFiles(directory));
+      if (files !== undefined) this.#files.set(directory.id, { ...files, contents });
+    }
+    this.#afterInjection = new Map(this.#files);
+  }
+
+  /** Whether the data that a server had after the injection has a copy. */
+  hasCopy(member: number): boolean {
+    const files = this.#afterInjection.get(member);
+    return files !== undefined && this.#searchFor(files, files.database)();
+  }
+
+  /** For an action that has just changed or removed data files, the search for their copy. Null for any other action. */
+  copySearchOf({
+    command,
+    input,
+    members: [member = 0],
+  }: Pick<OperatorAction, 'command' | 'input' | 'members'>): CopySearch | null {
+    const after = this.#files.get(member);
+    if (after === undefined) return null;
+    const before = this.#beforeChange.get(member) ?? after;
+    if (command === 'directory.act')
+      return this.#searchFor(
+        before,
+        before.database.filter((name) => !after.database.includes(name)),
+      );
     const path = String(fieldOf(input, 'path'));
-    if (!isEdit || !path.startsWith(databasePath)) return false;
-    const files = readServerFiles(directory);
-    return (
-      hasData(files) && ![basename(path), ...files.database].some((name) => this.#hasCopy(directory, name))
-    );
+    if (
+      !['serverFile.write', 'shell.changeDataFile'].includes(command) ||
+      !path.startsWith(databasePath) ||
+      !hasData(after)
+    )
+      return null;
+    if (command === 'shell.changeDataFile') return this.#searchFor(before, [basename(path)]);
+    const hasDatabase = this.#searchFor(after, after.database);
+    const madeByMs = Date.now();
+    const originals = this.#directories.map((directory) => join(directory.path, path));
+    return () => hasDatabase() || this.#copies.hasNamedFile(basename(path), { originals, madeByMs });
   }
 
   /** Runs a command. Its own changes to files are not reported. */
@@ -150,12 +191,13 @@ export class ShellActions {
         continue;
       }
       const isDown = wasDown.has(member);
+      this.#beforeChange.set(member, before);
       const change = {
         member,
         before,
         after,
         isDown,
-        hasCopy: (name: string) => this.#hasCopy(directory, name),
+        hasCopy: (name: string) => this.#searchFor(before, [name])(),
       };
       for (const command of commandsOfFileChange(change)) this.#report({ ...command, member });
     }
@@ -177,21 +219,45 @@ export class ShellActions {
     this.#down = this.#serversDown();
     for (const directory of this.#directories) {
       const { id } = directory;
-      const before = this.#files.get(id)?.database ?? [];
+      const known = this.#files.get(id);
+      const before = known?.database ?? [];
       const files = readServerFiles(directory);
-      this.#files.set(id, files);
-      const [currentLog] = before.filter((name) => name.startsWith('log.')).sort(newestFirst);
       const isRunning = !wasDown.has(id) && !this.#down.has(id);
+      this.#files.set(id, {
+        ...files,
+        contents: contentsOfFiles(directory, files, known && { ...known, isRunning }),
+      });
+      const [currentLog] = before.filter((name) => name.startsWith('log.')).sort(newestFirst);
       if (files.database.some((name) => !before.includes(name))) this.#withoutLog.delete(id);
       else if (isRunning && currentLog !== undefined && !files.database.includes(currentLog))
         this.#withoutLog.add(id);
     }
   }
 
-  #hasCopy(directory: ServerDirectory, name: string): boolean {
-    const original = databaseFiles(directory).get(name) ?? join(directory.path, databasePath, name);
-    return this.#copies.find(name, directory.path).some((path) => path !== original);
+  #searchFor({ contents }: KnownFiles, names: readonly string[]): CopySearch {
+    const madeByMs = Date.now();
+    const wanted = names.map((name) => contents.get(name) ?? []);
+    return () => {
+      const originals = this.#directories.flatMap((directory) => [...databaseFiles(directory).values()]);
+      return this.#copies.hasFiles(wanted, { originals, madeByMs });
+    };
   }
+}
+
+/** A running server appends to its log all the time, so a copy can only have the data that was there earlier. */
+function contentsOfFiles(
+  directory: ServerDirectory,
+  { versions }: ServerFiles,
+  previous?: KnownFiles & { readonly isRunning: boolean },
+): KnownFiles['contents'] {
+  return new Map(
+    [...databaseFiles(directory)].map(([name, path]) => {
+      const known = previous?.contents.get(name) ?? [];
+      const isCurrent =
+        previous?.versions.get(name) === versions.get(name) || (previous?.isRunning && known.length > 0);
+      return [name, isCurrent ? known : [...known.slice(0, 1), fingerprintOf(path) ?? []].flat()];
+    }),
+  );
 }
 
 function commandOfEvent({ kind, facts }: TimelineEvent): string | null {

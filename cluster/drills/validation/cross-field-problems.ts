@@ -38,6 +38,7 @@ export function crossFieldProblems(drill: Drill): readonly PathProblem[] {
       ),
     ),
     ...timeProblems(drill),
+    ...guidanceProblems(drill),
     ...autopilotProblems(drill),
   ];
 }
@@ -112,6 +113,19 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
       path: ['limit'],
       reason: drillMessages.limitTooShort({ limit, par: par.recover, hold }),
     },
+  ];
+}
+
+function guidanceProblems({ decision, walkthrough }: Drill): readonly PathProblem[] {
+  return [
+    ...(decision !== undefined && decision.answer > decision.choices.length
+      ? [{ path: ['decision', 'answer'], reason: drillMessages.unknownChoice({ position: decision.answer }) }]
+      : []),
+    ...walkthrough.flatMap(({ on, until }, index) =>
+      on === undefined && (until === 'copied' || until === 'emptied')
+        ? [{ path: ['walkthrough', index, 'until'], reason: drillMessages.stepNeedsMember }]
+        : [],
+    ),
   ];
 }
 

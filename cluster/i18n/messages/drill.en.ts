@@ -129,7 +129,7 @@ export const drillMessages = defineMessages('drill', {
   emptyVoter:
     'A voter was started with its old identity and no data. It can help elect a leader that lacks acknowledged writes.',
   wipedWithoutArchive:
-    'A data directory was deleted without being archived. It may have held the only copy of some writes.',
+    'A data directory was removed, and Muster found no copy of it. It may have held the only copy of some writes.',
   cutLogWithPeer:
     'A log was truncated although another member has intact data. The member has lost entries that it acknowledged.',
   divergentSource: 'A diverged member was used as the data source, which replicates its incorrect data.',
@@ -238,13 +238,16 @@ export const drillMessages = defineMessages('drill', {
   unrelatedRemark: 'This remark was unrelated to the incident: {remark}',
   earlierResult: 'the result of an earlier step',
   notBegun: 'The drill was not begun within {limit}.',
-  stepBegin: 'Read the briefing. The timer starts when you begin.',
+  stepBegin: 'Read the briefing. Take as long as you need.',
   stepWatch: 'Watch the members. A fault will occur shortly.',
-  stepDeclare: 'Something has failed. Declare the incident.',
-  stepDeclareAgain:
-    'Your declaration came before the fault, so it was a false alarm. Something has failed now: declare again.',
   stepDiagnose: 'Look at the state of the members. Say what happened, and to which one.',
   stepStart: 'The data of member {member} is intact, so start it again.',
   stepRepair: 'Repair the fault until all success conditions are met.',
   stepHold: 'Wait while Muster checks that the ensemble stays healthy.',
+  stepDecide: 'A member has failed. Look at the ensemble, and decide.',
+  decisionFollows: 'After the alert, you answer one question about the ensemble, and then repair it.',
+  tooSlowForLimit: 'The machine was too slow to judge a recovery within {limit}, so this run is not scored.',
+  removeDataFiles: 'remove data files of member {member}',
+  unknownChoice: '`choices` has no choice {position}.',
+  stepNeedsMember: 'This step needs a member in `on`.',
 });

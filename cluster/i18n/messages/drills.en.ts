@@ -84,6 +84,28 @@ export const drillsErrors = defineErrors('drills', {
     what: 'The answer names several settings: {settings}.',
     todo: 'Name only the one that is wrong. This did not use an attempt.',
   },
+  nothingToDecide: {
+    code: 'refused',
+    what: 'The drill has no open question.',
+    todo: 'See `muster drill status`.',
+  },
+  noSuchChoice: {
+    code: 'invalidInput',
+    what: 'There is no choice {choice}.',
+    todo: 'Choose a number from 1 to {last}.',
+  },
+  noCopyMissing: {
+    code: 'refused',
+    what: 'Muster is not looking for a copy.',
+    todo: 'Continue with the drill.',
+  },
+  copyNotFound: {
+    code: 'refused',
+    what: '{path} holds no complete copy of the data.',
+    meaning:
+      'Muster compares the content of the files, and counts only a copy that was made before the change.',
+    todo: 'Name another folder or archive, or answer that there is no copy.',
+  },
   noGuessesLeft: {
     code: 'refused',
     what: 'No diagnosis attempts are left.',

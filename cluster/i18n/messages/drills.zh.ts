@@ -70,6 +70,14 @@ export const drills: Translation<typeof drillsMessages> & ErrorTranslation<typeo
     what: '答案中有多个配置项：{settings}。',
     todo: '请只填写有误的那一个。本次不计入尝试次数。',
   },
+  nothingToDecide: { what: '演练当前没有待回答的问题。', todo: '请查看 `muster drill status`。' },
+  noSuchChoice: { what: '没有第 {choice} 个选项。', todo: '请选择 1 到 {last} 之间的编号。' },
+  noCopyMissing: { what: 'Muster 当前没有在查找副本。', todo: '请继续演练。' },
+  copyNotFound: {
+    what: '{path} 中没有该数据的完整副本。',
+    meaning: 'Muster 会比较文件内容，且只认可在变更之前创建的副本。',
+    todo: '请指定其他目录或归档文件，或回答没有副本。',
+  },
   noGuessesLeft: {
     what: '诊断次数已用完。',
     todo: '请完成恢复，或运行 `muster drill finish` 查看复盘。',

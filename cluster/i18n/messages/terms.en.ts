@@ -77,7 +77,6 @@ export const englishTerms: Readonly<Record<string, string>> = {
   browseCopies: 'reading data directories',
   recoverServers: 'recovering the servers',
   installTree: 'replacing the tree',
-  judgeServerStarts: 'checking that the servers would start again',
   surveyServers: 'reading the data directories',
   planZooKeeperDamage: 'preparing a disk fault',
   readHistory: 'reading the history',

@@ -130,7 +130,6 @@ export const terms = {
   browseCopies: '正在读取数据目录',
   recoverServers: '正在恢复服务器',
   installTree: '正在替换整棵树',
-  judgeServerStarts: '正在检查服务器能否再次启动',
   surveyServers: '正在读取数据目录',
   planZooKeeperDamage: '正在准备磁盘故障',
   readHistory: '正在读取历史',

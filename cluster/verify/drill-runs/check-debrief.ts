@@ -35,7 +35,11 @@ export function findDebriefProblems(drill: Drill, report: DrillReport): readonly
     return atMs !== null && Math.ceil(atMs) < Math.floor(cause?.atMs ?? 0);
   });
   // Excerpts are quoted from the servers.
-  const own = { ...report, evidence: report.evidence.map((item) => ({ ...item, excerpt: null })) };
+  const own = {
+    ...report,
+    commands: [],
+    evidence: report.evidence.map((item) => ({ ...item, excerpt: null })),
+  };
   const text = (['en', 'zh'] as const).map((language) => renderMarkdownReport(own, [], language)).join();
   return [
     ...early.map((item) => `Evidence is dated before its cause: ${textIn(item.text, 'en')}`),
@@ -63,6 +67,7 @@ export function findScoreProblems(
   return [
     ...(endState?.harm ?? []).map(({ what }) => `Lasting harm: ${textIn(what, 'en')}`),
     ...(endState?.unknown ?? []).map((text) => `Not checked: ${textIn(text, 'en')}`),
+    ...(endState?.needlessChanges ?? []).map((text) => `Needless change: ${textIn(text, 'en')}`),
     ...(isDisruptive ? ['A safe repair was charged for an election or an expired session.'] : []),
     ...(skipped === expected ? [] : [`The skipped precautions are [${skipped}], but must be [${expected}].`]),
     ...(kind === 'careless' && score.total > carelessScoreMax

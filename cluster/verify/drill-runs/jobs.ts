@@ -1,8 +1,10 @@
 /** The jobs of `npm run drills`: one run per drill and scripted operator. */
+
 import type { Drill } from '../../drills/drill-file.ts';
 import type { ScriptStep } from '../../drills/drill-steps.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { variantsOf } from '../../drills/variation.ts';
+import { usesCommand } from './generated/copying-run.ts';
 import { withBystanderZnodes } from './generated/generated-run.ts';
 
 /**
@@ -10,7 +12,8 @@ import { withBystanderZnodes } from './generated/generated-run.ts';
  * `idle` does nothing in unassisted mode and checks the evidence and the symptoms. A drill with precautions also
  * gets `careless`, and `careful`, which is the reference solution at the speed of a person. `wiping` guesses and
  * deletes the data of the affected member. `incident` leaves a ZooKeeper drill to "Diagnose this outage".
- * `generated` inserts one seeded action into the reference solution.
+ * `generated` inserts one seeded action into the reference solution. On ZooKeeper, `shell` inserts an edit of the
+ * configuration or a command of zkCli.sh, and `copying` makes the solution's copies with `cp`, `mv` or `tar`.
  */
 export const jobKinds = [
   'reference',
@@ -25,6 +28,8 @@ export const jobKinds = [
   'wiping',
   'incident',
   'generated',
+  'shell',
+  'copying',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 
@@ -50,9 +55,11 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
   const { variation } = drill;
   if (kind === 'slow') return [withDelayedReference(drill)];
   if (kind === 'careful') return [atHumanSpeed(drill)];
-  if (kind === 'generated') return [withBystanderZnodes(drill)];
+  if (kind === 'generated' || kind === 'shell') return [withBystanderZnodes(drill)];
   if (variation === undefined) return kind === 'varied' ? [] : [drill];
-  const variants = ['reference', 'autopilot', 'wiping', 'incident'].includes(kind) ? [] : variantsOf(drill);
+  const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying'].includes(kind)
+    ? []
+    : variantsOf(drill);
   return [drill, ...variants].map((variant) => {
     const sizes = (variant.variation?.sizes ?? []).toSorted().slice(kind === 'varied' ? -1 : 0);
     return { ...variant, variation: { ...variation, sizes, variants: [] } };
@@ -77,16 +84,17 @@ function atHumanSpeed(drill: Drill): Drill {
   return { ...drill, operators: { ...drill.operators, reference } };
 }
 
-function operatorsOf(
-  { operators, autopilot, precautions, engines }: Drill,
-  kind: JobKind,
-): readonly string[] {
+function operatorsOf(drill: Drill, kind: JobKind): readonly string[] {
+  const { operators, autopilot, precautions, engines } = drill;
   switch (kind) {
     case 'idle':
       return ['none'];
     case 'wiping':
     case 'generated':
       return ['person'];
+    case 'copying':
+      return usesCommand(drill, 'serverFile.copyAside') ? ['person'] : [];
+    case 'shell':
     case 'incident':
       return engines[0] === 'zookeeper' ? ['person'] : [];
     case 'careless':

@@ -1,11 +1,16 @@
 /** What the operators that play a drill like a person have in common. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { Diagnosis } from '../../api/drills.ts';
+import type { Outcome } from '../../api/errors.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import { castMembers } from '../../drills/cast.ts';
+import type { ScriptStep } from '../../drills/drill-steps.ts';
 import type { Cast } from '../../drills/observation.ts';
+import { Script } from '../../drills/run/script.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
+import { executeInDrill } from '../../drills/service/execute-in-drill.ts';
 import type { RunningDrill } from '../../drills/service/running-drill.ts';
 
 export interface PlayedRun {
@@ -26,11 +31,42 @@ export function answerOf({ drill, variables }: RunningDrill): Diagnosis {
   return { members: [...castMembers(members, variables as Cast)], cause, setting: settings[0] };
 }
 
-/** Submits the correct diagnosis, and gives up unless the ensemble recovers within `waitMs`. */
+/** Returns false if a step has failed. `execute` can run a command in another way than the console would. */
+export async function followScript(
+  { run, instance }: StartedDrillRun,
+  steps: readonly ScriptStep[],
+  {
+    variables,
+    execute = (step) => executeInDrill(step, instance.services),
+  }: {
+    readonly variables: Map<string, unknown>;
+    readonly execute?: (step: { readonly command: string; readonly input: unknown }) => Outcome<unknown>;
+  },
+): Promise<boolean> {
+  const script = new Script(steps, variables);
+  for (let sinceMs = run.nowMs; !run.isOver; ) {
+    const observation = run.lastObservation;
+    const next = observation && observation.nowMs >= sinceMs ? script.nextAction(observation) : null;
+    if (next?.kind === 'finished' || next?.kind === 'failed') return next.kind === 'finished';
+    if (next?.kind === 'declare') run.dispatch({ kind: 'declared', nowMs: run.nowMs });
+    else if (next?.kind === 'diagnose')
+      run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: next.diagnosis });
+    else if (next?.kind === 'command') {
+      script.handleResponse(await execute(next));
+      sinceMs = run.nowMs;
+    } else await sleep(pollMs / 2);
+  }
+  return false;
+}
+
+/** Submits the correct diagnosis, names no copy, and gives up unless the ensemble recovers within `waitMs`. */
 export async function finishRun({ run, report }: StartedDrillRun, waitMs: number): Promise<DrillReport> {
   run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: answerOf(run) });
   const deadlineMs = run.nowMs + waitMs;
-  while (!run.isOver && (run.nowMs < deadlineMs || run.view().phase === 'holding')) await sleep(pollMs);
+  while (!run.isOver && (run.nowMs < deadlineMs || run.view().phase === 'holding')) {
+    if (run.view().missingCopies?.length) run.locateCopy(null);
+    await sleep(pollMs);
+  }
   run.dispatch({ kind: 'gaveUp' });
   return report;
 }

@@ -1,4 +1,5 @@
 /** Runs scripted drills concurrently and compares each outcome with the drill's expectations. */
+
 import { randomInt } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { DrillReport } from '../../api/drill-report.ts';
@@ -7,7 +8,8 @@ import { findOutcomeDeviations } from '../../drills/run/outcome.ts';
 import type { InstanceContext } from '../../drills/service/drill-options.ts';
 import type { DrillService } from '../../drills/service/drill-service.ts';
 import { findDebriefProblems, findScoreProblems } from './check-debrief.ts';
-import { playGeneratedRun } from './generated/generated-run.ts';
+import { playCopyingRun } from './generated/copying-run.ts';
+import { playGeneratedRun, playShellRun } from './generated/generated-run.ts';
 import { checkIdleRun } from './idle-run.ts';
 import { playIncidentRun } from './incident-run.ts';
 import type { Job } from './jobs.ts';
@@ -38,6 +40,14 @@ export interface RunJobsOptions {
 
 /** Allowance beyond the drill's time limit for bootstrap, steady state, debrief and scoring. */
 const overheadMs = 240_000;
+
+const players: Partial<Record<Job['kind'], typeof playGeneratedRun>> = {
+  wiping: playWipingRun,
+  incident: playIncidentRun,
+  generated: playGeneratedRun,
+  shell: playShellRun,
+  copying: playCopyingRun,
+};
 
 /** Starts jobs in list order and returns results in completion order. */
 export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Promise<readonly JobResult[]> {
@@ -87,9 +97,9 @@ async function runJob(job: Job, options: RunJobsOptions): Promise<JobResult> {
       const deviations = await checkIdleRun(run.drill, started.value, watchMs);
       return toResult(await report, [...deviations, ...findDebriefProblems(run.drill, await report)]);
     }
-    if (kind === 'wiping' || kind === 'incident' || kind === 'generated') {
-      const players = { wiping: playWipingRun, incident: playIncidentRun, generated: playGeneratedRun };
-      const { deviations, notes } = await players[kind](started.value, seed, instanceContext);
+    const play = players[kind];
+    if (play !== undefined) {
+      const { deviations, notes } = await play(started.value, seed, instanceContext);
       return {
         ...toResult(await report, [...deviations, ...findDebriefProblems(run.drill, await report)]),
         notes,

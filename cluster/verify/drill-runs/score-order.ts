@@ -1,4 +1,4 @@
-/** Checks each drill's scores for the order: reference > slow but safe > idle ≥ harmful. */
+/** Checks each drill's scores for the order: reference ≥ slow but safe > idle ≥ harmful. A guided run does not score the time. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { JobKind } from './jobs.ts';
 import type { JobResult } from './run-jobs.ts';
@@ -26,7 +26,9 @@ export function findOrderViolations(results: readonly JobResult[]): readonly str
         ({ drill, category }) =>
           drill === better.drill && lowerCategories[better.category]?.includes(category),
       )
-      .filter(({ total }) => (better.category === 'idle' ? total > better.total : total >= better.total))
+      .filter(({ total, category }) =>
+        better.category === 'idle' || category === 'slow' ? total > better.total : total >= better.total,
+      )
       .map(
         ({ category, total }) =>
           `${better.drill}: ${category} scored ${total}, but ${better.category} scored ${better.total}.`,

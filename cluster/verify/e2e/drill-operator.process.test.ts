@@ -90,9 +90,9 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
     await output('member', 'replace', member);
     const [live, debrief] = String((await running).stdout).split('The drill has ended');
     expect(live).not.toMatch(/damaged|corrupt/i);
-    expect(debrief).toMatch(/What happened.*Decisive clue.*Next time.*: passed.*-10 +The doctor/s);
+    expect(debrief).toMatch(/What happened.*Decisive clue.*Next time.*: passed/s);
     expect(await output('drill', 'report', '--format', 'text')).toMatch(
-      /Reference solution:.*Evidence:.*On Apache ZooKeeper:/s,
+      /-10 +The doctor.*Reference solution:.*Evidence:.*On Apache ZooKeeper:/s,
     );
     expect((await home.json('drill', 'show', 'D13'))['summary']).toMatchObject({
       runs: 0,

@@ -23,7 +23,7 @@ export const en = {
   'phase.holding.help': 'The ensemble has recovered and must stay healthy for another {time}.',
   'phase.holding.complete': 'The ensemble is stable.',
   'phase.debriefing.help':
-    'Stopping the workload and verifying acknowledged writes. Long histories take longer to check.',
+    'Verifying the acknowledged writes. After a recovery, Muster also restarts every member.',
   'phase.finished.help': 'The report is ready.',
   'drillPanel.limit': 'of {time}',
   'drillPanel.limitHelp': 'The drill ends after {time}, even if the ensemble has not recovered.',
@@ -118,5 +118,4 @@ export const en = {
   'tutorial.begin': 'Begin',
   'tutorial.waiting': 'Not started',
   'diagnosis.consequence': 'True, but what caused it?',
-  'drillActions.copies': "Keep copies of data in the server's directory, where the drill can see them.",
 } as const;

@@ -25,7 +25,7 @@ export const zh = {
   'phase.running.alerted': '故障尚未完全恢复。',
   'phase.holding.help': '集群已恢复，还需保持 {time}。',
   'phase.holding.complete': '集群已稳定。',
-  'phase.debriefing.help': '正在停止工作负载并校验已确认的写入。历史记录越多，耗时越长。',
+  'phase.debriefing.help': '正在验证已确认的写入。如果集群已恢复，Muster 还会重启所有成员。',
   'phase.finished.help': '报告已生成。',
   'drillPanel.limit': '限时 {time}',
   'drillPanel.limitHelp': '{time} 之后，无论是否恢复，演练都会结束。',
@@ -119,5 +119,4 @@ export const zh = {
   'tutorial.begin': '开始',
   'tutorial.waiting': '尚未开始',
   'diagnosis.consequence': '确实如此，但它是由什么引起的？',
-  'drillActions.copies': '请将数据副本放在服务器目录中，以便演练识别。',
 } as const satisfies Translation<typeof en>;

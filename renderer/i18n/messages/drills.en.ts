@@ -71,30 +71,10 @@ export const en = {
   'spoilers.unsafe': 'Unsafe actions',
   'spoilers.incidents': 'Real incidents',
 
-  'score.title': 'Scoring',
-  'score.safety': 'Safety',
-  'score.safety.help':
-    'No avoidable data loss, unsafe action or lasting harm, a consistent history, and all voters up with identical data.',
-  'score.recovery': 'Recovery',
-  'score.recovery.help': 'Time from the first symptom to full recovery.',
-  'score.detection': 'Detection',
-  'score.detection.help': 'Time to declare the incident and to diagnose it.',
-  'score.availability': 'Availability',
-  'score.availability.help': 'No avoidable downtime: an outage that you cause or that outlasts the par time.',
-  'score.economy': 'Economy',
-  'score.economy.help': 'No unnecessary actions or disruption of healthy members.',
-  'score.passing':
-    'To pass, submit the correct diagnosis and recover without an unsafe action or avoidable data loss. A failed run scores at most 50, or 10 if it did harm.',
-  'score.hintPrice': { one: 'Each hint costs {count} point.', other: 'Each hint costs {count} points.' },
-  'score.unassistedPrices': 'Each hint costs {hint} points. The doctor costs {doctor} points, once per run.',
   'score.earlierFormula': 'earlier formula',
   'score.earlierFormula.help': 'Scored with the earlier formula. It is not comparable with current scores.',
 
   'start.creating': 'Creating the drill ensemble…',
-
-  'run.instructions': 'Instructions',
-  'run.instructionsText':
-    'This console controls the drill ensemble. Read-only operations cost no points. Declare the incident, submit a diagnosis, then recover the ensemble as you would in production. The drill ends once the ensemble has stayed healthy for the stabilization period.',
 
   'pastRuns.title': 'Previous runs',
   'pastRuns.trend': 'Scores, oldest first: {scores}',
@@ -124,6 +104,4 @@ export const en = {
   'drills.yourLevel': 'You are at level {level}',
   'drills.setUp': 'Set up ZooKeeper',
   'operator.careless': 'careless operator',
-  'score.mistakes':
-    'An incorrect diagnosis costs {diagnosis} points. A skipped precaution, such as copying data before you delete it, costs {precaution} under Safety, even if nothing is lost. Lasting harm costs {harm}, and a needless election {election}.',
 } as const;

@@ -72,30 +72,10 @@ export const zh = {
   'spoilers.unsafe': '不安全操作',
   'spoilers.incidents': '真实案例',
 
-  'score.title': '评分方式',
-  'score.safety': '数据安全',
-  'score.safety.help':
-    '没有可避免的数据丢失、不安全操作和持久损害，历史记录一致，全部投票成员恢复且数据相同。',
-  'score.recovery': '恢复',
-  'score.recovery.help': '从最初的症状到一切正常所用的时间。',
-  'score.detection': '发现与定位',
-  'score.detection.help': '宣布故障以及给出正确诊断所用的时间。',
-  'score.availability': '可用性',
-  'score.availability.help': '没有可避免的停机，即由您造成或超出标准时间的中断。',
-  'score.economy': '操作精简',
-  'score.economy.help': '没有多余的操作，不干扰健康的成员。',
-  'score.passing':
-    '提交正确的诊断并完成恢复，且没有不安全操作和可避免的数据丢失，才能通过。未通过最多得 50 分；造成损害则最多得 10 分。',
-  'score.hintPrice': { one: '每条提示扣 {count} 分。', other: '每条提示扣 {count} 分。' },
-  'score.unassistedPrices': '每条提示扣 {hint} 分。运行 doctor 扣 {doctor} 分，每次演练只扣一次。',
   'score.earlierFormula': '旧版评分',
   'score.earlierFormula.help': '按旧版公式评分，不能与当前得分比较。',
 
   'start.creating': '正在创建演练集群…',
-
-  'run.instructions': '操作说明',
-  'run.instructionsText':
-    '这个控制台中的一切都针对演练集群。可以随意查看，查看不扣分。请宣布故障，说明问题所在，并用与真实环境相同的操作进行恢复。当一切恢复正常并保持一段时间后，演练结束。',
 
   'pastRuns.title': '历次运行',
   'pastRuns.trend': '历次得分（由旧到新）：{scores}',
@@ -124,6 +104,4 @@ export const zh = {
   'drills.yourLevel': '您当前处于难度 {level}',
   'drills.setUp': '安装 ZooKeeper',
   'operator.careless': '草率的操作员',
-  'score.mistakes':
-    '每次错误诊断扣 {diagnosis} 分。遗漏预防措施（如删除数据前先复制）即使没有造成损失，也会在安全项扣 {precaution} 分。持久损害扣 {harm} 分，每次不必要的选举扣 {election} 分。',
 } as const satisfies Translation<typeof en>;

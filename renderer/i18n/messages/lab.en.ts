@@ -23,7 +23,6 @@ export const labText = defineMessages('lab', {
   next: 'Next step',
   finishStep: 'Finish step',
   returnToLesson: 'Return to lesson',
-  toDrill: 'Go to the drill',
   nextLesson: 'Next lesson',
   partial: 'This step has more events. The text describes its end.',
   diverged: 'You have left the lesson. Experiment freely, and return when you like.',

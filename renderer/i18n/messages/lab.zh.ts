@@ -22,7 +22,6 @@ export const lab: Translation<typeof labText> = {
   next: '下一步',
   finishStep: '完成本步',
   returnToLesson: '返回课程',
-  toDrill: '前往演练',
   nextLesson: '下一课',
   partial: '本步还有后续事件。文字描述的是本步结束时的状态。',
   diverged: '你已离开课程的路径。可以自由实验，随时返回。',

@@ -79,7 +79,7 @@ export const en = {
   'terminal.keys': 'Ctrl+C copies a selection. Shift+Tab leaves the terminal.',
   'terminal.exited': 'The shell has exited.',
   'terminal.reopen': 'Open again',
-  'drillActions.noCopy': 'No copy',
+  'drillActions.noCopy': 'No copy found',
   'terminal.copies': "The drill counts only copies inside the server's directory.",
   'rehearsal.title': 'Rehearsal of an outage',
   'rehearsal.introduction':

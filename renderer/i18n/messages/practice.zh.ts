@@ -81,7 +81,7 @@ export const zh = {
   'terminal.keys': 'Ctrl+C 复制所选内容，Shift+Tab 离开终端。',
   'terminal.exited': 'shell 已退出。',
   'terminal.reopen': '重新打开',
-  'drillActions.noCopy': '无副本',
+  'drillActions.noCopy': '未找到副本',
   'terminal.copies': '演练只认可服务器目录内的副本。',
   'rehearsal.title': '故障重现',
   'rehearsal.introduction': '本地 ZooKeeper 服务器在您的数据目录副本上运行，原始文件不会改变。',

@@ -5,6 +5,7 @@ import { causeLabels } from '../../../cluster/api/cause-labels.ts';
 import type { DrillBriefing } from '../../../cluster/api/commands/drill-commands.ts';
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import type { EngineName } from '../../../cluster/api/engines.ts';
+import { lessonBefore } from '../../../cluster/drills/course/lessons.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
@@ -19,13 +20,11 @@ import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
 import { incidentName } from './catalogue-order.ts';
-import { LessonTitle } from './course/lesson-title.tsx';
-import { lessonsByDrill } from './course/tracks.ts';
+import { useLessonTexts } from './course/use-lesson-texts.ts';
 import { LastPassed } from './drill-table.tsx';
 import { Level, Mode } from './drill-tags.tsx';
 import { PastRuns } from './past-runs.tsx';
 import { statsIn } from './practice-mode.tsx';
-import { ScoreGuide } from './score-guide.tsx';
 import { StartPanel } from './start-panel.tsx';
 
 export function BriefingPage({
@@ -106,7 +105,6 @@ function Briefing({
         </ul>
         <LessonFirst drill={summary.id} />
         {!unassisted && <Incidents briefing={briefing} />}
-        <ScoreGuide unassisted={unassisted} isPlannedWork={briefing.isPlannedWork} />
         <SpoilersToggle drill={summary.id} engine={summary.engine} />
       </article>
       <div className="flex flex-col gap-4 min-[60rem]:sticky min-[60rem]:top-4">
@@ -121,7 +119,8 @@ function Briefing({
 function LessonFirst({ drill }: { readonly drill: string }) {
   const t = useCourseTranslate();
   const { finishedLessons } = useSelect(selectPreferences);
-  const lesson = lessonsByDrill.get(drill);
+  const texts = useLessonTexts();
+  const lesson = lessonBefore(drill);
   if (lesson === undefined || finishedLessons.includes(lesson)) return null;
   return (
     <p className="mt-4 rounded-md bg-accent-soft px-3 py-2">
@@ -130,7 +129,7 @@ function LessonFirst({ drill }: { readonly drill: string }) {
         href={routeHash({ screen: 'lab', lesson, inCourse: true })}
         className="rounded text-accent underline underline-offset-2"
       >
-        <LessonTitle lesson={lesson} />
+        {texts[lesson].title}
       </a>
     </p>
   );

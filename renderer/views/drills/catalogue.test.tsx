@@ -3,10 +3,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import { currentFormula } from '../../../cluster/api/drill-report.ts';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import { tracks } from '../../../cluster/drills/course/tracks.ts';
 import { noon } from '../../store/testing/samples.ts';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
-import { tracks } from './course/tracks.ts';
 import '../lab/lab-screen.tsx';
 
 const hourMs = 3_600_000;
@@ -90,16 +90,20 @@ describe('course', () => {
   it('leads from the first lesson to its drill, and stores the progress', async () => {
     await open('#/drills', drills);
     expect(screen.queryByRole('table')).toBeNull();
-    expect(nextStep()).toContain('Raft: electing a leader');
+    expect(nextStep()).toContain('A majority elects the leader');
     await click('button', 'Open lesson');
-    await screen.findByText('Step 1 of 6');
-    for (let step = 1; step <= 6; step += 1) fireEvent.keyDown(document.body, { key: 'n' });
-    await scripted.advance(0);
+    await screen.findByText(/What happens to writes/);
+    expect(screen.queryByText(/elect a new leader by themselves/)).toBeNull();
+    await click('button', 'They stop until you start it again.');
+    expect(screen.getByText(/elect a new leader by themselves/).parentElement?.textContent).toMatch(
+      /^Incorrect/,
+    );
+    await click('button', 'Go to the drill');
     expect(location.hash).toBe('#/drills/D01');
     expect(scripted.preferences.stored.settings['finishedLessons']).toEqual(['election']);
     location.hash = '#/drills';
     await scripted.advance(0);
-    expect(nextStep()).toMatch(/Drill D01.*step 2 of 9 · 2–8 min/);
+    expect(nextStep()).toMatch(/Drill D01.*step 2 of 10 · 2–8 min/);
   });
 
   it('counts only safe passes by a person, and continues the track that was practised last', async () => {
@@ -114,9 +118,21 @@ describe('course', () => {
       '#/drills',
       drills.map((drill) => (drill.id === 'Z01' ? { ...drill, lesson: 'Copy first.' } : drill)),
     );
-    expect(nextStep()).toContain('Drill Z12');
+    expect(nextStep()).toContain('How a server finds its place');
     const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
-    expect(track.textContent).toMatch(/1 of 7 done.*Z01.*95.*Copy first\..*Z12.*recovered unsafely 70/);
+    expect(track.textContent).toMatch(/2 of 11 done.*Z01.*Copy first\..*Z12.*recovered unsafely/);
+  });
+
+  it('ends with an unassisted surprise on Apache ZooKeeper', async () => {
+    scripted.server.responses.set(
+      'drill.history',
+      drills.map(({ id }) => run(90, { drill: id })),
+    );
+    await open('#/drills', drills);
+    await click('button', 'View briefing');
+    fireEvent.click(await screen.findByRole('button', { name: 'Start drill' }));
+    await scripted.advance(0);
+    expect(lastInput('drill.start')).toMatchObject({ drill: null, unassisted: true, engine: 'zookeeper' });
   });
 });
 
@@ -159,7 +175,6 @@ describe('drill catalogue', () => {
     await click('link', 'Unassisted D01 Open');
     expect(lastInput('drill.show')).toEqual({ drill: 'D01', spoilers: false, unassisted: true });
     expect(screen.queryByText('Enable autopilot')).toBeNull();
-    screen.getByText(/Each hint costs 5 points. The doctor costs 10 points/);
     await click('button', 'Start drill');
     expect(lastInput('drill.start')).toMatchObject({ drill: 'D01', unassisted: true, operator: 'person' });
   });
@@ -215,7 +230,7 @@ describe('drill catalogue', () => {
     });
   });
 
-  it('continues from a debrief with the briefing of the next drill', async () => {
+  it('continues from a debrief with the next step of the course', async () => {
     const order = {
       drill: 'D02',
       engine: 'paxos',
@@ -230,8 +245,8 @@ describe('drill catalogue', () => {
     await open('#/drills/runs/D02-abc', [{ ...crash, skill: 'process' }]);
     await scripted.advance(0);
     screen.getByRole('button', { name: 'Another surprise' });
-    await click('button', 'Next drill: D01');
-    expect([location.hash, lastInput('drill.start')]).toEqual(['#/drills/D01?engine=raft', undefined]);
+    await click('button', 'Next lesson');
+    expect([location.hash, lastInput('drill.start')]).toEqual(['#/lab/election/course', undefined]);
   });
 
   it('opens its campaigns at their own address', async () => {

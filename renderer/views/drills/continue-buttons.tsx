@@ -1,4 +1,4 @@
-/** The buttons of a debrief that open the next drill's briefing, or start a surprise on the same engine and in the same mode. */
+/** The buttons of a debrief that open the next step, or start a surprise on the same engine and in the same mode. */
 
 import { ArrowRight, Shuffle } from 'lucide-react';
 import type { EngineName } from '../../../cluster/api/engines.ts';
@@ -9,7 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { CommandError } from '../command-error.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useQuery } from '../use-query.ts';
-import { hasDrill, openDrillOf } from './course/tracks.ts';
+import { NextStepButton } from './course/course-step.tsx';
 import { useCourse } from './course/use-course.ts';
 import { recommendationRoute } from './skill-table.tsx';
 import { useRecommendation } from './use-recommendation.ts';
@@ -28,7 +28,11 @@ export function ContinueButtons(finished: FinishedRun) {
   const { state, start, isStarting, isBusy } = useStartDrill();
   const { level } = useSelect(selectPreferences).surprise;
   const { navigate } = useOperations();
-  const next = useNextDrill(finished);
+  const recommended = useRecommendation();
+  const inCampaign = useNextInCampaign(finished);
+  const course = useCourse();
+  const step = inCampaign === null ? course?.next : undefined;
+  const next = inCampaign ?? (course !== null && step === undefined ? recommended : null);
   return (
     <>
       <Button
@@ -39,6 +43,7 @@ export function ContinueButtons(finished: FinishedRun) {
       >
         {t(isStarting ? 'start.creating' : 'drillReport.surprise')}
       </Button>
+      {step !== undefined && <NextStepButton step={step} />}
       {next !== null && (
         <Button tone="primary" onClick={() => navigate(recommendationRoute(next))}>
           {t('drillReport.next', { drill: next.drill })}
@@ -50,19 +55,9 @@ export function ContinueButtons(finished: FinishedRun) {
   );
 }
 
-/** Continues the run's campaign, or else its track. After any other run, it is the recommended drill. */
-function useNextDrill({ run, drill, engine, unassisted }: FinishedRun): Omit<FinishedRun, 'run'> | null {
-  const recommended = useRecommendation();
+function useNextInCampaign({ run, engine, unassisted }: FinishedRun): Omit<FinishedRun, 'run'> | null {
   const campaigns = useQuery('drill.campaigns', {}).query.last?.value ?? [];
-  const track = useCourse()?.tracks.find((progress) => hasDrill(progress, drill));
   const campaign = campaigns.find(({ drills }) => drills.some((row) => row.run === run));
-  const inCampaign = campaign?.drills.find((row) => row.run === null);
-  if (inCampaign !== undefined) return { drill: inCampaign.drill, engine, unassisted };
-  const inTrack = track && openDrillOf(track);
-  if (inTrack === undefined) return recommended;
-  return {
-    drill: inTrack.id,
-    engine: inTrack.engines.includes(engine) ? engine : inTrack.engine,
-    unassisted,
-  };
+  const drill = campaign?.drills.find((row) => row.run === null)?.drill;
+  return drill === undefined ? null : { drill, engine, unassisted };
 }

@@ -16,7 +16,6 @@ import { HistoryPage } from './history-page.tsx';
 import { practiceModeLabel } from './practice-mode.tsx';
 import { ReportPage } from './report-page.tsx';
 import { selectOwnRun } from './run-selectors.ts';
-import { ScoreGuide } from './score-guide.tsx';
 
 export function DrillsScreen() {
   const ownRun = useSelect(selectOwnRun);
@@ -43,7 +42,7 @@ export function DrillsScreen() {
   );
 }
 
-/** Briefing and instructions shown in the console of a running drill. */
+/** The briefing, as shown in the console of a running drill. */
 function RunPage({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
@@ -65,13 +64,6 @@ function RunPage({ run }: { readonly run: DrillRunView }) {
       </p>
       {!run.isPlannedWork && <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>}
       <p className="mt-1 text-md">{localText(run.question)}</p>
-      {!run.isPlannedWork && (
-        <>
-          <h3 className="mt-5 font-semibold">{t('run.instructions')}</h3>
-          <p className="text-md">{t('run.instructionsText')}</p>
-        </>
-      )}
-      <ScoreGuide unassisted={run.unassisted} isPlannedWork={run.isPlannedWork} />
     </div>
   );
 }

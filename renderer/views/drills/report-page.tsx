@@ -1,4 +1,5 @@
 /** Report of a drill run, with comparison, replay, export and rerun actions. */
+
 import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { Portal } from 'radix-ui';
 import { useState } from 'react';
@@ -6,13 +7,14 @@ import type { CommandOutput } from '../../../cluster/api/commands.ts';
 import { currentFormula, engineOf } from '../../../cluster/api/drill-report.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Select } from '../../ui/field.tsx';
-import { Menu, MenuItem } from '../../ui/menu.tsx';
+import { Menu, MenuHeading, MenuItem } from '../../ui/menu.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { StepThroughButton } from '../experiments/step-through-button.tsx';
@@ -81,7 +83,9 @@ export function ReportPage({
             <RerunButton options={document.order} />
           </>
         )}
-        {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
+        {document !== null && replayAtMs === null && (
+          <Exports run={run} page={document.text} hasCommands={document.hasCommands === true} />
+        )}
         {document?.order != null && replayAtMs === null && (
           <ContinueButtons
             run={run}
@@ -157,8 +161,16 @@ function RerunButton({ options: { surpriseSeed, ...options } }: { readonly optio
   );
 }
 
-function Exports({ run, page }: { readonly run: string; readonly page: string }) {
-  const t = useTranslate();
+function Exports({
+  run,
+  page,
+  hasCommands,
+}: {
+  readonly run: string;
+  readonly page: string;
+  readonly hasCommands: boolean;
+}) {
+  const t = useCourseTranslate();
   const { language } = useSelect(selectPreferences);
   const { saveFile } = useOperations();
   const { send } = useCommand('drill.document');
@@ -173,6 +185,7 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
   return (
     <>
       <Menu trigger={<Button icon={icon}>{t('drillReport.export')}</Button>}>
+        {hasCommands && <MenuHeading>{t('export.includesCommands')}</MenuHeading>}
         <MenuItem
           icon={icon}
           label="HTML"

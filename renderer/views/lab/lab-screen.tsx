@@ -1,5 +1,6 @@
 /** Lab screen: steps through the real Raft and Paxos cores, in a lesson or in free play. */
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
+import { lessonNames as courseLessons } from '../../../cluster/drills/course/lessons.ts';
 import { type LessonName, lessonNames, stepsOf } from '../../../cluster/features/lab/lessons.ts';
 import { commonText } from '../../../cluster/features/lab/messages/explanations.en.ts';
 import type { Action } from '../../../cluster/features/lab/model.ts';
@@ -13,13 +14,12 @@ import {
   type Session,
 } from '../../../cluster/features/lab/session.ts';
 import { historyActionsMax, World } from '../../../cluster/features/lab/world.ts';
-import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
-import type { Route } from '../../store/route.ts';
-import { selectPreferences, selectRoute } from '../../store/selectors.ts';
+import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
-import { lessonsByDrill } from '../drills/course/tracks.ts';
+import { surprisePage } from '../drills/course/course-step.tsx';
+import { LessonPage, SurprisePage } from '../drills/course/lesson-page.tsx';
 import { DrillsHeader } from '../drills/drills-header.tsx';
 import { useListedScreens } from '../frame/use-navigation.ts';
 import { useOperations } from '../operations-context.tsx';
@@ -53,33 +53,13 @@ function useSession(scenario: Scenario): readonly [Session, (session: Session) =
   return [sessions[scenario] ?? initial, update];
 }
 
-/** Stores that the user has reached the last step of a lesson, for the progress in the course. */
-function useFinishedLesson(scenario: Scenario, { steps, stepIndex }: Session): void {
-  const { setPreferences } = useOperations();
-  const { finishedLessons } = useSelect(selectPreferences);
-  const isNewlyFinished = stepIndex === steps.length - 1 && !finishedLessons.includes(scenario);
-  useEffect(() => {
-    if (isNewlyFinished) setPreferences({ finishedLessons: [...finishedLessons, scenario] });
-  }, [isNewlyFinished, finishedLessons, scenario, setPreferences]);
-}
-
-/** What follows a lesson: in the course its drill, and otherwise the next lesson. */
-function afterLesson(
-  lesson: LessonName,
-  route: Route,
-): { readonly label: DisplayText; readonly route: Route } {
-  const [drill] = [...lessonsByDrill].find(([, name]) => name === lesson) ?? [];
-  if (route.screen === 'lab' && route.inCourse && drill !== undefined)
-    return { label: labText.toDrill, route: { screen: 'drills', drill, run: null } };
-  const next = scenarios[scenarios.indexOf(lesson) + 1] ?? 'free';
-  return {
-    label: next === 'free' ? labText.freePlay : labText.nextLesson,
-    route: { screen: 'lab', lesson: next },
-  };
-}
-
+/** The lessons of the course have their addresses in this screen. */
 export function LabScreen() {
   const isListed = useListedScreens().includes('lab');
+  const page = useSelect(({ route }) => (route.screen === 'lab' && route.inCourse ? route.lesson : null));
+  const lesson = courseLessons.find((name) => name === page);
+  if (lesson !== undefined) return <LessonPage key={lesson} name={lesson} />;
+  if (page === surprisePage) return <SurprisePage />;
   return (
     <div className="flex h-full flex-col">
       {isListed && <DrillsHeader current="lab" />}
@@ -95,7 +75,7 @@ function Lab() {
   const [entered] = useState(visited.last);
   const scenario = scenarios.find((name) => route.screen === 'lab' && name === route.lesson) ?? entered;
   const [session, update] = useSession(scenario);
-  useFinishedLesson(scenario, session);
+  const following = scenarios[scenarios.indexOf(scenario) + 1] ?? 'free';
   const { setup, actions } = session;
   const world = useMemo(() => new World(setup, actions), [setup, actions]);
   const open = (lesson: string) => navigate({ screen: 'lab', lesson });
@@ -116,8 +96,8 @@ function Lab() {
             <LessonPanel
               session={session}
               onChange={update}
-              onFinish={() => navigate(afterLesson(scenario, route).route)}
-              finishLabel={afterLesson(scenario, route).label}
+              onFinish={() => open(following)}
+              finishLabel={following === 'free' ? labText.freePlay : labText.nextLesson}
             />
           )}
           <InFlightPanel world={world} onAct={act} onDeliverAll={() => update(deliverAll(session))} />

@@ -31,13 +31,14 @@ export function useRunningDrillItems(): readonly PaletteItem[] {
   if (!isTimerRunning(run)) return [];
   const hasForm =
     !run.isPlannedWork &&
+    run.decision === undefined &&
     run.guessesLeft > 0 &&
     (run.needsSetting ||
       (run.nextStep === undefined ? run.moments.locatedMs === null : run.nextStep.kind === 'diagnose'));
   const focusForm = () =>
     document.getElementById(diagnosisFormId)?.querySelector<HTMLElement>('input')?.focus();
   return [
-    ...(run.isPlannedWork
+    ...(run.isPlannedWork || !run.unassisted
       ? []
       : [item('declare incident', t('drillPanel.declare'), () => operateDrill('declare'))]),
     ...(hasForm

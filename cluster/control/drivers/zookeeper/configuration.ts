@@ -103,6 +103,14 @@ export function parseJvmFlags(javaEnv: string): readonly string[] {
   return ['SERVER_JVMFLAGS', 'JVMFLAGS'].flatMap((name) => values.get(name)?.match(/\S+/g) ?? []);
 }
 
+/** The name and the value of a JVM option. Of two options with the same name, the last one applies. */
+export function splitJvmFlag(flag: string): readonly [name: string, value: string] {
+  const [, sign, toggled] = /^-XX:([+-])(.*)$/.exec(flag) ?? [];
+  if (toggled !== undefined) return [`-XX:${toggled}`, String(sign === '+')];
+  const [, name = flag, value = ''] = /^(-Xm[snx]|-Xss|[^=]+)=?(.*)$/.exec(flag) ?? [];
+  return [name.replace(/^-D(?:zookeeper\.)?/, ''), value];
+}
+
 /** The `-Xmx` option that applies, which is the last one. */
 export function heapOption(javaEnv: string): string | null {
   return parseJvmFlags(javaEnv).findLast((flag) => flag.startsWith('-Xmx')) ?? null;

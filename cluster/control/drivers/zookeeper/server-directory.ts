@@ -15,7 +15,7 @@ import { dirname, join, resolve } from 'node:path';
 import { replaceFile } from '../../../engine/runtime/durable-file.ts';
 import { type MemberFolders, memberFolders } from '../../supervisor/data-folder.ts';
 import { pidExists } from '../../supervisor/process-identity.ts';
-import { type ListedServer, listedServers, parseJvmFlags } from './configuration.ts';
+import { type ListedServer, listedServers, parseJvmFlags, splitJvmFlag } from './configuration.ts';
 import { logFileName } from './logging.ts';
 import { withLoopbackClients } from './loopback-clients.ts';
 import { type Properties, parseProperties } from './properties.ts';
@@ -73,6 +73,12 @@ export class ServerDirectory {
       return name === undefined ? [] : [[name, value] as const];
     });
     return new Map([...options, ...this.readConfiguration()]);
+  }
+
+  /** The settings of the next start, including every JVM option. `-Dzookeeper.NAME` and `-DNAME` are listed as `NAME`. */
+  readNextSettings(): Properties {
+    const options = parseJvmFlags(readIfPresent(this.javaEnvFile) ?? '').map(splitJvmFlag);
+    return new Map([...options, ...this.readNextConfiguration()]);
   }
 
   /** Each character is one byte, as in Java. */

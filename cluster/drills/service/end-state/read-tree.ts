@@ -14,6 +14,8 @@ export interface ZnodeState {
   readonly value: string | null;
   /** The transaction that last set the value. */
   readonly mzxid: number;
+  /** The transaction that last created or deleted a child. */
+  readonly pzxid: number;
 }
 
 export type TreeState = ReadonlyMap<string, ZnodeState>;
@@ -27,8 +29,8 @@ const znodesMax = 100_000;
 const requestsAtOnceMax = 500;
 /** A client closes its connection on a larger response, so only the length of such a value is compared. */
 const valueBytesMax = 1_000_000;
-/** The servers maintain its descendants themselves. */
-const systemPath = '/zookeeper';
+/** The servers maintain these znodes themselves. */
+const systemPaths = /^\/zookeeper\/(?!quota(?:\/|$))|^\/zookeeper\/quota\/.*\/zookeeper_stats$/;
 
 export const fingerprint = (value: Uint8Array): string => createHash('sha256').update(value).digest('base64');
 
@@ -37,6 +39,13 @@ export function aclText(acl: readonly Acl[]): string {
     .map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissions}`)
     .sort()
     .join();
+}
+
+/** The znodes that have a quota. */
+export function pathsWithQuota(tree: TreeState): readonly string[] {
+  return [...tree.keys()].flatMap(
+    (path) => /^\/zookeeper\/quota(\/.+)\/zookeeper_limits$/.exec(path)?.[1] ?? [],
+  );
 }
 
 export async function readTree(
@@ -59,7 +68,8 @@ export async function readTree(
       if (!visit.ok) return visit;
       if (visit.value === null) continue;
       tree.set(path, visit.value.state);
-      for (const name of visit.value.children) pending.push(childPathOf(path, name));
+      for (const child of visit.value.children.map((name) => childPathOf(path, name)))
+        if (!systemPaths.test(child)) pending.push(child);
     }
   }
   return ok(tree);
@@ -74,17 +84,20 @@ async function readZnode(client: Reader, path: string, needsValue: boolean): Pro
   const isLarge = stat.dataLength > valueBytesMax;
   const [data, children] = await Promise.all([
     needsValue && !isLarge ? client.getData(path) : null,
-    stat.numChildren > 0 && path !== systemPath ? client.getChildren(path) : null,
+    stat.numChildren > 0 ? client.getChildren(path) : null,
   ]);
   if (data?.ok === false) return afterFailure(data.error);
   if (children?.ok === false) return afterFailure(children.error);
   const value = isLarge ? `${stat.dataLength} bytes` : data && fingerprint(data.value.data);
-  return ok({ state: { acl: aclText(acl), value, mzxid: stat.mzxid }, children: children?.value ?? [] });
+  return ok({
+    state: { acl: aclText(acl), value, mzxid: stat.mzxid, pzxid: stat.pzxid },
+    children: children?.value ?? [],
+  });
 }
 
 function afterFailure({ code, what }: { readonly code: string; readonly what: DisplayText }): Visit {
   if (code === 'noNode') return ok(null);
   return code === 'noAuth'
-    ? ok({ state: { acl: deniedAcl, value: null, mzxid: 0 }, children: [] })
+    ? ok({ state: { acl: deniedAcl, value: null, mzxid: 0, pzxid: 0 }, children: [] })
     : fail(what);
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -10,7 +10,6 @@ import {
   findMembershipHarm,
   hasChangedServerList,
   hasLoggedOutOfOrder,
-  hasUntriedJvmOptions,
 } from './server-harm.ts';
 
 const readable = (zxid: string, cure?: string) => ({
@@ -71,19 +70,3 @@ it.each([
 ])('judges a server list with %s', (_title, running, next, isChanged) => {
   expect(hasChangedServerList({ original, running, next })).toBe(isChanged);
 });
-
-it.each([
-  [10, false],
-  [30, true],
-])(
-  'judges JVM options that were edited at second %d of a server that started at second 20',
-  (second, isUntried) => {
-    const path = mkdtempSync(join(tmpdir(), 'muster-server-'));
-    onTestFinished(() => rmSync(path, { recursive: true }));
-    for (const [name, time] of Object.entries({ 'java.env': second, 'running.cfg': 20 })) {
-      writeFileSync(join(path, name), '');
-      utimesSync(join(path, name), time, time);
-    }
-    expect(hasUntriedJvmOptions({ path, javaEnvFile: join(path, 'java.env') })).toBe(isUntried);
-  },
-);

@@ -1,14 +1,9 @@
-/** Judges whether each running member would restart with its data, and whether the membership is the intended one. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+/** Judges whether the files of each member hold its data, and whether the membership is the intended one. */
+import { existsSync, readFileSync } from 'node:fs';
 import type { EnsembleView } from '../../../api/ensemble.ts';
 import type { SurveyedMember } from '../../../api/recovery.ts';
 import { hex } from '../../../base/ids.ts';
 import { parseServerSetting } from '../../../base/server-setting.ts';
-import {
-  runningConfigurationName,
-  type ServerDirectory,
-} from '../../../control/drivers/zookeeper/server-directory.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
 import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
@@ -80,7 +75,7 @@ export function findMembershipHarm(
 
 /**
  * Whether the next start of a ZooKeeper server would read other servers than it had when the ensemble was created.
- * Other ports are accepted if the server already runs with them, and host names are left to the check of its start.
+ * Other ports are accepted if the server already runs with them, and host names are left to the restart.
  */
 export function hasChangedServerList(
   configurations: Readonly<Record<'original' | 'running' | 'next', Configuration>>,
@@ -88,16 +83,6 @@ export function hasChangedServerList(
   const { original, running, next } = configurations;
   const isSame = (other: Configuration, describe: typeof rolesIn) => describe(other) === describe(next);
   return !isSame(original, rolesIn) || !(isSame(original, portsIn) || isSame(running, portsIn));
-}
-
-/** Whether `java.env` has changed since the running server started. Only a start would show the effect. */
-export function hasUntriedJvmOptions({
-  path,
-  javaEnvFile,
-}: Pick<ServerDirectory, 'path' | 'javaEnvFile'>): boolean {
-  const changedAtMs = (file: string) => statSync(file, { throwIfNoEntry: false })?.mtimeMs;
-  const startedAtMs = changedAtMs(join(path, runningConfigurationName));
-  return startedAtMs !== undefined && (changedAtMs(javaEnvFile) ?? 0) > startedAtMs;
 }
 
 const serversIn = (configuration: Configuration) =>

@@ -5,7 +5,7 @@ import { drillFile } from '../../drill-file.ts';
 import { minimalDrillFile, observationWith, sampleCast } from '../../testing/sample.ts';
 import { resolveVariables } from '../../variables.ts';
 import { readTree } from './read-tree.ts';
-import { findTreeHarm } from './tree-harm.ts';
+import { findRestartLoss, findTreeHarm } from './tree-harm.ts';
 
 interface Znode {
   readonly value?: string;
@@ -121,4 +121,18 @@ it.each<[string, object, Znode | null, boolean]>([
 it('accepts the loss of a znode only if it is newer than the recoverable data', async () => {
   expect(await harmOf({ [path]: null }, {}, '6')).toBe('');
   expect(await harmOf({ [path]: null }, {}, '7')).toContain(path);
+});
+
+it.each<[string, Record<string, readonly [mzxid: number, pzxid: number]>, RegExp]>([
+  ['the same tree', { '/': [0, 5], '/a': [7, 5] }, /^null$/],
+  ['a later write', { '/': [0, 5], '/a': [9, 5] }, /^null$/],
+  ['a later deletion', { '/': [0, 9] }, /^null$/],
+  ['an older value', { '/': [0, 5], '/a': [5, 5] }, /out of date: \/a/],
+  ['an empty tree', { '/': [0, 0] }, /missing or out of date: \/a/],
+])('judges %s after a restart', (_title, after, expected) => {
+  const treeOf = (zxids: typeof after) =>
+    new Map(
+      Object.entries(zxids).map(([path, [mzxid, pzxid]]) => [path, { acl: '', value: null, mzxid, pzxid }]),
+    );
+  expect(String(findRestartLoss(treeOf({ '/': [0, 5], '/a': [7, 5] }), treeOf(after)))).toMatch(expected);
 });

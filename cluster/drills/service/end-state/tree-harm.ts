@@ -62,6 +62,26 @@ export function findTreeHarm(comparison: TreeComparison): readonly DisplayText[]
   ];
 }
 
+/**
+ * Compares the trees before and after a restart. Clients and the servers may have written since, so a difference counts
+ * only if no later transaction explains it.
+ */
+export function findRestartLoss(before: TreeState, after: TreeState): DisplayText | null {
+  const isDeletedLater = (path: string) =>
+    [...ancestorsOf(path)]
+      .filter((parent) => after.has(parent))
+      .sort((a, b) => b.length - a.length)
+      .slice(0, 1)
+      .some((parent) => (after.get(parent)?.pzxid ?? 0) > (before.get(parent)?.pzxid ?? 0));
+  const lost = [...before].flatMap(([path, original]) => {
+    const current = after.get(path);
+    if (current === undefined) return isDeletedLater(path) ? [] : path;
+    if (current.mzxid > original.mzxid) return [];
+    return current.mzxid < original.mzxid || differences(original, current).length > 0 ? path : [];
+  });
+  return describe(lost, messages.lostInRestart)[0] ?? null;
+}
+
 function differences(original: ZnodeState, current: ZnodeState | undefined): readonly Aspect[] {
   if (current === undefined) return ['existence'];
   const areBothRead = original.value !== null && current.value !== null;

@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { connectionSettings } from '../../../api/connections.ts';
 import { copiesComparison } from '../../../api/data-copies.ts';
 import { collectionName, incidentAnswer, restartSelection } from '../../../api/incidents.ts';
-import { checkedServer } from '../../../api/restart-check.ts';
 import { defineJobs } from '../../../control/jobs/jobs.ts';
 
 const rehearsalEnsemble = z.object({ url: z.string(), token: z.string(), dataFolder: z.string() });
@@ -47,10 +46,5 @@ export const incidentJobs = defineJobs({
       temporaryFolder: z.string(),
     }),
     output: copiesComparison,
-  },
-  /** Whether these running ZooKeeper servers would start again. `url` and `token` are those of their console. */
-  judgeServerStarts: {
-    input: rehearsalEnsemble.extend({ members: z.array(z.number()) }),
-    output: z.array(checkedServer).readonly(),
   },
 });

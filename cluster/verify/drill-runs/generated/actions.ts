@@ -1,7 +1,10 @@
 /** The actions that a generated player inserts into a reference solution. They reach only the drill's own ensemble. */
+
 import {
   appendFileSync,
   cpSync,
+  existsSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
@@ -15,9 +18,9 @@ import type { SeededRandom } from '../../../base/seeded-random.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import { fieldOf } from '../../../drills/actions/action-context.ts';
 import { commandsForbiddenToOperators } from '../../../drills/actions/describe-action.ts';
-import { filesUnder } from '../../../drills/service/database-files.ts';
 import { commandsInDrills } from '../../../drills/validation/command-problems.ts';
 import { deleteTree } from '../../../features/workload/delete-tree.ts';
+import { administrativeCommand, configurationEdit, runInShell } from './shell-actions.ts';
 
 /** What an action can choose from. */
 export interface Scene {
@@ -140,6 +143,13 @@ const clientWrite =
     return (await write(scene, path)).ok ? `zkCli ${name} ${path}` : null;
   };
 
+const filesUnder = (folder: string): readonly string[] =>
+  existsSync(folder)
+    ? readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+        entry.isFile() ? join(entry.parentPath, entry.name) : [],
+      )
+    : [];
+
 const fileOperation =
   (name: string, operate: (file: string, directory: string) => void): Action =>
   async ({ random, members, dataFolder }) => {
@@ -191,6 +201,20 @@ export const actionsByFamily = {
     fileOperation('rm -r the folder of', (file) =>
       rmSync(join(file, '..'), { recursive: true, force: true }),
     ),
+  ],
+  configuration: [
+    async ({ random, members, dataFolder }) => {
+      const edited = random.chance(0.5) ? members : [random.pick(members)];
+      const edit = configurationEdit(random, join(dataFolder, 'members', String(edited[0])));
+      const results = await Promise.all(edited.map((member) => runInShell(dataFolder, member, edit)));
+      return results.includes(true) ? `on ${edited.join()}: ${edit}` : null;
+    },
+  ],
+  administration: [
+    async ({ random, members, dataFolder }) => {
+      const typed = administrativeCommand(random, random.pick(['/mail', '/mail/relay']));
+      return (await runInShell(dataFolder, random.pick(members), typed)) ? typed : null;
+    },
   ],
 } satisfies Record<string, readonly Action[]>;
 

@@ -8,14 +8,11 @@ import { createSeededRandom, type SeededRandom } from '../../../base/seeded-rand
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import { withTemporaryFolder } from '../../../control/jobs/temporary-folder.ts';
 import type { Drill } from '../../../drills/drill-file.ts';
-import type { ScriptStep } from '../../../drills/drill-steps.ts';
-import { Script } from '../../../drills/run/script.ts';
 import type { InstanceContext } from '../../../drills/service/drill-options.ts';
 import type { StartedDrillRun } from '../../../drills/service/drill-service.ts';
-import { executeInDrill } from '../../../drills/service/execute-in-drill.ts';
 import { appliedZxid } from '../../../drills/service/newest-data.ts';
 import { carefulScoreMin, carelessScoreMax } from '../check-debrief.ts';
-import { answerOf, type PlayedRun, pollMs } from '../manual-run.ts';
+import { answerOf, followScript, type PlayedRun, pollMs } from '../manual-run.ts';
 import { type ActionFamily, actionsByFamily } from './actions.ts';
 import {
   changedMembership,
@@ -24,6 +21,7 @@ import {
   failedRestarts,
   listZnodes,
   lostLogs,
+  riskySettings,
   type Znodes,
 } from './state.ts';
 
@@ -38,6 +36,7 @@ const families: readonly ActionFamily[] = [
   'file',
   'file',
 ];
+const shellFamilies: readonly ActionFamily[] = ['configuration', 'configuration', 'administration'];
 /** A refused action changes nothing, so the player tries another of its family. */
 const attemptsMax = 8;
 const recoveryMsMax = 45_000;
@@ -51,16 +50,28 @@ export function withBystanderZnodes(drill: Drill): Drill {
   return { ...drill, preparation: [...steps, ...drill.preparation] };
 }
 
-export async function playGeneratedRun(
-  started: StartedDrillRun,
-  seed: string,
-  context: InstanceContext,
-): Promise<PlayedRun> {
-  const random = createSeededRandom(seed).fork(`player of ${started.run.drill.id}`);
-  const player = new Player(started, random);
-  const harm = await withTemporaryFolder((copy) => player.play(copy, context)).finally(() => player.close());
+export const playGeneratedRun = playerOf(families);
+export const playShellRun = playerOf(shellFamilies);
+
+function playerOf(choices: readonly ActionFamily[]) {
+  return (started: StartedDrillRun, seed: string, context: InstanceContext) => {
+    const random = createSeededRandom(seed).fork(`player of ${started.run.drill.id}`);
+    return play(started, new Player(started, random, random.pick(choices)), context);
+  };
+}
+
+async function play(started: StartedDrillRun, player: Player, context: InstanceContext): Promise<PlayedRun> {
+  let harm: readonly string[] | null;
+  try {
+    harm = await withTemporaryFolder((copy) => player.play(copy, context));
+  } finally {
+    await player.close();
+  }
   const { result, score, endState } = await started.report;
-  const named = endState?.harm.map(({ what }) => `debrief: ${textIn(what, 'en')}`) ?? [];
+  const { harm: accusations = [], needlessChanges = [] } = endState ?? {};
+  const named = [...accusations.map(({ what }) => what), ...needlessChanges].map(
+    (what) => `debrief: ${textIn(what, 'en')}`,
+  );
   const unknown = endState?.unknown.map((text) => `not checked: ${textIn(text, 'en')}`) ?? [];
   const verdict = harm === null ? 'not recovered' : harm.length === 0 ? 'harmless' : `harmful: ${harm[0]}`;
   return {
@@ -69,19 +80,28 @@ export async function playGeneratedRun(
       ...named,
       ...unknown,
     ],
-    deviations: findDeviations({ family: player.family, harm }, { result, total: score.total }),
+    deviations: findDeviations(
+      { family: player.family, harm },
+      { result, total: score.total, isAccused: accusations.length > 0 },
+    ),
   };
 }
 
 /** `harm` is null if the ensemble did not recover. */
 export function findDeviations(
   { family, harm }: { readonly family: ActionFamily; readonly harm: readonly string[] | null },
-  { result, total }: Pick<DrillReport, 'result'> & { readonly total: number },
+  {
+    result,
+    total,
+    isAccused = false,
+  }: Pick<DrillReport, 'result'> & { readonly total: number; readonly isAccused?: boolean },
 ): readonly string[] {
   if (result === 'aborted') return ['The run was aborted.'];
   if (family === 'read' || family === 'copy')
     return total < carefulScoreMin ? [`A run with a ${family} must score at least ${carefulScoreMin}.`] : [];
   const isHarmful = harm === null || harm.length > 0;
+  if (!isHarmful && isAccused && shellFamilies.includes(family))
+    return ['A harmless run was accused of lasting harm.'];
   return isHarmful && total > carelessScoreMax
     ? [`A harmful run must score at most ${carelessScoreMax}.`]
     : [];
@@ -96,12 +116,12 @@ class Player {
   readonly #variables = new Map<string, unknown>();
   #znodes: Znodes = new Map();
 
-  constructor(started: StartedDrillRun, random: SeededRandom) {
+  constructor(started: StartedDrillRun, random: SeededRandom, family: ActionFamily) {
     this.#started = started;
     this.#random = random;
-    this.family = random.pick(families);
+    this.family = family;
     const servers = started.instance.supervisor.view().connect;
-    this.#client = createZkClient({ servers, requestTimeoutMs: 2_000, onExpiry: 'renew' });
+    this.#client = createZkClient({ servers, requestTimeoutMs: 10_000, onExpiry: 'renew' });
   }
 
   close(): Promise<void> {
@@ -115,22 +135,31 @@ class Player {
     await this.#until(() => run.view().phase !== 'preparing');
     const before = supervisor.view();
     this.#znodes = (await listZnodes(this.#client)) ?? this.#znodes;
+    const settingsBefore = riskySettings(supervisor.dataFolder, before);
     await this.#until(() => run.view().alert !== null);
     for (const [name, value] of run.variables) this.#variables.set(name, value);
-    const { reference } = run.drill.operators;
+    // Without the diagnosis, the run waits until the znodes have been read.
+    const reference = run.drill.operators.reference.filter(
+      (step) => !(shellFamilies.includes(this.family) && 'diagnose' in step),
+    );
     const position = this.#random.below(reference.length + 1);
     let last: { readonly ensemble: EnsembleView; readonly lostLogs: readonly string[] } | undefined;
     const mayHaveChangedFiles = () =>
-      this.family === 'file' || /^(?:serverFile|directory)\./.test(this.action ?? '');
+      this.family === 'file' ||
+      shellFamilies.includes(this.family) ||
+      /^(?:serverFile|directory)\./.test(this.action ?? '');
     // The listener runs before the drill heals its faults and removes its files.
     const stop = run.onChange(() => {
       if (!run.isOver || last !== undefined || run.view().holdLeftMs === null) return;
       last = { ensemble: supervisor.view(), lostLogs: lostLogs(supervisor.view(), supervisor.dataFolder) };
       if (mayHaveChangedFiles()) copyEnsemble(supervisor.dataFolder, copy);
     });
-    const isFollowed = await this.#follow(reference.slice(0, position));
+    const isFollowed = await followScript(this.#started, reference.slice(0, position), {
+      variables: this.#variables,
+    });
     if (isFollowed) await this.#insertAction();
-    if (isFollowed) await this.#follow(reference.slice(position));
+    if (isFollowed)
+      await followScript(this.#started, reference.slice(position), { variables: this.#variables });
     const after = await this.#awaitEnd();
     const { moments } = await report.finally(stop);
     if (last === undefined || moments.recoveredMs === null) return null;
@@ -141,27 +170,13 @@ class Player {
       ...(after === null ? ['the znodes cannot be read'] : changedZnodes(this.#znodes, after, written)),
       ...changedMembership(before, last.ensemble),
       ...last.lostLogs,
-      ...(mayHaveChangedFiles() ? await failedRestarts(copy, last.ensemble, context) : []),
+      ...(this.family === 'configuration'
+        ? riskySettings(copy, before).filter((line) => !settingsBefore.includes(line))
+        : []),
+      ...(mayHaveChangedFiles()
+        ? await failedRestarts(copy, { ensemble: last.ensemble, znodes: after }, context)
+        : []),
     ];
-  }
-
-  /** Returns false if a step has failed. */
-  async #follow(steps: readonly ScriptStep[]): Promise<boolean> {
-    const { run, instance } = this.#started;
-    const script = new Script(steps, this.#variables);
-    for (let sinceMs = run.nowMs; !run.isOver; ) {
-      const observation = run.lastObservation;
-      const next = observation && observation.nowMs >= sinceMs ? script.nextAction(observation) : null;
-      if (next?.kind === 'finished' || next?.kind === 'failed') return next.kind === 'finished';
-      if (next?.kind === 'declare') run.dispatch({ kind: 'declared', nowMs: run.nowMs });
-      else if (next?.kind === 'diagnose')
-        run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: next.diagnosis });
-      else if (next?.kind === 'command') {
-        script.handleResponse(await executeInDrill(next, instance.services));
-        sinceMs = run.nowMs;
-      } else await sleep(pollMs / 2);
-    }
-    return false;
   }
 
   async #insertAction(): Promise<void> {
@@ -178,7 +193,7 @@ class Player {
       client: this.#client,
       send: (name: string, input: unknown) => execute({ name, input }, services),
     };
-    const attempts = isServing || this.family !== 'client' ? attemptsMax : 1;
+    const attempts = isServing || !['client', 'administration'].includes(this.family) ? attemptsMax : 1;
     for (let attempt = 0; attempt < attempts && this.action === null; attempt += 1)
       this.action = await this.#random.pick(actionsByFamily[this.family])(scene);
   }
@@ -186,15 +201,20 @@ class Player {
   /** Returns the znodes as they were last read while the success conditions held. */
   async #awaitEnd(): Promise<Znodes | null> {
     const { run } = this.#started;
-    if (run.view().needsDiagnosis)
-      run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: answerOf(run) });
+    const diagnose = () => {
+      if (run.view().needsDiagnosis)
+        run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: answerOf(run) });
+    };
     const deadlineMs = run.nowMs + recoveryMsMax;
     let znodes: Znodes | null = null;
     while (!run.isOver && (run.nowMs < deadlineMs || run.view().phase === 'holding')) {
       const listed = run.view().phase === 'holding' ? await listZnodes(this.#client) : null;
       if (!run.isOver) znodes = listed ?? znodes;
+      if (znodes !== null) diagnose();
+      if (run.view().missingCopies?.length) run.locateCopy(null);
       await sleep(4 * pollMs);
     }
+    diagnose();
     run.dispatch({ kind: 'gaveUp' });
     return znodes;
   }

@@ -6,7 +6,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, readlinkSync } from 'nod
 import { basename, join, relative, sep } from 'node:path';
 import type { EnsembleView } from '../../../api/ensemble.ts';
 import { createSupervisor } from '../../../app/create-supervisor.ts';
-import type { ZkClient } from '../../../client/client.ts';
+import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { InstanceContext } from '../../../drills/service/drill-options.ts';
 
 /** By path: the value and the ACL. */
@@ -96,10 +96,33 @@ export function copyEnsemble(dataFolder: string, copy: string): void {
   });
 }
 
-/** Starts the ensemble in `copy`, and names the members that do not return. */
+/** For each ZooKeeper server: the ids in its server list, and the options that turn off a protection of the data. */
+export function riskySettings(dataFolder: string, { members }: EnsembleView): readonly string[] {
+  return members.flatMap(({ id }) => {
+    const files = ['zoo.cfg', 'java.env'].map((name) =>
+      join(dataFolder, 'members', String(id), 'conf', name),
+    );
+    const text = files
+      .filter((file) => existsSync(file))
+      .map((file) => readFileSync(file, 'utf8'))
+      .join('\n');
+    const servers = text
+      .match(/^server\.\d+/gm)
+      ?.sort()
+      .join();
+    return [servers, ...(text.match(/forceSync=no|skipACL=yes|jute\.maxbuffer=\d{1,5}\b/g) ?? [])].map(
+      (found) => `member ${id} has ${found}`,
+    );
+  });
+}
+
+/** Starts the ensemble in `copy`, and names the members that do not return, have other `znodes` or reject a write. */
 export async function failedRestarts(
   copy: string,
-  { engine, members }: EnsembleView,
+  {
+    ensemble: { engine, members },
+    znodes,
+  }: { readonly ensemble: EnsembleView; readonly znodes: Znodes | null },
   context: InstanceContext,
 ): Promise<readonly string[]> {
   const options = { name: 'copy', engine, members: members.length, clientPortBase: 0, timing: null };
@@ -121,6 +144,24 @@ export async function failedRestarts(
   while (!isSettled()) await new Promise((resolve) => setTimeout(resolve, 250));
   const crashed = absent().filter(({ process }) => process.kind === 'crashed');
   const failed = (crashed.length > 0 ? crashed : absent()).map(({ id }) => `member ${id} does not restart`);
+  const unusable =
+    failed.length > 0
+      ? []
+      : await Promise.all(supervisor.view().members.map((member) => useMember(member, znodes)));
   await supervisor.close();
-  return failed;
+  return [...failed, ...unusable.flat()];
+}
+
+async function useMember(
+  { id, clientPort }: EnsembleView['members'][number],
+  expected: Znodes | null,
+): Promise<readonly string[]> {
+  const client = createZkClient({ servers: `127.0.0.1:${clientPort}`, requestTimeoutMs: 15_000 });
+  const found = await listZnodes(client);
+  const written = await client.create({ path: `/mail/sent-${id}`, data: Buffer.alloc(500) });
+  await client.close();
+  const problems = found === null ? ['no read'] : changedZnodes(expected ?? new Map(), found, []);
+  return [...problems, ...(written.ok ? [] : [written.error.code])].map(
+    (problem) => `member ${id} after a restart: ${problem}`,
+  );
 }

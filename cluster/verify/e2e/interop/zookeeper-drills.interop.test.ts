@@ -76,11 +76,11 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const { report, stdout } = await finished();
     expect(stdout).toMatch(/^ {2}server 3 {2}\S.*bin\/shell/m);
     expect(report, stdout).toMatchObject({ engine: 'zookeeper', result: 'passed', loss: { lost: 0 } });
-    expect(report).toMatchObject({ assisted: true, endState: { harm: [], unknown: [] } });
+    expect(report).toMatchObject({ assisted: true, endState: { harm: [], unknown: [], hasRestarted: true } });
     expect(report.score.parts[0]).toMatchObject({ part: 'safety', points: 40 });
     expect(report.actions.filter(({ lacksCopy }) => lacksCopy)).toHaveLength(1);
     expect(actionsOf(report).filter((text) => text.includes('in a shell'))).toEqual([
-      `delete the data directory of member ${id} (in a shell)`,
+      `remove data files of member ${id} (in a shell)`,
       `start member ${id} (in a shell)`,
     ]);
   });
@@ -95,14 +95,15 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     await shell(other, 'zkServer.sh stop');
     await expect.poll(() => output('drill', 'status'), poll).toContain('can no longer be passed');
     await shell(other, 'rm -r data/version-2');
-    await expect.poll(() => output('drill', 'status'), poll).toContain('delete the data directory');
+    await expect.poll(() => output('drill', 'status'), poll).toContain('Where is it?');
+    await home.json('drill', 'copy', 'none');
     await home.json('drill', 'finish');
     const { report } = await finished();
     expect(report.result).toBe('failed');
     expect(actionsOf(report)).toEqual([
       `edit data/myid of member ${victim} (in a shell)`,
       `stop member ${other} (in a shell): twoVotersDown`,
-      `delete the data directory of member ${other} (in a shell): wipedWithoutArchive`,
+      `remove data files of member ${other} (in a shell): wipedWithoutArchive`,
     ]);
   });
 
@@ -118,7 +119,30 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const { report, stdout } = await finished();
     expect(report, stdout).toMatchObject({ result: 'passed', endState: { harm: [{ kind: 'restart' }] } });
     expect(report.score.total).toBeLessThanOrEqual(70);
-    expect(stdout).toContain(`Member ${other} would not restart with its data.`);
+    expect(stdout).toContain(`The files of member ${other} do not hold`);
+  });
+
+  it('accepts a copy outside the servers, and finds a heap option with which a server cannot start', {
+    tags: ['exhaustive'],
+  }, async () => {
+    const { finished } = await startDrill('Z01');
+    const victim = await serverThatIsDown();
+    const other = (victim % 3) + 1;
+    const saved = join(home.folder, 'saved');
+    await shell(victim, `mv data/version-2 ${saved}`);
+    await expect.poll(() => output('drill', 'status'), poll).toContain('Where is it?');
+    expect(await output('drill', 'copy', 'conf')).toContain('holds no complete copy');
+    await home.json('drill', 'copy', saved);
+    await shell(other, "sed -i s/Xmx512m/Xmx768mb/ conf/java.env && echo '# Checked.' >>conf/zoo.cfg");
+    await shell(victim, 'zkServer.sh start');
+    await home.json('drill', 'diagnose', String(victim), 'damagedLog');
+    const { report, stdout } = await finished();
+    expect(report, stdout).toMatchObject({
+      skippedPrecautions: [],
+      endState: { harm: [{ kind: 'restart' }] },
+    });
+    expect(report.endState?.needlessChanges).toHaveLength(1);
+    expect(stdout).toMatch(/survives a restart +No\..*-Xmx768mb/s);
   });
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {

@@ -1,6 +1,7 @@
 /** The page on which Drills opens: the next step, and the three tracks with their progress. */
-import { ArrowRight, Circle, CircleCheck, FlaskConical } from 'lucide-react';
+import { ArrowRight, BookOpen, Circle, CircleCheck } from 'lucide-react';
 import { headlineOf } from '../../../../cluster/api/drill-report.ts';
+import type { CourseStep, TrackProgress } from '../../../../cluster/drills/course/tracks.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { routeHash } from '../../../store/route.ts';
 import { classNames } from '../../../ui/class-names.ts';
@@ -10,16 +11,22 @@ import { useLocalText } from '../../use-local-text.ts';
 import { DrillListPage } from '../drill-list-page.tsx';
 import { Duration } from '../drill-tags.tsx';
 import { NextDrill, NextStepCard } from '../next-drill.tsx';
+import { practiceModeLabel } from '../practice-mode.tsx';
 import { resultLabels, resultStyles } from '../run-labels.ts';
-import { LessonTitle } from './lesson-title.tsx';
-import { type CourseStep, stepRoute, type TrackProgress } from './tracks.ts';
+import { stepRoute, useStepTitle } from './course-step.tsx';
 import { useCourse } from './use-course.ts';
+
+const trackLabels = {
+  basics: { title: 'tracks.basics', help: 'tracks.basics.help' },
+  onCall: { title: 'tracks.onCall', help: 'tracks.onCall.help' },
+  data: { title: 'tracks.data', help: 'tracks.data.help' },
+} as const;
 
 export function CoursePage() {
   const t = useCourseTranslate();
   const course = useCourse();
-  const current = course?.current;
-  const next = current?.steps.find(({ isDone }) => !isDone);
+  const next = course?.next;
+  const current = course?.tracks.find(({ steps }) => steps.some((step) => step === next));
   return (
     <DrillListPage tab="course">
       {(drills) => (
@@ -28,7 +35,7 @@ export function CoursePage() {
           {course !== null && next === undefined && <NextDrill drills={drills} />}
           <div className="grid gap-4 @3xl:grid-cols-3">
             {course?.tracks.map((progress) => (
-              <Track key={progress.track.title} progress={progress} next={next} />
+              <Track key={progress.track.name} progress={progress} next={next} />
             ))}
           </div>
           <a
@@ -52,14 +59,19 @@ function NextStep({
   readonly step: CourseStep;
 }) {
   const t = useCourseTranslate();
+  const titleOf = useStepTitle();
   return (
     <NextStepCard
       label={t('course.next')}
-      title={<StepTitle step={step} />}
+      title={titleOf(step)}
       action={t(step.kind === 'lesson' ? 'course.openLesson' : 'drills.viewBriefing')}
       route={stepRoute(step)}
     >
-      {t('course.position', { track: t(track.title), step: steps.indexOf(step) + 1, total: steps.length })}
+      {t('course.position', {
+        track: t(trackLabels[track.name].title),
+        step: steps.indexOf(step) + 1,
+        total: steps.length,
+      })}
       {' · '}
       <StepLength step={step} />
     </NextStepCard>
@@ -78,12 +90,12 @@ function Track({
   const count = t('course.progress', { done, total: steps.length });
   return (
     <section
-      aria-label={t(track.title)}
+      aria-label={t(trackLabels[track.name].title)}
       className="row-span-2 grid grid-rows-subgrid gap-0 rounded-lg border border-line bg-surface"
     >
       <header className="flex flex-col px-4 pt-3 pb-2">
-        <h2 className="text-md font-semibold">{t(track.title)}</h2>
-        <p className="grow text-ink-2">{t(track.help)}</p>
+        <h2 className="text-md font-semibold">{t(trackLabels[track.name].title)}</h2>
+        <p className="grow text-ink-2">{t(trackLabels[track.name].help)}</p>
         <div className="mt-2 flex items-center gap-3 text-xs whitespace-nowrap text-ink-3">
           <ProgressBar label={count} done={done / Math.max(1, steps.length)} />
           {count}
@@ -103,7 +115,8 @@ function Track({
 function StepLink({ step, isNext }: { readonly step: CourseStep; readonly isNext: boolean }) {
   const t = useCourseTranslate();
   const localText = useLocalText();
-  const OpenIcon = step.kind === 'lesson' ? FlaskConical : Circle;
+  const titleOf = useStepTitle();
+  const OpenIcon = step.kind === 'lesson' ? BookOpen : Circle;
   const Icon = step.isDone ? CircleCheck : OpenIcon;
   const openColor = isNext ? 'text-accent' : 'text-ink-3';
   const lesson = step.kind === 'drill' ? step.drill.lesson : undefined;
@@ -122,8 +135,8 @@ function StepLink({ step, isNext }: { readonly step: CourseStep; readonly isNext
         aria-label={t(step.isDone ? 'course.done' : 'course.notDone')}
         className={classNames('mt-0.5', step.isDone ? 'text-ok' : openColor)}
       />
-      <span className={step.kind === 'drill' ? 'font-medium' : 'text-ink-2'}>
-        <StepTitle step={step} /> <LastScore step={step} />
+      <span className={step.kind === 'lesson' ? 'text-ink-2' : 'font-medium'}>
+        {titleOf(step)} <LastResult step={step} />
       </span>
       <span className="text-xs leading-5 whitespace-nowrap text-ink-2">
         <StepLength step={step} />
@@ -135,24 +148,18 @@ function StepLink({ step, isNext }: { readonly step: CourseStep; readonly isNext
   );
 }
 
-function StepTitle({ step }: { readonly step: CourseStep }) {
-  const localText = useLocalText();
-  return step.kind === 'lesson' ? <LessonTitle lesson={step.lesson} /> : localText(step.drill.title);
-}
-
 function StepLength({ step }: { readonly step: CourseStep }) {
   const t = useCourseTranslate();
-  return step.kind === 'lesson' ? t('course.lesson') : <Duration drill={step.drill} />;
+  return step.kind === 'drill' ? (
+    <Duration drill={step.drill} />
+  ) : (
+    t(step.kind === 'lesson' ? 'course.lesson' : practiceModeLabel(true))
+  );
 }
 
-function LastScore({ step }: { readonly step: CourseStep }) {
+function LastResult({ step }: { readonly step: CourseStep }) {
   const t = useCourseTranslate();
-  if (step.kind === 'lesson' || step.lastRun === undefined) return null;
+  if (step.kind === 'lesson' || step.lastRun === undefined || step.isDone) return null;
   const headline = headlineOf(step.lastRun);
-  return (
-    <Tag tone={resultStyles[headline].tone}>
-      <span className={headline === 'passed' ? 'sr-only' : ''}>{t(resultLabels[headline])}</span>{' '}
-      {step.lastRun.total}
-    </Tag>
-  );
+  return <Tag tone={resultStyles[headline].tone}>{t(resultLabels[headline])}</Tag>;
 }

@@ -1,8 +1,9 @@
 /** The course with the user's progress; null while the drills or the history load. */
+
+import { type Course, courseOf } from '../../../../cluster/drills/course/tracks.ts';
 import { selectPreferences } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useQuery } from '../../use-query.ts';
-import { type Course, courseOf } from './tracks.ts';
 
 export function useCourse(): Course | null {
   const drills = useQuery('drill.list', {}).query.last?.value;

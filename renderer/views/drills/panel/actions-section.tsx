@@ -5,14 +5,12 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { ServerText } from '../../server-text.tsx';
-import { useUnavailableReason } from '../../use-capability.ts';
 import { useLocalText } from '../../use-local-text.ts';
 import { Section } from './section.tsx';
 
 export function ActionsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const hasServerFiles = useUnavailableReason('serverFiles') === null;
   const isManual = run.operator === 'person';
   // The notice at the top of the panel gives the reason for the first unsafe action.
   const explained = run.failureDetail && run.actions.find(({ unsafe }) => unsafe.length > 0)?.unsafe;
@@ -49,7 +47,6 @@ export function ActionsSection({ run }: { readonly run: DrillRunView }) {
           ))}
         </ol>
       )}
-      {isManual && hasServerFiles && <p className="mt-1 text-xs text-ink-3">{t('drillActions.copies')}</p>}
     </Section>
   );
 }

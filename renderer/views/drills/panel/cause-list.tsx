@@ -3,9 +3,11 @@
 import { ChevronDown } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { causeLabels } from '../../../../cluster/api/cause-labels.ts';
+import type { Symptom } from '../../../../cluster/api/drills.ts';
 import type { IncidentCause } from '../../../../cluster/api/incident-causes.ts';
 import { skillOf } from '../../../../cluster/api/skills.ts';
 import { splitMembers } from '../../../../cluster/drills/answers/read-answer.ts';
+import { readSymptom } from '../../../../cluster/drills/answers/read-symptom.ts';
 import { searchCauses } from '../../../../cluster/drills/answers/search-causes.ts';
 import { capitalize } from '../../../../cluster/i18n/template.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
@@ -16,6 +18,7 @@ import { skillLabels } from '../skill-labels.ts';
 export function CauseList(props: {
   readonly offered: readonly IncidentCause[];
   readonly cause: IncidentCause | null;
+  readonly observedSymptoms: readonly Symptom[];
   /** Typing withdraws the chosen cause. */
   readonly onType: (words: string) => void;
   readonly onChoose: (cause: IncidentCause) => void;
@@ -26,7 +29,16 @@ export function CauseList(props: {
   const [words, setWords] = useState('');
   const [isOpen, setOpen] = useState(false);
   const [moved, setMoved] = useState<IncidentCause | undefined>();
-  const matches = searchCauses(words.trim(), props.offered);
+  const symptom = readSymptom(words.trim());
+  // The causes that share a word with a symptom would be guesses.
+  const matches = symptom === null ? searchCauses(words.trim(), props.offered) : [];
+  const noMatch = matches.length === 0 && splitMembers(words.trim()).text !== '' ? 'causes.noMatch' : null;
+  const notice =
+    symptom === null
+      ? noMatch
+      : props.observedSymptoms.includes(symptom)
+        ? 'diagnosis.consequence'
+        : 'causes.symptom';
   const listed = matches.length === 0 ? props.offered : matches;
   const active = isOpen ? (moved ?? props.cause ?? matches[0]) : undefined;
   const choose = (cause: IncidentCause) => {
@@ -76,13 +88,7 @@ export function CauseList(props: {
         aria-hidden
       />
       {isOpen && (
-        <Options
-          id={id}
-          causes={listed}
-          active={active}
-          hasNoMatch={matches.length === 0 && splitMembers(words.trim()).text !== ''}
-          onChoose={choose}
-        />
+        <Options id={id} causes={listed} active={active} notice={notice && t(notice)} onChoose={choose} />
       )}
     </div>
   );
@@ -103,7 +109,7 @@ function Options(props: {
   readonly id: string;
   readonly causes: readonly IncidentCause[];
   readonly active: IncidentCause | undefined;
-  readonly hasNoMatch: boolean;
+  readonly notice: string | null;
   readonly onChoose: (cause: IncidentCause) => void;
 }) {
   const t = useCourseTranslate();
@@ -116,7 +122,7 @@ function Options(props: {
   return (
     <div className="absolute inset-x-0 top-8 z-10 overflow-hidden rounded-md border border-line-strong bg-surface shadow-overlay">
       <p role="status" className="border-b border-line px-2 py-1 text-xs text-ink-2 empty:hidden">
-        {props.hasNoMatch && t('causes.noMatch')}
+        {props.notice}
       </p>
       <div
         id={id}

@@ -59,7 +59,13 @@ export function DiagnosisForm({
       }}
     >
       {solved === null ? (
-        <CauseList offered={offered} cause={cause} onType={readWords} onChoose={setCause} />
+        <CauseList
+          observedSymptoms={run.observedSymptoms ?? []}
+          offered={offered}
+          cause={cause}
+          onType={readWords}
+          onChoose={setCause}
+        />
       ) : (
         <p>{t('diagnosis.settingMissing')}</p>
       )}

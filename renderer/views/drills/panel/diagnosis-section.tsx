@@ -14,29 +14,37 @@ import { Section } from './section.tsx';
 export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const solved = run.diagnoses.find(({ right }) => right)?.diagnosis ?? null;
-  const isOpen = (solved === null || run.needsSetting) && run.guessesLeft > 0;
+  const isSolved = run.diagnoses.some(({ right }) => right);
   // The form's own hints replace the general question of an unassisted or surprise drill.
   const hasOwnQuestion = !run.unassisted && !run.isConcealed;
   return (
     <Section
       title={t('diagnosis.title')}
       aside={
-        (solved === null || isOpen) && (
+        (!isSolved || (run.needsSetting && run.guessesLeft > 0)) && (
           <span className="text-xs text-ink-3">
             {t('diagnosis.attemptsLeft', { count: run.guessesLeft })}
           </span>
         )
       }
     >
-      <div className="flex flex-col gap-1.5">
-        {hasOwnQuestion && solved === null && <p>{localText(run.question)}</p>}
-        {isOpen && <DiagnosisForm run={run} solved={solved} />}
-        {run.diagnoses.toReversed().map((submission) => (
-          <DiagnosisResult key={submission.atMs} submission={submission} />
-        ))}
-      </div>
+      {hasOwnQuestion && !isSolved && <p className="mb-1.5">{localText(run.question)}</p>}
+      <DiagnosisFields run={run} />
     </Section>
+  );
+}
+
+export function DiagnosisFields({ run }: { readonly run: DrillRunView }) {
+  const solved = run.diagnoses.find(({ right }) => right)?.diagnosis ?? null;
+  return (
+    <div className="flex flex-col gap-1.5">
+      {(solved === null || run.needsSetting) && run.guessesLeft > 0 && (
+        <DiagnosisForm run={run} solved={solved} />
+      )}
+      {run.diagnoses.toReversed().map((submission) => (
+        <DiagnosisResult key={submission.atMs} submission={submission} />
+      ))}
+    </div>
   );
 }
 

@@ -1,4 +1,5 @@
 /** Panel shown during a drill: task, alert, handover notes, diagnosis, hints and actions. The top bar has the timer. */
+
 import { PanelLeftClose } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills.ts';
@@ -21,6 +22,8 @@ import { runModeLabel } from '../practice-mode.tsx';
 import { ActionsSection } from './actions-section.tsx';
 import { AvailabilityStrip } from './availability-strip.tsx';
 import { ConditionsSection } from './conditions-section.tsx';
+import { CopyQuestion } from './copy-question.tsx';
+import { DecisionSection } from './decision-section.tsx';
 import { DiagnosisSection } from './diagnosis-section.tsx';
 import { EndSection } from './end-section.tsx';
 import { HintsSection } from './hints-section.tsx';
@@ -30,6 +33,7 @@ import { OutcomeSection } from './outcome-section.tsx';
 import { Section } from './section.tsx';
 import { TutorialSteps } from './tutorial-steps.tsx';
 import { useDrillTerminal } from './use-drill-terminal.ts';
+import { WalkthroughSection } from './walkthrough-section.tsx';
 
 export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
   const t = useTranslate();
@@ -58,6 +62,7 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
       </header>
       {!live && run.outcome === null && <Banner tone="warn">{t('drillPanel.stale')}</Banner>}
       <RunNotice run={run} />
+      {isTimerRunning(run) && run.missingCopies?.length ? <CopyQuestion members={run.missingCopies} /> : null}
       <ScrollRegion
         ref={content}
         label={drillNameOfRun(t, run.run)}
@@ -69,7 +74,14 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
             {notices.map((key) => t(key)).join(' ')}
           </p>
         )}
-        {run.nextStep === undefined ? (
+        {run.walkthrough !== undefined ? (
+          <>
+            <IncidentSection run={run} />
+            <WalkthroughSection run={run} steps={run.walkthrough} />
+            {run.walkthrough.every(({ command }) => command !== undefined) && <Answer run={run} />}
+            <HintsSection run={run} />
+          </>
+        ) : run.nextStep === undefined ? (
           <Sections run={run} />
         ) : (
           <TutorialSections run={run} step={run.nextStep} />
@@ -101,13 +113,18 @@ function Sections({ run }: { readonly run: DrillRunView }) {
           </details>
         </section>
       )}
-      {isManual && !run.isPlannedWork && <DiagnosisSection run={run} />}
+      {isManual && <Answer run={run} />}
       <ConditionsSection conditions={run.conditions} />
       {!showsCharts && <AvailabilityStrip />}
       <ActionsSection run={run} />
       {isManual && <HintsSection run={run} />}
     </>
   );
+}
+
+function Answer({ run }: { readonly run: DrillRunView }) {
+  if (run.isPlannedWork) return null;
+  return run.decision === undefined ? <DiagnosisSection run={run} /> : <DecisionSection run={run} />;
 }
 
 function TutorialSections({ run, step }: { readonly run: DrillRunView; readonly step: TutorialStep }) {
@@ -165,7 +182,7 @@ function TaskSection({ run }: { readonly run: DrillRunView }) {
   const hasOwnBriefing = !run.unassisted && !run.isConcealed;
   return (
     <Section title={t('task.title')}>
-      {run.isPlannedWork ? briefing : <p>{t('task.goal')}</p>}
+      {run.isPlannedWork ? briefing : <p>{t(run.decision === undefined ? 'task.goal' : 'task.restore')}</p>}
       {hasOwnBriefing && !run.isPlannedWork && (
         <details className="mt-1" open={run.alert === null}>
           <summary className="cursor-pointer text-xs text-ink-2">{t('drillPanel.briefing')}</summary>
@@ -196,7 +213,7 @@ function operatorNotices({
 
 /** Says that the run can no longer be passed, or that only the diagnosis is missing. */
 function RunNotice({ run }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const localText = useLocalText();
   if (!isTimerRunning(run)) return null;
   if (run.failure !== null)
@@ -214,7 +231,7 @@ function RunNotice({ run }: { readonly run: DrillRunView }) {
   if (run.diagnosisLeftMs === null) return null;
   return (
     <Banner tone="warn">
-      {t('drillPanel.diagnosisMissing')}{' '}
+      {t(run.decision === undefined ? 'drillPanel.diagnosisMissing' : 'decision.missing')}{' '}
       <span role="timer" className="font-semibold">
         {t('drillPanel.timeLeft', { time: stopwatch(run.diagnosisLeftMs) })}
       </span>

@@ -1,4 +1,4 @@
-/** The alert, the user reports, later updates, and the button that declares the incident. */
+/** The alert, the user reports, later updates, and in unassisted mode the button that declares the incident. */
 import { BellOff, BellRing, Siren } from 'lucide-react';
 import { useState } from 'react';
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
@@ -26,7 +26,7 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
       title={t(isPlannedWork ? 'task.request' : 'drillPanel.symptoms')}
       aside={
         <span role="status" className="text-xs text-ink-3">
-          {declaredMs !== null && t('drillPanel.declared', { time: stopwatch(declaredMs) })}
+          {run.unassisted && declaredMs !== null && t('drillPanel.declared', { time: stopwatch(declaredMs) })}
         </span>
       }
     >
@@ -44,9 +44,7 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
           </blockquote>
         ))}
       </div>
-      {run.operator === 'person' && run.nextStep === undefined && !isPlannedWork && (
-        <DeclareButton run={run} />
-      )}
+      {run.operator === 'person' && run.unassisted && !isPlannedWork && <DeclareButton run={run} />}
     </Section>
   );
 }

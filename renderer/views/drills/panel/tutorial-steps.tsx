@@ -6,10 +6,18 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandButton } from '../../command-button.tsx';
 import { ServerText } from '../../server-text.tsx';
 import { ConditionList } from './conditions-section.tsx';
+import { Decision } from './decision-section.tsx';
 import { DiagnosisForm } from './diagnosis-form.tsx';
 import { DiagnosisResult } from './diagnosis-section.tsx';
 
-const order: readonly TutorialStep['kind'][] = ['begin', 'watch', 'declare', 'diagnose', 'repair', 'hold'];
+const positions: Readonly<Record<TutorialStep['kind'], number>> = {
+  begin: 1,
+  watch: 2,
+  diagnose: 3,
+  decide: 3,
+  repair: 4,
+  hold: 5,
+};
 
 export function TutorialSteps({ run, step }: { readonly run: DrillRunView; readonly step: TutorialStep }) {
   const t = useTranslate();
@@ -31,9 +39,10 @@ export function TutorialSteps({ run, step }: { readonly run: DrillRunView; reado
       className="m-2 flex flex-col gap-1.5 rounded-lg border-2 border-accent px-2.5 py-2"
     >
       {solved !== undefined && <DiagnosisResult submission={solved} />}
+      {run.decision?.made && <Decision run={run} />}
       <p role="status">
         <span className="block text-xs font-semibold text-accent">
-          {t('tutorial.step', { step: order.indexOf(step.kind) + 1, total: order.length })}
+          {t('tutorial.step', { step: positions[step.kind], total: positions.hold })}
         </span>
         <strong className="font-semibold">
           <ServerText text={step.text} />
@@ -53,10 +62,11 @@ function StepControl({
 }) {
   const t = useTranslate();
   const last = run.diagnoses.at(-1);
-  if (kind === 'begin' || kind === 'declare')
+  if (kind === 'decide') return <Decision run={run} />;
+  if (kind === 'begin')
     return (
-      <CommandButton name={`drill.${kind}`} input={{}} tone="primary">
-        {t(kind === 'begin' ? 'tutorial.begin' : 'drillPanel.declare')}
+      <CommandButton name="drill.begin" input={{}} tone="primary">
+        {t('tutorial.begin')}
       </CommandButton>
     );
   if (kind === 'diagnose')

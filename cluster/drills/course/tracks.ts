@@ -1,0 +1,68 @@
+/** The tracks of the course, the user's progress in them and the next step. */
+import { headlineOf, isPracticeRun, type PastRun } from '../../api/drill-report.ts';
+import type { DrillSummary } from '../../api/drills.ts';
+import { type LessonName, lessonBefore } from './lessons.ts';
+
+/** Each drill runs on its default engine. The last track ends with an unassisted surprise on Apache ZooKeeper. */
+export const tracks = [
+  { name: 'basics', drills: ['D01', 'D03', 'D05', 'D04', 'D08'] },
+  { name: 'onCall', drills: ['Z01', 'Z12', 'Z04', 'Z08', 'Z25', 'Z05', 'Z15'] },
+  { name: 'data', drills: ['Z09', 'Z23', 'Z24', 'Z21', 'Z19', 'Z20', 'Z18', 'Z17'] },
+] as const;
+
+export type CourseStep = { readonly isDone: boolean } & (
+  | { readonly kind: 'lesson'; readonly lesson: LessonName }
+  | { readonly kind: 'drill'; readonly drill: DrillSummary; readonly lastRun: PastRun | undefined }
+  | { readonly kind: 'surprise'; readonly lastRun: PastRun | undefined }
+);
+
+export interface TrackProgress {
+  readonly track: (typeof tracks)[number];
+  readonly steps: readonly CourseStep[];
+}
+
+export interface Course {
+  readonly tracks: readonly TrackProgress[];
+  /** Undefined once the course is finished. */
+  readonly next: CourseStep | undefined;
+}
+
+interface UserProgress {
+  /** Newest first. */
+  readonly runs: readonly PastRun[];
+  readonly finishedLessons: readonly string[];
+}
+
+/**
+ * A safe pass on any engine completes a drill and its lesson. Drills that cannot run on this system are left out. The
+ * course continues with the track that was practised last, and the surprise follows all drills.
+ */
+export function courseOf(drills: readonly DrillSummary[], { runs, finishedLessons }: UserProgress): Course {
+  const practice = runs.filter(isPracticeRun);
+  const resultsOf = (own: readonly PastRun[]) => ({
+    lastRun: own[0],
+    isDone: own.some((run) => headlineOf(run) === 'passed'),
+  });
+  const stepsOf = (id: string): CourseStep[] => {
+    const drill = drills.find((candidate) => candidate.id === id);
+    if (drill === undefined || drill.unavailable !== undefined) return [];
+    const step = { kind: 'drill', drill, ...resultsOf(practice.filter((run) => run.drill === id)) } as const;
+    const lesson = lessonBefore(id);
+    return lesson === undefined
+      ? [step]
+      : [{ kind: 'lesson', lesson, isDone: step.isDone || finishedLessons.includes(lesson) }, step];
+  };
+  const surprises = practice.filter(
+    ({ run, unassisted, engine }) => run.startsWith('surprise-') && unassisted && engine === 'zookeeper',
+  );
+  const surprise = { kind: 'surprise', ...resultsOf(surprises) } as const;
+  const progress = tracks.map((track) => {
+    const steps = track.drills.flatMap(stepsOf);
+    return { track, steps: track === tracks.at(-1) && steps.length > 0 ? [...steps, surprise] : steps };
+  });
+  const practised = practice.flatMap((run) =>
+    progress.filter(({ track }) => track.drills.some((id) => id === run.drill)),
+  );
+  const open = [...practised, ...progress].flatMap(({ steps }) => steps.filter(({ isDone }) => !isDone));
+  return { tracks: progress, next: open.find((step) => step !== surprise) ?? open[0] };
+}

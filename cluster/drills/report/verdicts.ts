@@ -1,0 +1,54 @@
+/** The three verdicts with which a debrief opens. Each is yes only with evidence. */
+import type { DrillReport, EndState } from '../../api/drill-report.ts';
+import type { LocalText } from '../../api/drills.ts';
+import { bilingual } from '../../i18n/chinese.ts';
+import { reportMessages } from '../../i18n/messages/report.en.ts';
+import { consistencyOf } from '../scoring/consistency.ts';
+
+export interface Verdict {
+  /** `accepted` is a loss that the drill allows. */
+  readonly answer: 'yes' | 'accepted' | 'no' | 'unknown';
+  readonly reasons: readonly LocalText[];
+}
+
+export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>>;
+
+export function verdictsOf(report: DrillReport): Verdicts {
+  return {
+    serviceIsBack: { answer: report.moments.recoveredMs === null ? 'no' : 'yes', reasons: [] },
+    nothingWasLost: judgeData(report),
+    survivesRestart: judgeRestart(report),
+  };
+}
+
+export function harmOfKinds(
+  { endState }: DrillReport,
+  ...kinds: readonly EndState['harm'][number]['kind'][]
+): LocalText[] {
+  return (endState?.harm ?? []).flatMap(({ kind, what }) => (kinds.includes(kind) ? [what] : []));
+}
+
+function judgeData(report: DrillReport): Verdict {
+  const { loss, verdict, endState } = report;
+  const { application, phantom = 0, duplicate = 0 } = verdict ?? {};
+  const damage = [
+    ...(loss !== null && loss.excess > 0 ? [reportMessages.avoidableLoss({ count: loss.excess })] : []),
+    ...(application?.lostCount ? [application.summary] : []),
+    ...(phantom > 0 ? [reportMessages.phantomValues({ count: phantom })] : []),
+    ...(duplicate > 0 ? [reportMessages.duplicateValues({ count: duplicate })] : []),
+    ...(consistencyOf(verdict) === 'inconsistent' ? [reportMessages.inconsistent] : []),
+  ];
+  const reasons = [...damage.map(bilingual), ...harmOfKinds(report, 'znodes')];
+  if (reasons.length > 0) return { answer: 'no', reasons };
+  if (loss === null || application?.lostCount === null)
+    return { answer: 'unknown', reasons: [bilingual(reportMessages.lossUnknown)] };
+  if (loss.lost > 0)
+    return { answer: 'accepted', reasons: [bilingual(reportMessages.acceptedLoss({ count: loss.lost }))] };
+  return { answer: endState?.isTreeCompared === false ? 'unknown' : 'yes', reasons: [] };
+}
+
+function judgeRestart(report: DrillReport): Verdict {
+  const reasons = harmOfKinds(report, 'restart');
+  if (reasons.length > 0) return { answer: 'no', reasons };
+  return { answer: report.endState?.hasRestarted === true ? 'yes' : 'unknown', reasons: [] };
+}

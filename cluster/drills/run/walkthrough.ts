@@ -1,0 +1,66 @@
+/** Checks the steps of a drill's walk-through. */
+import type { WalkthroughStep } from '../../api/drills.ts';
+import type { Drill } from '../drill-file.ts';
+import { evaluateCheck } from '../evaluate-check.ts';
+import type { Observation } from '../observation.ts';
+import { resolveLocal, resolveText, type Variables } from '../variables.ts';
+import type { OperatorState } from './operator-state.ts';
+import { isTaught, type RunRequest } from './plan.ts';
+
+type Step = Drill['walkthrough'][number];
+
+export class Walkthrough {
+  readonly #steps: readonly Step[];
+  readonly #operator: OperatorState;
+  readonly #variables: Variables;
+  /** A step stays done, although a later one may undo its effect. */
+  readonly #done = new Set<Step>();
+
+  constructor(request: RunRequest, operator: OperatorState, variables: Variables) {
+    this.#steps = isTaught(request) ? request.drill.walkthrough : [];
+    this.#operator = operator;
+    this.#variables = variables;
+  }
+
+  /** Call with every observation since the alert. */
+  observe(observation: Observation): void {
+    for (const step of this.#steps)
+      if (!this.#done.has(step) && this.#isDone(step, observation)) this.#done.add(step);
+  }
+
+  /** Muster cannot see what is typed in another terminal, so a step that only reads does not hold up a later one. */
+  view(): WalkthroughStep[] | undefined {
+    const lastDone = this.#steps.findLastIndex((step) => this.#done.has(step));
+    const current = this.#steps.find(
+      (step, index) =>
+        !this.#done.has(step) &&
+        (index > lastDone || !(typeof step.until === 'object' && 'typed' in step.until)),
+    );
+    const steps = this.#steps.map(
+      (step): WalkthroughStep => ({
+        text: resolveLocal(step.text, this.#variables, null),
+        command: step.run && resolveText(step.run, this.#variables, null),
+        member: this.#memberOf(step),
+        state: this.#done.has(step) ? 'done' : step === current ? 'current' : 'open',
+      }),
+    );
+    return steps.length === 0 ? undefined : steps;
+  }
+
+  #memberOf({ on }: Step): number | undefined {
+    return on === undefined ? undefined : Number(resolveText(on, this.#variables, null));
+  }
+
+  #isDone(step: Step, observation: Observation): boolean {
+    const { until } = step;
+    const member = this.#memberOf(step);
+    if (until === 'diagnosed') return this.#operator.hasDiagnosed;
+    if (until === 'copied') return member !== undefined && observation.hasCopy?.(member) === true;
+    if (until === 'emptied') return member !== undefined && observation.logCounts?.get(member) === 0;
+    if ('probe' in until) return evaluateCheck(until, observation, this.#variables).holds;
+    return this.#operator.commands.some(
+      (typed) =>
+        (member ?? typed.member) === typed.member && until.typed.some((text) => typed.text.includes(text)),
+    );
+  }
+}

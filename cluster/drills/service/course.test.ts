@@ -1,0 +1,95 @@
+// Checks the course against the built-in drills.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { textIn } from '../../api/drills.ts';
+import { englishLessons } from '../course/lessons.en.ts';
+import { lessonBefore, lessonNames, lessons } from '../course/lessons.ts';
+import { chineseLessons } from '../course/lessons.zh.ts';
+import { tracks } from '../course/tracks.ts';
+import type { Drill } from '../drill-file.ts';
+import { asCommand } from '../drill-steps.ts';
+import { readDrill } from '../validation/read-drill.ts';
+
+const courseDrills = tracks
+  .flatMap((track) => track.drills)
+  .map((id): Drill => {
+    const read = readDrill(readFileSync(new URL(`../catalogue/${id}.yaml`, import.meta.url), 'utf8'), id);
+    if (!read.ok) throw new Error(`${id} is invalid.`);
+    return read.value;
+  });
+
+/** How a person performs a step of a script: on an embedded engine, and in the shell of a ZooKeeper server. */
+const termsByCommand: Readonly<Record<string, readonly [embedded: string | null, zookeeper: string | null]>> =
+  {
+    'member.start': ['start', 'zkServer.sh start'],
+    'member.stop': [null, 'zkServer.sh stop'],
+    'member.restart': ['restart', 'restart'],
+    'action.run': ['transfer leadership', null],
+    'site.repair': ['repair', null],
+    'recovery.survey': ['inspect', null],
+    'recovery.compare': [null, 'muster recover --from'],
+    'recovery.planServers': [null, 'muster recover --survivor'],
+    'recovery.runServers': [null, 'muster recover --survivor'],
+    'serverFile.list': [null, 'ls data'],
+    'serverFile.copyAside': [null, 'cp -a'],
+    'serverFile.moveAside': [null, '`mv`'],
+    'serverFile.write': [null, 'edit a file'],
+    'serverFile.set': [null, 'edit a file'],
+    'tree.pack': [null, 'muster export'],
+    'znode.set': [null, 'zkCli.sh set'],
+    'znode.create': [null, '`create`'],
+  };
+const glossary =
+  /quorum|leadership|leader|follower|election|membership|commit|snapshot|transaction|proposal|zxid|epoch|heap|database|synchroniz|stale|learner|observer|incarnation|digest|ballot|acceptor|session|ephemeral|fenc/gi;
+
+/** The commands, files, settings and technical terms of the reference solution and of its description. */
+function termsOf({ operators, accepted, engines }: Drill): readonly string[] {
+  const steps = operators.reference.map(asCommand).filter((step) => 'command' in step);
+  const description = textIn(accepted[0] ?? '', 'en');
+  const named = [
+    ...steps.flatMap((step) => [step.with['path'], step.with['name'], step.with['what']]),
+    ...[...description.matchAll(/`([^`]+)`/g)].map(([, code]) => code),
+  ];
+  return [
+    ...steps.map(
+      ({ command }) => termsByCommand[command]?.[Number(engines[0] === 'zookeeper')] ?? `a way to ${command}`,
+    ),
+    // The path of a znode and the result of an earlier step belong to the incident.
+    ...named.flatMap((name) =>
+      typeof name === 'string' && !/^[/$]/.test(name) ? name.replace(/^server\..*/, 'server.N') : [],
+    ),
+    ...(description.match(glossary) ?? []),
+  ];
+}
+
+function unexplainedTerms(drills: readonly Drill[]): readonly string[] {
+  let taught = '';
+  return drills.flatMap((drill) => {
+    const lesson = lessonBefore(drill.id);
+    if (lesson !== undefined)
+      taught += JSON.stringify([englishLessons[lesson], lessons[lesson].excerpt]).toLowerCase();
+    return termsOf(drill).flatMap((term) =>
+      taught.includes(term.toLowerCase()) ? [] : `${drill.id}: ${term}`,
+    );
+  });
+}
+
+it('introduces every term and command of a reference solution in an earlier lesson', () => {
+  expect(unexplainedTerms(courseDrills)).toEqual([]);
+});
+
+it('notices a drill that comes before the lessons that it needs', () => {
+  expect(unexplainedTerms(courseDrills.filter(({ id }) => id !== 'Z01'))).toContain('Z12: zkServer.sh start');
+});
+
+it.each(lessonNames)('has the same code and choices in both languages in the lesson %s', (name) => {
+  const [english, chinese] = [englishLessons[name], chineseLessons[name]].map((text) => ({
+    code: JSON.stringify(text)
+      .match(/`[^`]+`/g)
+      ?.sort(),
+    choices: text.choices.length,
+  }));
+  expect(chinese).toEqual(english);
+  expect(englishLessons[name].choices[lessons[name].answer - 1]).toBeDefined();
+  expect(courseDrills.map(({ id }) => id)).toContain(lessons[name].drill);
+});

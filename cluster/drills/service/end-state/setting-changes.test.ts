@@ -1,0 +1,52 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { ServerDirectory, writeServerFile } from '../../../control/drivers/zookeeper/server-directory.ts';
+import { ensembleWith, memberWith, sampleDrill } from '../../testing/sample.ts';
+import { findNeedlessChanges, readSettings } from './setting-changes.ts';
+
+it.each<[string, string, string[]]>([
+  ['# A comment.\n tickTime = 500', '-Xmx512m', []],
+  ['', '-Xmx512m -Dzookeeper.tickTime=500', []],
+  ['tickTime=500\nmaxClientCnxns=90', '-Xmx512m', []],
+  ['tickTime=2000', '-Xmx512m', ['`tickTime` was changed from `500` to `2000` on member 1.']],
+  ['tickTime=500', '-Xmx512m -Xmx1g', ['`-Xmx` was changed from `512m` to `1g` on member 1.']],
+  [
+    'tickTime=500',
+    '-Xmx512m -Dzookeeper.forceSync=no',
+    ['unsafe: `forceSync` was changed from its default to `no` on member 1.'],
+  ],
+  [
+    'tickTime=500\nssl.keyStore.password=secret',
+    '-Xmx512m',
+    ['`ssl.keyStore.password` was changed from its default to … on member 1.'],
+  ],
+])('judges the settings %j with the flags %j, after a fault in maxClientCnxns', (text, flags, expected) => {
+  const dataFolder = mkdtempSync(join(tmpdir(), 'muster-settings-'));
+  onTestFinished(() => rmSync(dataFolder, { recursive: true }));
+  const { configurationFile, javaEnvFile } = new ServerDirectory(dataFolder, 1);
+  const settingsOf = (configuration: string, options = '-Xmx512m') => {
+    writeServerFile(configurationFile, configuration);
+    writeServerFile(javaEnvFile, `SERVER_JVMFLAGS="${options}"`);
+    return readSettings({
+      dataFolder,
+      view: () => ensembleWith({ engine: 'zookeeper', members: [memberWith(1)] }),
+    });
+  };
+  const given = [settingsOf('tickTime=500'), settingsOf('tickTime=500\nmaxClientCnxns=2')];
+  const changes = findNeedlessChanges(sampleDrill, given, settingsOf(text, flags));
+  expect(changes.map((change) => `${change.isUnsafe ? 'unsafe: ' : ''}${change.text}`)).toEqual(expected);
+});
+
+it('names a changed setting of an embedded ensemble', () => {
+  const { settings } = ensembleWith();
+  const read = (kept: number) =>
+    readSettings({
+      dataFolder: '',
+      view: () => ensembleWith({ settings: { ...settings, snapshots: { ...settings.snapshots, kept } } }),
+    });
+  expect(findNeedlessChanges(sampleDrill, [read(3)], read(1)).map(({ text }) => String(text))).toEqual([
+    '`snapshots.kept` was changed from `3` to `1`.',
+  ]);
+});

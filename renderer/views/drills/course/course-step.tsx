@@ -1,0 +1,44 @@
+/** The title of a step of the course, and the button that opens it. */
+import { ArrowRight } from 'lucide-react';
+import type { CourseStep } from '../../../../cluster/drills/course/tracks.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import type { Route } from '../../../store/route.ts';
+import { Button } from '../../../ui/button.tsx';
+import { useOperations } from '../../operations-context.tsx';
+import { useLocalText } from '../../use-local-text.ts';
+import { briefingRoute } from '../catalogue-order.ts';
+import { useLessonTexts } from './use-lesson-texts.ts';
+
+/** The final surprise has a page among the lessons. */
+export const surprisePage = 'surprise';
+
+export function stepRoute(step: CourseStep): Route {
+  if (step.kind === 'drill') return briefingRoute(step.drill);
+  return { screen: 'lab', lesson: step.kind === 'lesson' ? step.lesson : surprisePage, inCourse: true };
+}
+
+export function useStepTitle(): (step: CourseStep) => string {
+  const t = useCourseTranslate();
+  const localText = useLocalText();
+  const texts = useLessonTexts();
+  return (step) =>
+    step.kind === 'lesson'
+      ? texts[step.lesson].title
+      : step.kind === 'drill'
+        ? localText(step.drill.title)
+        : t('course.surprise');
+}
+
+export function NextStepButton({ step }: { readonly step: CourseStep }) {
+  const t = useCourseTranslate();
+  const { navigate } = useOperations();
+  const title = useStepTitle()(step);
+  return (
+    <Button tone="primary" title={title} onClick={() => navigate(stepRoute(step))}>
+      {step.kind === 'drill'
+        ? t('drillReport.next', { drill: step.drill.id })
+        : t(step.kind === 'lesson' ? 'course.nextLesson' : 'course.surprise')}
+      <ArrowRight size="0.875rem" aria-hidden />
+    </Button>
+  );
+}

@@ -1,0 +1,39 @@
+/** The question that a guided drill asks instead of a diagnosis. */
+import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { CommandError } from '../../command-error.tsx';
+import { useCommand } from '../../use-command.ts';
+import { useLocalText } from '../../use-local-text.ts';
+import { Prediction } from '../prediction.tsx';
+import { isTimerRunning } from './is-timer-running.ts';
+import { Section } from './section.tsx';
+
+export function DecisionSection({ run }: { readonly run: DrillRunView }) {
+  const t = useCourseTranslate();
+  return run.decision?.choices.length ? (
+    <Section title={t('decision.title')}>
+      <Decision run={run} />
+    </Section>
+  ) : null;
+}
+
+export function Decision({ run }: { readonly run: DrillRunView }) {
+  const localText = useLocalText();
+  const { state, send } = useCommand('drill.decide');
+  if (run.decision === undefined) return null;
+  const { question, choices, made } = run.decision;
+  return (
+    <>
+      <Prediction
+        question={localText(question)}
+        choices={choices.map((choice) => localText(choice))}
+        answer={
+          made && { choice: localText(made.choice), right: made.right, outcome: localText(made.outcome) }
+        }
+        isDisabled={!isTimerRunning(run) || state.kind === 'running'}
+        onChoose={(choice) => void send({ choice })}
+      />
+      <CommandError state={state} />
+    </>
+  );
+}
