@@ -51,4 +51,5 @@ export const endStateMessages = defineMessages('endState', {
   },
   unsafeSetting: '{change} The repair did not need this option, and it puts the data at risk.',
   quotaSet: 'A quota was set on {path}.',
+  manualElections: 'The members were not restarted, because this drill turns off automatic elections.',
 });

@@ -35,4 +35,5 @@ export const endState: Translation<typeof endStateMessages> = {
   serverSettingChanged: '成员 {members} 的 `{name}` 从 {from} 改为 {to}。',
   unsafeSetting: '{change}修复不需要此选项，而且它会危及数据。',
   quotaSet: '在 {path} 上设置了配额。',
+  manualElections: '本演练关闭了自动选举，因此没有重启各成员。',
 };

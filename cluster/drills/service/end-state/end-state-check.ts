@@ -173,6 +173,10 @@ export class EndStateCheck {
 
   /** `reordered` are the servers whose logs ZooKeeper itself has written out of order. */
   async #restart(reordered: readonly number[], signal: AbortSignal): Promise<Findings> {
+    if (
+      [this.#drill.ensemble, this.#supervisor.view()].every(({ settings }) => settings.elections === 'manual')
+    )
+      return unknownBecause(messages.manualElections);
     const before = await this.#withClient(async (client): Promise<Tree> => {
       const marked = await client.create({ path: markerPath });
       return marked.ok || ['nodeExists', 'noAuth'].includes(marked.error.code)
