@@ -23,7 +23,7 @@ export const endState: Translation<typeof endStateMessages> = {
   interrupted: '演练被中断。',
   didNotStart: '成员 {member} 未能再次启动。{reason}',
   exitCode: '其退出码为 {code}。',
-  didNotRejoin: '成员 {member} 已再次启动，但未在 {duration} 内加入法定多数。',
+  didNotRejoin: '成员 {member} 已再次启动，但未在 {duration} 内加入法定人数。',
   noLeader: '重启后 {duration} 内，各成员未就领导者达成一致。',
   notUsable: '成员 {member} 未通过重启后的测试。{reason}',
   writeFailed: '在 {path} 下写入失败：{reason}',
