@@ -141,7 +141,7 @@ async function expectPassingReport(title: string): Promise<void> {
 
 describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open(['--terminal']);
+    live = await LiveConsole.open();
     page = await live.page('#/drills', { colorScheme: 'light', viewport });
     await overrideInputs(page, { 'drill.start': { holdMs: 2_000 } });
   });
@@ -361,7 +361,8 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     'follows the walk-through by typing each command that it shows (Z01)',
     { tags: ['exhaustive'], timeout: 400_000 },
     async () => {
-      await page.context().close();
+      await live.close();
+      live = await LiveConsole.open(['--terminal']);
       page = await live.page('#/drills/Z01', { viewport });
       await page.getByRole('button', { name: 'Start drill' }).click();
       const steps = drillPanel().getByRole('region', { name: 'Steps' }).getByRole('listitem');

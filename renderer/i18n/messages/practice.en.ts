@@ -80,7 +80,6 @@ export const en = {
   'terminal.exited': 'The shell has exited.',
   'terminal.reopen': 'Open again',
   'drillActions.noCopy': 'No copy found',
-  'terminal.copies': "The drill counts only copies inside the server's directory.",
   'rehearsal.title': 'Rehearsal of an outage',
   'rehearsal.introduction':
     'Local ZooKeeper servers run on copies of your data directories. The originals do not change.',

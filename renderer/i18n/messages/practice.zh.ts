@@ -82,7 +82,6 @@ export const zh = {
   'terminal.exited': 'shell 已退出。',
   'terminal.reopen': '重新打开',
   'drillActions.noCopy': '未找到副本',
-  'terminal.copies': '演练只认可服务器目录内的副本。',
   'rehearsal.title': '故障重现',
   'rehearsal.introduction': '本地 ZooKeeper 服务器在您的数据目录副本上运行，原始文件不会改变。',
   'rehearsal.result': '修复结果',

@@ -32,7 +32,6 @@ function Shell({ member, onRestart }: { readonly member: number; readonly onRest
   const t = useTranslate();
   const { sendCommand } = useOperations();
   const hasServerFiles = useUnavailableReason('serverFiles') === null;
-  const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
   const [ending, setEnding] = useState<Failure | 'exited' | null>(null);
   const connect = useCallback<ConnectTerminal>(
     async (terminal, signal) => {
@@ -55,8 +54,7 @@ function Shell({ member, onRestart }: { readonly member: number; readonly onRest
       <TerminalView connect={connect} />
       {ending === null ? (
         <p className="border-t border-line px-3 text-2xs text-ink-2">
-          <strong className="font-semibold">{t('terminal.realShell')}</strong> {t('terminal.keys')}{' '}
-          {isDrill && hasServerFiles && t('terminal.copies')}
+          <strong className="font-semibold">{t('terminal.realShell')}</strong> {t('terminal.keys')}
         </p>
       ) : (
         <Banner
