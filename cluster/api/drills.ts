@@ -180,7 +180,8 @@ export const mistakePrices = {
 
 /** What the operator of a tutorial should do now. */
 const tutorialStep = z.object({
-  kind: z.enum(['begin', 'watch', 'diagnose', 'decide', 'repair', 'hold']),
+  /** Only earlier releases send `declare`. */
+  kind: z.enum(['begin', 'watch', 'declare', 'diagnose', 'decide', 'repair', 'hold']),
   text: displayText,
   /** The member to start, if that is the repair. */
   member: member.optional(),

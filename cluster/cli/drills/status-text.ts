@@ -86,6 +86,7 @@ export function nextStepText({ kind, text, member }: TutorialStep): string {
   const command = {
     begin: 'Run `muster drill begin`.',
     watch: '',
+    declare: 'Type `declare`.',
     decide: 'Type `decide` and the number of your choice.',
     diagnose:
       'Type `status`, and then `diagnose` with the member and your own words, as in `diagnose 1 disk full`.',
