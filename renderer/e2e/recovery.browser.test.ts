@@ -57,9 +57,11 @@ describe.skipIf(!hasChromium)('forced quorum recovery', () => {
     await page.getByRole('textbox', { name: /Type "survivor 1"/ }).fill('survivor 1');
     expect(await accessibilityViolations(page)).toEqual([]);
     await button(/^Recover from member 1/).click();
+    const method = page.getByRole('region', { name: 'Force quorum recovery' });
     for (const member of [2, 3]) {
-      await button(`Replace member ${member}`).last().click();
-      await button(`Replace member ${member}`).first().waitFor({ state: 'detached' });
+      const replace = method.getByRole('button', { name: `Replace member ${member}` });
+      await replace.click();
+      await replace.waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
     await page.getByText('All voters have identical data at index').waitFor();
