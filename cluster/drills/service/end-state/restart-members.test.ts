@@ -23,6 +23,7 @@ it.each<[string, ProcessState[], RegExp]>([
   const states = new Map<number, ProcessState>();
   const operations: string[] = [];
   const supervisor = {
+    dataFolder: 'missing',
     view: () =>
       ensembleWith({
         members: [1, 2, 3].map((id) => memberWith(id, { process: states.get(id) ?? { kind: 'stopped' } })),

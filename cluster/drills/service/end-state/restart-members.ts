@@ -2,8 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberView } from '../../../api/ensemble.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
+import { escapeControls } from '../../../base/command-text.ts';
 import { durationText } from '../../../base/duration-text.ts';
-import type { DisplayText } from '../../../i18n/message.ts';
+import { readIfPresent, ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
+import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
 
 export type RestartResult =
@@ -18,7 +20,7 @@ const pollMs = 25;
 
 /** All members stop before the first starts, so that each loads its own files and takes part in an election. */
 export async function restartMembers(
-  supervisor: Pick<Supervisor, 'view' | 'operate'>,
+  supervisor: Pick<Supervisor, 'view' | 'operate' | 'dataFolder'>,
   ids: readonly number[],
   signal: AbortSignal,
 ): Promise<RestartResult> {
@@ -45,7 +47,7 @@ export async function restartMembers(
     const untried = crashed().filter(({ id }) => !retried.has(id));
     for (const { id } of untried) retried.add(id);
     if (untried.length > 0) await Promise.all(untried.map(({ id }) => start(id)));
-    else if (crashed().length > 0) return judgeExits(crashed(), isSlow);
+    else if (crashed().length > 0) return judgeExits(crashed(), supervisor.dataFolder, isSlow);
     else if (performance.now() < deadlineMs) await sleep(pollMs);
     else if (isSlow) return { kind: 'unknown', reason: messages.restartTooSlow };
     else {
@@ -62,13 +64,17 @@ export async function restartMembers(
 }
 
 /** A kill from outside, a failure to spawn and a timeout on a slow machine say nothing about the member's files. */
-function judgeExits(crashed: readonly MemberView[], isSlow: boolean): RestartResult {
+function judgeExits(crashed: readonly MemberView[], dataFolder: string, isSlow: boolean): RestartResult {
   const reasons = crashed.flatMap(({ id: member, process }) => {
     if (process.kind !== 'crashed') return [];
     const { code, signal, exitCode, reason } = process;
     if (code === 'spawnFailed' || (code === 'notReady' && isSlow) || (code === null && signal !== null))
       return [];
-    return messages.didNotStart({ member, reason: reason ?? messages.exitCode({ code: String(exitCode) }) });
+    // A JVM can reject an option before the supervisor follows its output. It then prints three lines.
+    const output = readIfPresent(new ServerDirectory(dataFolder, member).folders.outputFile) ?? '';
+    const lastLines = escapeControls(output.trim().split('\n').slice(-3).join(' ').slice(0, 400));
+    const exited = messages.exitCode({ code: String(exitCode) });
+    return messages.didNotStart({ member, reason: reason ?? concatText`${exited} ${lastLines}` });
   });
   return reasons.length > 0
     ? { kind: 'failed', reasons }
