@@ -99,7 +99,7 @@ export function followStart(context: StartContext): FollowedStart {
       : script !== undefined
         ? fromScript(script, context)
         : { reader: newReader(context), launch: null, unusable: [], inactive: [], fails: false };
-  if (start.launch === null) addInputsOfProcess(start.reader, running);
+  if (start.launch === null) addInputsOfProcess(start.reader, running, (unit ?? script) === undefined);
   return start;
 }
 
@@ -184,9 +184,10 @@ const wrapperProgram = /\.sh$|^(?:(?:ba|da)?sh|run|su|sudo|runuser)$|entrypoint/
 
 /**
  * Where the start itself was not followed, the process still shows files that it has read: the script on its class
- * path, the scripts that are its ancestors, and the files of its supervisor or its container. They are only inputs.
+ * path, the files of its supervisor or its container, and the scripts that are its ancestors. They are only inputs.
+ * Where a unit or a script performs the next start, the ancestors of the running process have no part in it.
  */
-function addInputsOfProcess(reader: ScriptReader, running: RunningProcess): void {
+function addInputsOfProcess(reader: ScriptReader, running: RunningProcess, usesAncestors: boolean): void {
   const { collected, command, environment } = running;
   const { files } = reader.reading.surroundings;
   const [frame, shell] = [topFrame(false), shellWith(environment, command.folder)];
@@ -208,7 +209,7 @@ function addInputsOfProcess(reader: ScriptReader, running: RunningProcess): void
     0,
     ancestors.findIndex(([program = '']) => !wrapperProgram.test(program)),
   );
-  for (const words of wrappers)
+  for (const words of usesAncestors ? wrappers : [])
     addNamedFiles(
       reader,
       words.slice(1).map((word) => literal(word)),
