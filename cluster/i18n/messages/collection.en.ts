@@ -22,4 +22,10 @@ export const collectionMessages = defineMessages('collection', {
     '{folder} holds data that its server does not read. Rename it back to version-2, or omit it from the evidence if it is obsolete.',
   partialCopy:
     '{folder} may be only a part of the data, because dataDir and dataLogDir can be separate folders. Collect the server with `muster collect --with-data`.',
+  notServed:
+    'The server reports {served} znodes at zxid {zxid}, but its files give {stored}, so they do not show what it serves. Find out which of its files were added or replaced since its start, and move those out of the data folder.',
+  notLoaded:
+    'The server reports {served} znodes at zxid {zxid}, but its files give {stored}, so they do not show what it serves. Releases before 3.6 do not load a renamed file. Move {files} out of the data folder, and keep it.',
+  otherTree:
+    'Its tree differs from that of another server at the same zxid, for example at {paths}, and the files do not show which is right. Read these znodes on each server, and write the right values again.',
 });

@@ -21,4 +21,10 @@ export const collection: Translation<typeof collectionMessages> = {
     '{folder} 中有其服务器不会读取的数据。请将其改回 version-2；如果已不再需要，请将其从证据中去掉。',
   partialCopy:
     '{folder} 可能只是部分数据，因为 dataDir 和 dataLogDir 可以是不同的目录。请使用 `muster collect --with-data` 收集该服务器。',
+  notServed:
+    '该服务器在 zxid {zxid} 报告有 {served} 个 znode，但其文件给出 {stored} 个，因此这些文件不能反映它正在提供的数据。请查明它启动后哪些文件被添加或替换，并将其移出数据目录。',
+  notLoaded:
+    '该服务器在 zxid {zxid} 报告有 {served} 个 znode，但其文件给出 {stored} 个，因此这些文件不能反映它正在提供的数据。3.6 之前的版本不会加载改了名的文件。请将 {files} 移出数据目录并妥善保留。',
+  otherTree:
+    '在相同的 zxid 上，它的树与另一台服务器不同，例如 {paths}，而文件无法表明哪一个正确。请在每台服务器上读取这些 znode，并重新写入正确的值。',
 };

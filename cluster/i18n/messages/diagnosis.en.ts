@@ -287,7 +287,7 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
   openKeyStore:
     'Open the store with the configured password, and correct its location, type or password in the `ssl.` settings.',
   bindReachableAddress:
-    'On each server, remove the line of `/etc/hosts` that maps its name to a loopback address, or set `quorumListenOnAllIPs=true`.',
+    'Remove the line of `/etc/hosts` that maps the name of the server to a loopback address, or set `quorumListenOnAllIPs=true`.',
   correctConnectString:
     'Correct the client’s connection string or the DNS record. A container resolves a service name only on the same network.',
   correctClientCredentials:

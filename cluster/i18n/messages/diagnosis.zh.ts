@@ -259,7 +259,7 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
   lowerHeap: '将 `-Xms` 和 `-Xmx` 与主机或容器的可用内存比较，然后调低它们或增加内存。',
   openKeyStore: '用配置的密码打开该库，并在 `ssl.` 设置中更正其位置、类型或密码。',
   bindReachableAddress:
-    '在每台服务器上，删除 `/etc/hosts` 中将其名称映射到回环地址的行，或设置 `quorumListenOnAllIPs=true`。',
+    '删除 `/etc/hosts` 中将该服务器的名称映射到回环地址的行，或设置 `quorumListenOnAllIPs=true`。',
   correctConnectString: '更正客户端的连接字符串或 DNS 记录。容器只能解析同一网络中的服务名。',
   correctClientCredentials:
     '为客户端配置服务器认可的凭据，然后重启客户端。若使用 Kerberos，请检查其主体、keytab 和时钟。',

@@ -57,6 +57,11 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   inTurn: '逐台处理：',
   intact: '已验证：各服务器组成同一个多数派，文件完好且包含相同的事务。',
   nothingToRepair: '已验证：各服务器组成同一个多数派，文件完好且包含相同的事务。未做任何改动。',
+  servedTree: '正在提供 {znodes} 个 znode，zxid 为 {zxid}：{servers}。',
+  onlyLocalClients:
+    '{servers} 的客户端端口使用回环地址，其他主机上的客户端无法连接。除非有本地代理转发连接，否则请更正 `clientPortAddress` 或服务器列表中的客户端地址，然后运行 `muster restart`。',
+  formerDataDir:
+    '{servers} 的日志显示曾使用另一个 `dataDir`：{folder}，Muster 没有读取它。如果缺少 znode，请将 `dataDir` 改回该目录，停止所有服务器，然后运行 `muster recover`。',
   slowFsync:
     '它最慢的一次 fsync 耗时 {ms} 毫秒，其他服务器为 {othersMs} 毫秒。如果现在写入缓慢，请将其他负载移出它的磁盘，或为 `dataLogDir` 提供独立的设备。',
   slowQuorum:

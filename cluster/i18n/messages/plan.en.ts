@@ -195,6 +195,7 @@ export const planMessages = defineMessages('plan', {
     'Verified: the servers form one quorum, and the files of each hold everything in the earlier evidence.',
   verifiedExcept:
     'Verified: the servers form one quorum, and the files of each hold everything in the earlier evidence, except the following.',
+  causeRemains: 'The servers form one quorum with intact files, but a problem remains.',
   notVerified: 'Not verified.',
   givenUpRanges: 'These transactions were given up, apart from any znodes that were imported: {ranges}.',
   givenUpServers:

@@ -158,6 +158,7 @@ export const plan: Translation<typeof planMessages> = {
   noSingleLeader: '这些服务器的领导者不是恰好一个。',
   verified: '已验证：各服务器组成同一个多数派，且每台的文件都包含先前证据中的全部内容。',
   verifiedExcept: '已验证：各服务器组成同一个多数派，且每台的文件都包含先前证据中的全部内容，以下内容除外。',
+  causeRemains: '各服务器组成同一个多数派且文件完好，但仍存在问题。',
   notVerified: '未通过验证。',
   givenUpRanges: '已放弃以下事务（已导入的 znode 除外）：{ranges}。',
   givenUpServers:

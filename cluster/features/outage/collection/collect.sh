@@ -348,8 +348,8 @@ ask() {
 # The client address can be in the server's own line. A serving process has its id in the name of a thread, even if
 # myid was deleted or edited since. Without an id, an address that all lines have is also its own.
 find_address() {
-  id=$(cat "/proc/${pid:-0}"/task/*/comm 2>/dev/null | sed -n 's/^SyncThread:\([1-9][0-9]\{0,2\}\)$/\1/p' | head -n 1)
-  id=${id:-$(tr -cd 0-9 2>/dev/null <"$data_dir/myid")}
+  running_id=$(cat "/proc/${pid:-0}"/task/*/comm 2>/dev/null | sed -n 's/^SyncThread:\([1-9][0-9]\{0,2\}\)$/\1/p' | head -n 1)
+  id=${running_id:-$(tr -cd 0-9 2>/dev/null <"$data_dir/myid")}
   address=$({
     if [ -n "$id" ]; then setting "server.$id" "${dynamic:-$config}"; else logical_lines "${dynamic:-$config}" | grep '^server[.]'; fi
   } | sed -n 's/^[^;]*;\([^;]*\).*/\1/p' | sort -u)
@@ -451,7 +451,9 @@ add_entries() {
   add_text '' result.txt "# muster collect
 process=$process
 data=${with_data:+$data_state}
+runningId=$running_id
 zxidBefore=$zxid_before
+znodesBefore=$(printf '%s\n' "$first_status" | sed -n 's/^Node count: \([0-9]*\).*/\1/p')
 deletedFiles=${deleted% }
 client=${port:+$host:$port}
 clientHost=$client_host

@@ -13,6 +13,7 @@ import { verdictText } from '../repair-plan/verification.ts';
 import type { CommitResult } from '../runner/commit-test.ts';
 import { hostOf } from '../runner/step-runner.ts';
 import { stepsWithoutFault } from './next-steps.ts';
+import { formerDataDirs, servedTree, unreachableByClients } from './served-state.ts';
 
 export interface LiveChecks {
   readonly hosts: readonly Host[];
@@ -65,23 +66,27 @@ export async function finalVerdict(
   { commits, advice, hasChanges }: Findings,
   { judgeStarts }: LiveChecks,
 ): Promise<RunEnding> {
-  const { context, repair } = examined;
+  const { context, repair, ensemble } = examined;
   const endState = judgeEndState(await judgeStarts(examined));
   const isCompared = context.earlier !== null || context.omitted.length > 0;
   const intact = hasChanges ? messages.intact : messages.nothingToRepair;
-  const verdict = verdictText(context, endState, { commits, ...(!isCompared && { heading: intact }) });
-  if (!endState.canRestart)
-    return { outcome: 'waiting', texts: [verdict, ...advice, messages.repeatCommand] };
+  const unreachable = unreachableByClients(ensemble);
+  const hasCause = repair !== null || unreachable.length > 0;
+  const verdict = verdictText(context, endState, {
+    commits,
+    hasCause,
+    ...(!isCompared && { heading: intact }),
+  });
+  const texts = [verdict, ...servedTree(ensemble), ...formerDataDirs(ensemble), ...advice, ...unreachable];
+  if (!endState.canRestart) return { outcome: 'waiting', texts: [...texts, messages.repeatCommand] };
   // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
   // repair, such a fault is the only known reason for the incident, which therefore stays open.
-  const concernsOnlyClients = context.faults.every(
-    ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
-  );
-  if (repair !== null)
-    return {
-      outcome: hasChanges && concernsOnlyClients ? 'verified' : 'waiting',
-      texts: [verdict, ...advice],
-    };
+  const concernsOnlyClients =
+    repair === null ||
+    context.faults.every(
+      ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
+    );
+  if (hasCause) return { outcome: hasChanges && concernsOnlyClients ? 'verified' : 'waiting', texts };
   const foundNothing = !hasChanges && !isCompared;
-  return { outcome: 'verified', texts: [verdict, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
+  return { outcome: 'verified', texts: [...texts, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
 }

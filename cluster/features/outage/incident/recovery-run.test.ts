@@ -180,7 +180,7 @@ it('changes nothing if a server was not named, or cannot be handled', async () =
   });
   expect(await run({}, { hosts: hosts.map((host) => ({ ...host, refusal: 'No volume.' })) })).toEqual({
     summary: 'blocked',
-    text: 'No volume. These servers remain stopped: server 3 (zk-3).',
+    text: 'These servers remain stopped: server 3 (zk-3). No volume.',
   });
 });
 
@@ -376,7 +376,7 @@ it('records the members with which a repair begins, for the verification', async
 
 it('is not verified while a server fails the verification, or while advice remains', async () => {
   const { run, incident, examining, planning } = outage(oneDamaged);
-  const text = expect.stringMatching(/^Not verified.*repeat/s);
+  const text = expect.stringMatching(/Not verified.*Then repeat this command\.$/s);
   expect(
     await run(
       {},

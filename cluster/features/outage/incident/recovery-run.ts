@@ -19,6 +19,7 @@ import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
 import { memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
+import { hasUnusableFiles } from '../repair-plan/predicates.ts';
 import { editTexts } from '../repair-plan/setting-edits.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
@@ -84,6 +85,10 @@ const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]):
   texts,
 });
 
+/** An ending that needs the operator closes with the next step, so the state of the servers comes before it. */
+const withState = ({ outcome, texts }: RecoveryEnd, state: readonly DisplayText[]) =>
+  outcome === 'waiting' || outcome === 'blocked' ? [...state, ...texts] : [...texts, ...state];
+
 export class RecoveryRun {
   readonly #environment: RecoveryEnvironment;
   /** The ids of the plans so far. */
@@ -110,7 +115,7 @@ export class RecoveryRun {
     result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
     result = {
       ...result,
-      texts: [...result.texts, ...this.#servers.describeStopped(), ...temporaryTexts(incident)],
+      texts: withState(result, [...this.#servers.describeStopped(), ...temporaryTexts(incident)]),
     };
     incident.record('result', result);
     incident.progress.end(result);
@@ -174,7 +179,8 @@ export class RecoveryRun {
       repair === null ? [] : requestsOf(allActions(repair, context), this.#environment.hosts, false);
     if (verificationFailures(context).length > 0) {
       const next = [...this.#unnamed(context), ...advice];
-      const steps = next.length > 0 ? next : [messages.notVerifiedAdvice, messages.repeatCommand];
+      const general = context.members.some(hasUnusableFiles) ? [] : [messages.notVerifiedAdvice];
+      const steps = next.length > 0 ? next : [...general, messages.repeatCommand];
       return end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
     }
     const { stalled, text: commits } = await testCommits(context, this.#environment);
@@ -344,6 +350,9 @@ export class RecoveryRun {
     const result = await this.#runPhases(phases, context);
     if (result.outcome === 'failed') {
       this.#lastFailure = result.failure;
+      // A second wait with unchanged evidence would end like the first.
+      if (repair.actions.every(({ kind }) => kind === 'wait' || kind === 'advice'))
+        this.#attempts.push(planId(repair));
       this.#report(concatText`${result.failure} ${messages.planAgain}`);
       incident.update({ requested: [] });
       return null;

@@ -11,6 +11,10 @@ export const isVoter = ({ role }: Member): boolean => role === 'voter';
 export const isListed = ({ role }: Member): boolean => role !== 'unlisted';
 export const isUnknown = ({ data }: Member): boolean => data.kind === 'unknown';
 
+/** Its host was reached, and the reasons say what is wrong with its files. */
+export const hasUnusableFiles = (member: Member): boolean =>
+  isServing(member) && member.data.kind === 'unknown' && member.data.reasons.length > 0;
+
 /** With groups, a quorum has more than half of the weight in more than half of the groups that have any. */
 export const formsQuorum = (some: readonly Member[], situation: Situation): boolean =>
   isQuorum(

@@ -42,10 +42,11 @@ export function verificationFailures(situation: Situation): readonly DisplayText
 
 function failureOf(member: Member, leader: Member, { earlier }: Situation): DisplayText | null {
   const server = memberName(member);
-  const [own, leaders] = [member.data.files, leader.data.files];
   if (!isServing(member)) return messages.isNotServing({ server });
   if (member.isStalled) return messages.isStalled({ server });
-  if (own === undefined) return messages.isUnknown({ server });
+  if (member.data.kind === 'unknown')
+    return joinText([messages.isUnknown({ server }), ...member.data.reasons.slice(0, 1)], ' ');
+  const [own, leaders] = [member.data.files, leader.data.files];
   if (member.hasUnsavedTree) return messages.isUnsaved({ server });
   if (!member.isIntact) return messages.isDamaged({ server });
   // The leader's own failure is listed instead.
@@ -110,14 +111,22 @@ export interface EndState {
   readonly texts: readonly DisplayText[];
 }
 
+interface VerdictOptions {
+  readonly commits?: DisplayText;
+  /** Replaces the sentence that says what was compared. */
+  readonly heading?: DisplayText;
+  /** A cause is still active, so the verdict does not say "Verified". */
+  readonly hasCause?: boolean;
+}
+
 /**
  * No file shows whether the ensemble commits. Without `endState`, the servers' next starts were not judged, so the
- * data must have failed the verification. `heading` replaces the sentence that says what was compared.
+ * data must have failed the verification.
  */
 export function verdictText(
   situation: Situation,
   endState?: EndState,
-  { commits = messages.commitNotInFiles, heading }: Partial<Record<'commits' | 'heading', DisplayText>> = {},
+  { commits = messages.commitNotInFiles, heading, hasCause }: VerdictOptions = {},
 ): DisplayText {
   const { members, omitted, majority, earlier, confirmed } = situation;
   const failures = verificationFailures(situation);
@@ -129,7 +138,7 @@ export function verdictText(
   const copies = earlier?.copies ?? [];
   return joinText(
     [
-      ...(endState.canRestart ? [verified] : endState.texts),
+      ...(endState.canRestart ? [hasCause ? messages.causeRemains : verified] : endState.texts),
       ...exceptions,
       ...(isFragile ? [messages.noSpareVoter] : []),
       ...copies.flatMap((it) =>

@@ -189,3 +189,16 @@ it.each([
 ])('finds what a start has added to %s', (_, file, text, earlier, expected) => {
   expect(addedText(file, text, [earlier])).toBe(expected);
 });
+
+it('ends a wait when another server that the plan has started exits, and quotes its error', async () => {
+  const { servers, run } = simulatedRun('start1 wait3', [stopped, stopped, serving]);
+  servers.responses.set(3, looking);
+  servers.intercept = (call) => {
+    if (call !== 'probe3') return undefined;
+    servers.running.delete(1);
+    servers.logs.set(1, crash.replaceAll('myid:3', 'myid:1'));
+    return { exitCode: 0, output: looking };
+  };
+  expect(await run()).toMatch(/^failed.*zk-1.* has exited.*CRC/);
+  expect(servers.calls.filter((call) => call === 'probe3').length).toBeLessThan(6);
+});

@@ -13,7 +13,7 @@ import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
 import { readSrvr } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
-import { inspectStart, type Start } from './server-log.ts';
+import { inspectStart, reportText, type Start } from './server-log.ts';
 import { type Observation, StartWatch } from './start-watch.ts';
 
 interface Probed extends Observation {
@@ -33,6 +33,8 @@ const goals = {
 type Goal = (typeof goals)[keyof typeof goals];
 
 const probeSeconds = 4;
+/** A start script can return this long before its process exists. */
+const startSeconds = 3 * probeSeconds;
 const responseSecondsMax = 60;
 const containerAttemptsMax = 5;
 const connectionAttemptsMax = 3;
@@ -60,9 +62,19 @@ export class ServerProbe {
     return problem ?? (isMet(condition, status) ? null : refused(messages.checkFailed({ check })));
   }
 
-  async waitUntilServing(secondsMax: number): Attempt {
-    const seen = await this.#wait(goals.serving, secondsMax);
+  /** The wait also ends if one of `others`, which the same plan has started, exits. */
+  async waitUntilServing(secondsMax: number, others: readonly ServerProbe[] = []): Attempt {
+    const seen = await this.#wait(goals.serving, secondsMax, others);
     return seen.ok ? null : seen.error;
+  }
+
+  /** Null unless the server has no process. A failed observation is left to the wait for this server. */
+  async #findExit(): Attempt {
+    const seen = await this.#observe();
+    if (!seen.ok || seen.value.status !== null || seen.value.process !== 'absent') return null;
+    const question = { hasExited: true, asksPeers: false, host: this.#host, start: this.#start };
+    const report = await inspectStart(this.#environment, question);
+    return failed(concatText`${messages.exited({ server: memberName(this.#member) })} ${reportText(report)}`);
   }
 
   /** Runs a script that changes nothing. Null for a container without a process. */
@@ -118,7 +130,11 @@ export class ServerProbe {
     return this.#observeWithRetries(goal, attempt + 1);
   }
 
-  async #wait(goal: Goal, secondsMax: number): Promise<Result<Probed, Problem>> {
+  async #wait(
+    goal: Goal,
+    secondsMax: number,
+    others: readonly ServerProbe[] = [],
+  ): Promise<Result<Probed, Problem>> {
     const { incident, signal, onProgress } = this.#environment;
     const server = memberName(this.#member);
     const startedMs = performance.now();
@@ -138,6 +154,11 @@ export class ServerProbe {
       const end = signal.aborted ? null : await watch.judge(seen.value, seconds);
       if (end !== null)
         return fail(failed(concatText`${seen.value.problem?.text ?? end.ending} ${end.explanation}`));
+      // A server that is being synchronized has a quorum already.
+      for (const other of watch.isSynchronizing || seconds < startSeconds ? [] : others) {
+        const exit = await other.#findExit();
+        if (exit !== null) return fail(exit);
+      }
     }
     return fail(failed(messages.waitExpired({ server, seconds })));
   }

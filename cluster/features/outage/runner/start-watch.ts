@@ -50,6 +50,10 @@ export class StartWatch {
     this.#inspect = inspect;
   }
 
+  get isSynchronizing(): boolean {
+    return this.#report?.synchronization !== undefined;
+  }
+
   describe(waiting: typeof messages.waitingToServe, seconds: number): DisplayText {
     const server = this.#server;
     if (this.#report?.synchronization) return messages.synchronizing({ server, seconds });

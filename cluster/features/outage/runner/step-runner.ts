@@ -92,6 +92,17 @@ export class StepRunner {
     );
   }
 
+  /** The other servers whose last completed start has not been followed by a stop. A platform restarts its containers. */
+  #startedBesides(target: Member): readonly Member[] {
+    const controls = [...this.#succeeded].filter(({ kind }) => kind === 'start' || kind === 'stop');
+    return [...this.#starts.keys()].filter(
+      (member) =>
+        member !== target &&
+        this.#host(member).container === null &&
+        controls.findLast((it) => it.target === member)?.kind === 'start',
+    );
+  }
+
   /** Ends at the first problem or at an interruption. */
   async #inTurn<Item>(items: readonly Item[], attempt: (item: Item) => Attempt): Attempt {
     for (const item of items) {
@@ -154,7 +165,10 @@ export class StepRunner {
       case 'copy':
         return this.#copy(operation.target);
       case 'wait':
-        return this.#probe(operation.target).waitUntilServing(operation.secondsMax);
+        return this.#probe(operation.target).waitUntilServing(
+          operation.secondsMax,
+          this.#startedBesides(operation.target).map(this.#probe),
+        );
       case 'stop':
         return this.#control(operation);
       case 'start':

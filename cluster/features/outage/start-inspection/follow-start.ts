@@ -48,9 +48,20 @@ function newReader(
   const host = system.split(' ')[1] ?? wildcard;
   const { id, name } = isRoot ? { id: '0', name: 'root' } : running.user;
   const answers = {
-    ...{ uname: 'Linux', 'uname -s': 'Linux', 'uname -a': system, 'uname -n': host, hostname: host },
-    ...{ 'id -u': id, 'id -un': name, whoami: name, $UID: id, $EUID: id },
-    ...{ $HOSTNAME: host, $OSTYPE: 'linux-gnu', $BASH: '/bin/bash', $BASH_VERSION: `5${wildcard}` },
+    uname: 'Linux',
+    'uname -s': 'Linux',
+    'uname -a': system,
+    'uname -n': host,
+    hostname: host,
+    'id -u': id,
+    'id -un': name,
+    whoami: name,
+    $UID: id,
+    $EUID: id,
+    $HOSTNAME: host,
+    $OSTYPE: 'linux-gnu',
+    $BASH: '/bin/bash',
+    $BASH_VERSION: `5${wildcard}`,
   };
   const surroundings: Surroundings = {
     files,
@@ -68,7 +79,12 @@ function newReader(
 }
 
 export const topFrame = (isFollowed: boolean): Frame => ({
-  ...{ file: '', script: 'bash', isBash: true, depth: 0, exits: [], returns: [] },
+  file: '',
+  script: 'bash',
+  isBash: true,
+  depth: 0,
+  exits: [],
+  returns: [],
   isFollowed,
 });
 

@@ -222,7 +222,12 @@ export function followUnit(unit: Unit, reader: ScriptFollower, running: RunningP
   reading.addInput(`/etc/systemd/system/${unit.name}.d/`, 'tested');
   const shell = startingShell(unit, reading, running, unusable);
   const frameOf = (file: string, isFollowed: boolean): Frame => ({
-    ...{ file, script: '', isBash: false, depth: 0, exits: [], returns: [] },
+    file,
+    script: '',
+    isBash: false,
+    depth: 0,
+    exits: [],
+    returns: [],
     isFollowed,
   });
   for (const setting of unit.settings) {

@@ -89,7 +89,10 @@ function checkMyid(server: Participant, { servers }: Ensemble): Obstacles {
   if (!isReplicated(server)) return [];
   const written = myid.id;
   const isLogged = server.streams.some(({ entries }) => entries.some(({ run }) => run.id !== null));
-  const running = runningSettings(server).get('serverId') ?? (isLogged ? server.id : null);
+  const running =
+    runningSettings(server).get('serverId') ??
+    collected(server, 'runningId') ??
+    (isLogged ? server.id : null);
   if (running !== null && Number(running) !== written)
     return unsafe(messages.changedMyid({ written, running: Number(running) }));
   const isUnlisted = nextList(server).length > 0 && !nextList(server).some(({ id }) => id === written);

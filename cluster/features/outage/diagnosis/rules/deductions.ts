@@ -7,6 +7,7 @@ import {
 import type { Observation } from '../input/evidence.ts';
 import { cached } from '../servers/cached.ts';
 import { type Ensemble, mostCommon, type Participant } from '../servers/ensemble.ts';
+import { isLoopback, type Listener, listenersOf, listenerText } from '../servers/listeners.ts';
 import { copyName } from '../servers/owners.ts';
 import {
   documentsOf,
@@ -20,6 +21,7 @@ import {
   signsOf,
   versionOf,
 } from '../servers/queries.ts';
+import { collectedWords } from '../servers/running-state.ts';
 import { signOf } from '../servers/signs.ts';
 import type { Deduction } from './cause-rule.ts';
 import { findRefusals } from './refused-configuration.ts';
@@ -277,25 +279,37 @@ export const refusingPeers: Deduce = (ensemble) =>
     }),
   );
 
+/** The election sockets of the process, if all have a loopback address although a listed peer has another host. */
+function hiddenElectionSockets(server: Participant, servers: readonly Participant[]): readonly Listener[] {
+  const port = Number(server.settings.get(`server.${server.id}`)?.server?.ports[1]);
+  const sockets = listenersOf(server).filter((it) => it.port === port);
+  const addressesOf = (it: Participant) =>
+    collectedWords(it, 'addresses').filter((word) => !isLoopback(word));
+  const isRemote = (peer: Participant) =>
+    server.settings.has(`server.${peer.id}`) &&
+    addressesOf(peer).some((address) => !addressesOf(server).includes(address));
+  return sockets.every(({ address }) => isLoopback(address)) && servers.some(isRemote) ? sockets : [];
+}
+
 /** Debian maps a host's own name to 127.0.1.1, where peers on other hosts cannot reach it. */
 export const loopbackListeners: Deduce = ({ servers }) =>
   servers.flatMap((server): Deduction[] => {
+    const what = messages.listensOnLoopback;
+    const steps = () => [step(texts.bindReachableAddress)];
+    const [socket] = isServing(server) ? [] : hiddenElectionSockets(server, servers);
+    if (socket !== undefined) {
+      const text = `the process listens on ${listenerText(socket)}`;
+      const evidence = [{ file: server.manifest?.folder ?? server.name, line: null, text }];
+      // The process keeps this socket after the name has been corrected, so the plan restarts it.
+      return [{ scope: 'process', server, evidence, what, steps }];
+    }
     const bind = server.observations.findLast(({ values }) => values['bound'] !== undefined);
     if (isServing(server) || !bind?.values['bound']?.startsWith('127.')) return [];
     const remote = unreachablePeers(server).find(({ entry }) =>
       /address \S*\/(?!127\.|0\.)\d+\./.test(entry.text),
     );
     if (remote === undefined) return [];
-    const steps = () => [step(texts.bindReachableAddress)];
-    return [
-      {
-        scope: 'peer',
-        server,
-        evidence: [bind, remote].flatMap(evidenceOf),
-        what: messages.listensOnLoopback,
-        steps,
-      },
-    ];
+    return [{ scope: 'peer', server, evidence: [bind, remote].flatMap(evidenceOf), what, steps }];
   });
 
 /**

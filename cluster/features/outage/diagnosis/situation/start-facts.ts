@@ -54,7 +54,8 @@ export function startFactsOf(
     server?.settings.get(flagName(flag).replace('-Dzookeeper.', ''))?.value === flag.replace(/^[^=]*=/, '');
   return {
     failed: {
-      java: shown(values['missingJava']),
+      // Once the next start is known, the Java of the running process no longer matters.
+      java: values['nextJavaVersion'] ? undefined : shown(values['missingJava']),
       // A unit names its user. `ls` prints a number for one that has been deleted.
       user: values['unit'] && /^\d+$/.exec(process?.user ?? '')?.[0],
       script: shown(values['missingProgram']),

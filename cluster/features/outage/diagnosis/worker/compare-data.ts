@@ -28,6 +28,7 @@ import { differenceFinder, noDifference } from './differences.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
 import { findDiscrepancies } from './find-discrepancies.ts';
 import { findProvenance, type Provenance } from './foreign-inputs.ts';
+import { checkedAgainstServers, divergentCopies } from './served-trees.ts';
 import { settledHistories } from './superseded-histories.ts';
 
 interface Compared {
@@ -70,6 +71,12 @@ export async function compareData(
     onProgress,
     only: earlier.exports.length === 0 ? [] : undefined,
   });
+  const servers = current.flatMap(({ server }) => server ?? []);
+  const serving = current.flatMap(({ server, copy }) => (server && hasResponded(server) ? copy : []));
+  const divergent =
+    compared.ok && compared.value.comparison
+      ? await divergentCopies(compared.value.comparison, serving)
+      : null;
   const described = new Map<Copy, ServerData>();
   for (const one of found) {
     onProgress?.({ step: 'verifying', fraction: described.size / found.length });
@@ -78,8 +85,9 @@ export async function compareData(
       compared.ok ? compared.value.copies.get(one.copy) : undefined,
       evidence,
     );
+    const divergence = divergent?.get(one.copy);
     const result: ServerData = compared.ok
-      ? data
+      ? ((one.server && checkedAgainstServers(data, one.server, { servers, divergence })) ?? data)
       : {
           ...data,
           state: { kind: 'unknown', reasons: [concatText`${compared.error.what} ${compared.error.todo}`] },

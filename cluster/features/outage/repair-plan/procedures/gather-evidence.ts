@@ -7,7 +7,7 @@ import { act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
 import { confirmationId } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
-import { isServing, leaderLast } from '../predicates.ts';
+import { hasUnusableFiles, isServing, leaderLast } from '../predicates.ts';
 import type { Member, Situation } from '../situation.ts';
 import { abandonIdOf, describeRepair, openRepairs } from '../unfinished-repairs.ts';
 import { adviceFor, copyIfNeeded } from './prepare-member.ts';
@@ -39,12 +39,14 @@ export function askForData(unknown: readonly Member[], situation: Situation): Re
   if (unknown.length === 0 || !unknown.every(({ wasCollected }) => wasCollected))
     return withoutRepair('evidence', situation, ...reasons, messages.needsData({ servers }));
   const ids = unknown.flatMap(({ id }) => id ?? []).join(',');
-  const canOmit = ids !== '' && unknown.length < situation.members.length;
+  // No plan can do without a server while it leads.
+  const canOmit =
+    ids !== '' && unknown.length < situation.members.length && !unknown.some(({ isLeader }) => isLeader);
   return withoutRepair(
     'blocked',
     situation,
     ...reasons,
-    messages.notCollected({ servers }),
+    ...(unknown.every(hasUnusableFiles) ? [] : [messages.notCollected({ servers })]),
     ...(canOmit ? [messages.giveUp({ ids })] : []),
   );
 }

@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { opcodes } from '../../../../engine/store/wire/opcodes.ts';
+import { dataSet, txn } from '../../../../zookeeper-files/format/testing/txn-bytes.ts';
+import type { Files } from '../../copies/testing/recording.ts';
+import { create, first, log, snapshot } from '../../copies/testing/small-files.ts';
+import { collected, epochs, outline } from '../testing/collected.ts';
+import { activeCauses, diagnoseFiles, writeEvidence } from '../testing/outages.ts';
+
+const oldest = create(first + 1, 1);
+const creations = Array.from({ length: 29 }, (_, index) => create(first + index + 2, index + 2));
+const ensemble = (...disks: readonly Files[]) =>
+  collected(disks.map((files, index) => ({ files, mode: index === 0 ? 'leader' : 'follower' })));
+
+describe('a server whose files give 33 znodes', () => {
+  const disk = { ...snapshot(0), ...log(oldest, ...creations), ...epochs('1', '1') };
+  const last = first + 30;
+  async function summaryOf(...reports: readonly (readonly [zxid: number, znodes: number])[]) {
+    const responses = reports.map(([zxid, znodes], index) => [
+      `zk-${index + 1}/srvr.txt`,
+      `Zxid: 0x${zxid.toString(16)}\nMode: ${index === 0 ? 'leader' : 'follower'}\nNode count: ${znodes}\n`,
+    ]);
+    const servers = collected([
+      { files: disk, mode: 'leader' },
+      { files: disk, mode: 'follower' },
+      { files: disk },
+    ]);
+    const diagnosis = await diagnoseFiles({ ...servers, ...Object.fromEntries(responses) });
+    return `${outline(diagnosis)} ${JSON.stringify(diagnosis.plan)}`;
+  }
+
+  it('is not trusted if the quorum serves far fewer, so the stopped server is not started', async () => {
+    const summary = await summaryOf([last, 12], [last, 12]);
+    expect(summary).toMatch(/^blocked: diagnose {.*reports 12 znodes .* files give 33/);
+    expect(summary).not.toMatch(/--without|Restore access/);
+  });
+
+  it.each<[string, number, number]>([
+    ['serves as many', last, 34],
+    ['has since had enough transactions to delete the others', last + 25, 12],
+    ['has not applied the last transactions of the files yet', last - 1, 12],
+  ])('is trusted if the quorum %s', async (_name, zxid, znodes) => {
+    expect(await summaryOf([zxid, znodes], [zxid, znodes])).toMatch(/^repair: start3 verify/);
+  });
+});
+
+describe('servers without digests, whose logs begin after an update', () => {
+  const update = (id: number, data: string) =>
+    txn(first + id, opcodes.setData, dataSet(`/n${first + 1}`, { data, version: 1 }), { timeMs: first + id });
+  const disk = (...updates: readonly Uint8Array[]): Files => ({
+    ...snapshot(first + 40, oldest, ...creations, ...updates, create(first + 40, 31)),
+    ...log(create(first + 40, 31), create(first + 41, 32)),
+    ...epochs('1', '1'),
+  });
+  const [current, outdated] = [disk(update(35, 'new')), disk()];
+
+  it('have no cause if their trees are equal', async () => {
+    expect(activeCauses(await diagnoseFiles(ensemble(current, current, current)))).toEqual([]);
+  });
+
+  it.each([0, 1, 2])('name the server at %i that alone has the old value', async (index) => {
+    const diagnosis = await diagnoseFiles(ensemble(...[current, current, current].with(index, outdated)));
+    expect(activeCauses(diagnosis)).toEqual([`incompleteTree on ${index + 1}`]);
+    expect(outline(diagnosis)).toContain(`clear${index + 1}`);
+  });
+
+  it('do not overwrite the only server that has the new value', async () => {
+    const files = ensemble(outdated, outdated, current);
+    const diagnosis = await diagnoseFiles(files, { verify: [writeEvidence(files)] });
+    expect(outline(diagnosis)).not.toContain('clear');
+    expect(String(diagnosis.verification)).toMatch(new RegExp(`^Not verified.*zk-3.*/n${first + 1}`));
+  });
+});

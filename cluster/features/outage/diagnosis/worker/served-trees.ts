@@ -1,0 +1,127 @@
+/** Checks that a server's files give the tree that it serves, and that all copies give one tree. */
+import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
+import { escapeControls } from '../../../../base/command-text.ts';
+import { hex } from '../../../../base/ids.ts';
+import { rootPath } from '../../../../base/path.ts';
+import { compareTrees } from '../../../../engine/store/merge/compare-trees.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { collectionMessages as messages } from '../../../../i18n/messages/collection.en.ts';
+import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
+import type { Comparison } from '../../copies/compare-copies.ts';
+import { differingPaths, usableBases } from '../../copies/rebuild-tree.ts';
+import { type Replay, replayHistory } from '../../copies/replay-history.ts';
+import type { Participant } from '../servers/ensemble.ts';
+import { hasResponded, statusOf } from '../servers/queries.ts';
+import { collected } from '../servers/running-state.ts';
+import type { ServerData } from '../servers/server-data.ts';
+
+interface CountReport {
+  readonly zxid: number;
+  readonly znodes: number;
+}
+
+/** What `srvr` reported before and after the files were read. */
+function countReportsOf(server: Participant): readonly CountReport[] {
+  const status = hasResponded(server) ? statusOf(server) : undefined;
+  const before = ['zxidBefore', 'znodesBefore'].map((name) => Number(collected(server, name) ?? Number.NaN));
+  return [before, [status?.zxid ?? Number.NaN, status?.znodes ?? Number.NaN]].flatMap(
+    ([zxid = Number.NaN, znodes = Number.NaN]) => (Number.isNaN(zxid + znodes) ? [] : { zxid, znodes }),
+  );
+}
+
+/**
+ * The report that shows that the files have znodes which no serving server has. A single server that lacks znodes is
+ * found by comparing the servers' counts instead.
+ */
+function contradictingReport(
+  { lastZxid, znodes }: Pick<ServerData, 'lastZxid' | 'znodes'>,
+  own: readonly CountReport[],
+  all: readonly CountReport[],
+): CountReport | undefined {
+  const transactionsFrom = (zxid: number) =>
+    epochOf(zxid) > epochOf(lastZxid) ? zxid % epochZxids : Math.abs(zxid - lastZxid);
+  // Most transactions change the count by at most 1, and release 3.4 lacks a system znode.
+  const isLower = (it: CountReport) => it.znodes + transactionsFrom(it.zxid) + 1 < znodes;
+  // Before such a report, the files may end with transactions that the server has not applied yet.
+  return all.every(isLower) ? own.find(({ zxid }) => zxid >= lastZxid) : undefined;
+}
+
+/** Why the files of this server say nothing about the tree that it serves. */
+function unservedFiles(
+  data: ServerData,
+  server: Participant,
+  servers: readonly Participant[],
+): DisplayText | undefined {
+  const report = contradictingReport(data, countReportsOf(server), servers.flatMap(countReportsOf));
+  if (report === undefined) return undefined;
+  const counts = { served: report.znodes, zxid: hex(report.zxid), stored: data.znodes };
+  const renamed = data.listing.names.filter((name) => !/^\w+\.[\da-f]+(?:\.gz|\.snappy)?$/.test(name));
+  return renamed.length === 0
+    ? messages.notServed(counts)
+    : messages.notLoaded({ ...counts, files: escapeControls(renamed.join(', ')) });
+}
+
+interface Divergence {
+  /** The first few. */
+  readonly paths: readonly string[];
+  /** Most copies agree on another tree, and that tree has the later transaction wherever the two differ. */
+  readonly isOutdated: boolean;
+}
+
+function isOlder(own: Replay, other: Replay): boolean {
+  const whole = ({ imported: { tree } }: Replay) => ({ tree, path: rootPath });
+  for (const { what, before, after } of compareTrees(whole(own), whole(other)))
+    if (what !== 'unchanged' && what !== 'skipped' && !(before && after && before.mzxid < after.mzxid))
+      return false;
+  return true;
+}
+
+/**
+ * Without the digests of release 3.6, nothing but a comparison shows that a snapshot lacks updates. The newest snapshot
+ * of each serving server is replayed to the same zxid. The result has the copies that differ from the most common tree.
+ */
+export async function divergentCopies(
+  { scan, histories, main, target, tree }: Comparison,
+  serving: readonly Copy[],
+): Promise<ReadonlyMap<Copy, Divergence>> {
+  const usable = usableBases(main, target);
+  const bases = serving.flatMap((copy) => usable.find((base) => base?.copy === copy) ?? []);
+  const hasDigest = tree.digest === 'matches' || tree.digest === 'differs';
+  if (hasDigest || bases.length < 2 || histories.length > 1 || tree.gaps.length > 0) return new Map();
+  const groups: { readonly replay: Replay; readonly copies: Copy[] }[] = [];
+  for (const base of bases) {
+    const replay = await replayHistory(scan, main, base, target);
+    const group = groups.find((it) => differingPaths(it.replay, replay).length === 0);
+    if (group === undefined) groups.push({ replay, copies: [base.copy] });
+    else group.copies.push(base.copy);
+  }
+  const [common, ...others] = groups.toSorted((a, b) => b.copies.length - a.copies.length);
+  if (common === undefined) return new Map();
+  const isMajority = 2 * common.copies.length > bases.length;
+  return new Map(
+    others.flatMap(({ replay, copies }) => {
+      const paths = differingPaths(replay, common.replay);
+      const isOutdated = isMajority && isOlder(replay, common.replay);
+      return copies.map((copy) => [copy, { paths, isOutdated }] as const);
+    }),
+  );
+}
+
+/** Files that contradict the running servers count as unknown, unless they are shown to be outdated. */
+export function checkedAgainstServers(
+  data: ServerData,
+  server: Participant,
+  {
+    servers,
+    divergence,
+  }: { readonly servers: readonly Participant[]; readonly divergence?: Divergence | undefined },
+): ServerData {
+  if (!data.isLoadable || data.state.kind === 'unknown') return data;
+  const paths = escapeControls(divergence?.paths.join(', ') ?? '');
+  if (divergence?.isOutdated) {
+    const wrongTree = { isGap: false, text: `its tree has older values than the other servers: ${paths}` };
+    return { ...data, isLoadable: false, wrongTree };
+  }
+  const reason = unservedFiles(data, server, servers) ?? (divergence && messages.otherTree({ paths }));
+  return reason === undefined ? data : { ...data, state: { kind: 'unknown', reasons: [reason] } };
+}
