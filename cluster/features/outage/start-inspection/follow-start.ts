@@ -96,8 +96,12 @@ export const shellWith = (environment: ReadonlyMap<string, string>, folder: stri
   );
 
 /** Null unless all launches give the same command. */
-export function commonLaunch({ launches }: Reading, { words }: RunningProcess): ResolvedLaunch | null {
-  const resolved = launches.map((launch) => resolveLaunch(launch, words));
+export function commonLaunch(
+  { launches, steps, surroundings }: Reading,
+  { words }: RunningProcess,
+): ResolvedLaunch | null {
+  const hasNewCommands = steps.some(({ file }) => surroundings.hasChanged(file));
+  const resolved = launches.map((launch) => resolveLaunch(launch, words, hasNewCommands));
   return new Set(resolved.map((it) => JSON.stringify(it?.command))).size === 1 ? (resolved[0] ?? null) : null;
 }
 

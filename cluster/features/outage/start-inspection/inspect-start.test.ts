@@ -41,6 +41,7 @@ describe('a start by a script', () => {
     ['. /etc/site/limits', unknown],
     ['HEAP=64; ulimit -v 9', unknown],
     ['if is-busy; then HEAP=1; fi', unknown],
+    ['if [ $RANDOM -gt 9 ]; then HEAP=1; fi', unknown],
     ['touch() { HEAP=1; }', unknown],
     ['{ echo a; } 2>&1 >/etc/a', unknown],
     ['. "$(find-settings)"', expect.stringContaining('unfollowedFiles=/opt/zk/conf/java.env')],
@@ -51,6 +52,20 @@ describe('a start by a script', () => {
       'rx',
     );
     expect(await host.write(env, text).outcome()).toEqual(expected);
+  });
+
+  it('keeps the choice that an unchanged script makes with a command, as Kafka does for its GC log', async () => {
+    const choice =
+      'if [ "$LOGGED" ]; then if [ "$(java -version)" -ge 9 ]; then GC=-Dnew; else GC=-Dold; fi; fi';
+    const host = installedHost({
+      '/opt/zk-1/bin/zkServer.sh': script(1).replace(
+        /^if \[ -f .*then (.*) fi$/m,
+        `$1\n${choice}\nFLAGS=$GC`,
+      ),
+      [env]: 'LOGGED=1',
+    });
+    host.words.splice(2, 0, '-Dnew');
+    expect(await host.write(env, 'LOGGED=1 HEAP=80').outcome()).toBe('yes -Xmx80m -Dnew');
   });
 
   it('sees the flags of a file that was removed', async () => {

@@ -2,7 +2,15 @@
 import { posix } from 'node:path';
 import { mainClass } from './shell/programs.ts';
 import type { Launch } from './shell/reading.ts';
-import { known, type Origins, patternOf, separator, type Value, wildcard } from './shell/values.ts';
+import {
+  known,
+  type Origins,
+  patternOf,
+  separator,
+  undecided,
+  type Value,
+  wildcard,
+} from './shell/values.ts';
 
 export interface JavaCommand {
   /** As it was called, so it may be a name on `searchPath`. */
@@ -62,11 +70,13 @@ const normalized = (word: string) => (word.includes('/.') ? posix.normalize(word
 
 /**
  * The running process fills in what the scripts leave open, such as a date in the name of a log file. It cannot do
- * that for a whole word, or choose between texts that depend on a change. The result is then null.
+ * that for a whole word, or choose between texts that a condition or a command in a changed file may select. The result
+ * is then null.
  */
 export function resolveLaunch(
   { words, environment }: Launch,
   runningWords: readonly string[],
+  hasNewCommands: boolean,
 ): ResolvedLaunch | null {
   const running = new Set(runningWords.map(normalized));
   const isNew = (field: string) => !running.has(normalized(field));
@@ -81,7 +91,8 @@ export function resolveLaunch(
       .map((fields) => ({ fields, added: fields.filter(isNew) }))
       .sort((a, b) => a.added.length - b.added.length || b.fields.length - a.fields.length);
     const isAmbiguous = new Set(options.map(({ added }) => String(added))).size > 1;
-    return isAmbiguous && (origins.size > 0 || options[0]?.added.length) ? undefined : options[0];
+    const isOpen = [...origins].some((origin) => hasNewCommands || origin.endsWith(`\n${undecided}`));
+    return isAmbiguous && (isOpen || options[0]?.added.length) ? undefined : options[0];
   };
   const chosen = words.map(choose);
   const fields = chosen.flatMap((it) => it?.fields ?? wildcard);

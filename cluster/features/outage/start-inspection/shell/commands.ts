@@ -90,12 +90,13 @@ const declare: Builtin = ({ words, operands, assigned, shell, frame, addStep }) 
   );
 };
 
-const test: Builtin = ({ words, operands, reader, shell, addStep }) => {
+const test: Builtin = ({ words, operands, reader, frame, shell, addStep }) => {
   const isBracket = known(words[0]) === '[';
   if (isBracket && known(operands.at(-1)) !== ']') addStep();
   return reader.decide(
     testArguments(isBracket ? operands.slice(0, -1) : operands, reader.reading, shell),
     shell,
+    frame,
   );
 };
 
@@ -300,6 +301,7 @@ const builtins = new Map<string, Builtin>(
         : reader.decide(
             testArguments([literal('-e'), ...operands.slice(0, 1)], reader.reading, shell),
             shell,
+            frame,
           ),
   }).flatMap(([names, builtin]) => names.split(' ').map((name) => [name, builtin] as const)),
 );

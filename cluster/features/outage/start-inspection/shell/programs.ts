@@ -29,7 +29,7 @@ export interface ScriptFollower {
   readonly reading: Reading;
   followText(text: string, frame: Frame, shell: Shell): Ending;
   follow(node: FunctionDefinition['body'], frame: Frame, shell: Shell): Ending;
-  decide(condition: Condition, shell: Shell): Ending;
+  decide(condition: Condition, shell: Shell, frame: Frame): Ending;
 }
 
 export const mainClass = /^org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeerMain|ZooKeeperServerMain)$/;

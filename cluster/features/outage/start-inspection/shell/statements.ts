@@ -31,7 +31,7 @@ import {
   unreachable,
   withVariable,
 } from './state.ts';
-import { concat, known, literal, mapValue, union, type Value, wildcard } from './values.ts';
+import { concat, known, literal, mapValue, undecided, union, type Value, wildcard } from './values.ts';
 import { Expansion } from './words.ts';
 
 type Node = PipelineNode | AndOr | If['then'];
@@ -107,7 +107,11 @@ export class ScriptReader implements ScriptFollower {
       }
       case 'TestCommand':
         if (!frame.isBash) this.reading.addStep(frame, shell, [literal('[[')]);
-        return this.decide(testExpression(node.expression, this.reading, this.#words(frame, shell)), shell);
+        return this.decide(
+          testExpression(node.expression, this.reading, this.#words(frame, shell)),
+          shell,
+          frame,
+        );
       default:
         this.reading.addStep(frame, shell, [literal(node.type)]);
         if (node.type !== 'ArithmeticCommand') this.reading.withUnknownInputs.add(frame.file);
@@ -115,7 +119,8 @@ export class ScriptReader implements ScriptFollower {
     }
   }
 
-  decide({ result, origins }: Condition, shell: Shell): Ending {
+  decide({ result, origins: own }: Condition, shell: Shell, { file }: Frame): Ending {
+    const origins = result === undefined ? union(own, this.reading.changeOf(file, undecided)) : own;
     return endWith(origins.size === 0 ? shell : { ...shell, control: union(shell.control, origins) }, result);
   }
 
@@ -219,7 +224,7 @@ export class ScriptReader implements ScriptFollower {
       let matched: Shell | null = null;
       for (const one of pattern) {
         const tested: Ending =
-          shell === null ? unreachable : this.decide(matches(value, words.pattern(one)), shell);
+          shell === null ? unreachable : this.decide(matches(value, words.pattern(one)), shell, frame);
         [matched, shell] = [merge(matched, tested.succeeded), tested.failed];
       }
       if (matched !== null && terminator !== ';;') this.reading.withUnknownInputs.add(frame.file);

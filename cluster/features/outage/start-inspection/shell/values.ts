@@ -10,6 +10,8 @@ export type Origin = string;
 export type Origins = ReadonlySet<Origin>;
 
 export const originOf = (file: string, variable = ''): Origin => `${file}\n${variable}`;
+/** The place of the variable in the origin of a condition whose result is unknown. */
+export const undecided = '?';
 export const fileOf = (origin: Origin): string => origin.slice(0, origin.lastIndexOf('\n'));
 
 export interface Value {
