@@ -16,6 +16,8 @@ describe('a start by a script', () => {
     ['HEAP=512', 'yes -Xmx512m'],
     ['# A comment\nA=-Xss1m; export FLAGS="$A ${B:--Xms8m}"', 'yes -Xmx64m -Xss1m -Xms8m'],
     ['if [ "$(hostname)" = zk-1 ]; then HEAP=1; else HEAP=2; fi', 'yes -Xmx1m'],
+    ['IS_BIG=0; (( IS_BIG )) && HEAP=9; (( HEAP )) && HEAP=8', 'yes -Xmx8m'],
+    ['echo a-test.jar | grep -E "(b|-t.*\\.jar)$" && HEAP=7', 'yes -Xmx7m'],
     ['. /etc/site/$SITE*.env', 'yes -Xmx99m'],
     ['export JAVA_TOOL_OPTIONS=-Xss2m JAVA_HOME=/jdk PATH=/jdk/bin:$PATH', 'yes -Xss2m -Xmx64m'],
     [

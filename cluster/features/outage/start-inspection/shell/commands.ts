@@ -208,7 +208,7 @@ const setOptions: Builtin = ({ words, operands, shell, addStep }) => {
 /** Kafka's scripts select their jars with `echo FILE | grep -E PATTERN`. */
 const filter: Builtin = (call) => {
   const [line, texts] = [known(call.frame.input), call.words.map(known)];
-  const [, pattern] = /^(?:egrep|grep -E) ([\w.()|$-][\w\\.()|$-]*)$/.exec(texts.join(' ')) ?? [];
+  const [, pattern] = /^(?:egrep|grep -E) ([\w.()|$-][\w\\.()|$*+-]*)$/.exec(texts.join(' ')) ?? [];
   if (line === undefined || pattern === undefined || line.trimEnd().includes('\n')) return null;
   try {
     if (!new RegExp(pattern).test(line.trimEnd())) return endWith(call.shell, false);

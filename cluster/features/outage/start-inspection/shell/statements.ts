@@ -112,9 +112,18 @@ export class ScriptReader implements ScriptFollower {
           shell,
           frame,
         );
+      case 'ArithmeticCommand': {
+        // Only `(( VARIABLE ))` is worked out.
+        const value = shell.variables.get(node.body.trim());
+        const number = /^\d+$/.exec(known(value) ?? '')?.[0];
+        if (value !== undefined && number !== undefined && frame.isBash)
+          return this.decide({ result: Number(number) !== 0, origins: value.origins }, shell, frame);
+        this.reading.addStep(frame, shell, [literal(node.type)]);
+        return endWith(shell);
+      }
       default:
         this.reading.addStep(frame, shell, [literal(node.type)]);
-        if (node.type !== 'ArithmeticCommand') this.reading.withUnknownInputs.add(frame.file);
+        this.reading.withUnknownInputs.add(frame.file);
         return endWith(shell);
     }
   }
