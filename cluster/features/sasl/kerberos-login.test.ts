@@ -8,14 +8,18 @@ import { KerberosLogin } from './kerberos-login.ts';
 const server = { host: 'zk1', port: 2181 };
 
 /** `respond` stands for Java, and gets the host of a request. */
-function loginWith(respond: (host: string) => readonly string[], settings = {}) {
+function loginWith(respond: (host: string) => readonly string[], settings = {}, hasLibrary = false) {
   const hosts: string[] = [];
   const defaults = { principal: '', keytab: '', service: 'zookeeper', hostNames: [] };
-  const { beginExchange } = new KerberosLogin({ ...defaults, ...settings }, async (_id, _word, fields) => {
-    hosts.push(String(fields[4]));
-    const [word = '', ...rest] = respond(String(fields[4]));
-    return ok({ word, fields: rest.map((field) => Buffer.from(field)) });
-  });
+  const { beginExchange } = new KerberosLogin(
+    { ...defaults, ...settings },
+    (provider) => async (_id, _word, fields) => {
+      if (provider === 'library' && !hasLibrary) return ok({ word: 'noLibrary', fields: [] });
+      hosts.push(String(fields[4]));
+      const [word = '', ...rest] = respond(String(fields[4]));
+      return ok({ word, fields: rest.map((field) => Buffer.from(field)) });
+    },
+  );
   return { hosts, begin: () => beginExchange(server) };
 }
 
@@ -43,6 +47,22 @@ it.each([
   expect(outcomeOf(await begin().start())).toBe(expected);
   await begin().start();
   expect(hosts.length).toBeLessThan(2);
+});
+
+it.each([
+  ['noTicket', 'noTicket', 'No Kerberos credentials available (default cache: KCM:)'],
+  ['ticketExpired', 'error', 'Ticket expired (32)'],
+  ['unknownService', 'error', 'Server zookeeper/zk1@A not found in Kerberos database (7)'],
+  ['kerberos', 'noTicket', 'Improper format of Kerberos configuration file'],
+])("reports %s if the system's library answers %s: %s", async (expected, ...response) => {
+  vi.stubEnv('KRB5CCNAME', 'KCM:');
+  expect(
+    outcomeOf(
+      await loginWith(() => response, {}, true)
+        .begin()
+        .start(),
+    ),
+  ).toBe(expected);
 });
 
 it('does not accept a server that has not proved its identity', async () => {

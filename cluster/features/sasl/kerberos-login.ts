@@ -7,7 +7,7 @@ import type { SaslExchange, SaslStep } from '../../client/sasl-account.ts';
 import { readSaslToken, saslPacket } from '../../client/sasl-login.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { kerberosMessages as messages } from '../../i18n/messages/kerberos.en.ts';
-import type { AskKerberos } from './kerberos-process.ts';
+import type { AskKerberos, KerberosProvider } from './kerberos-process.ts';
 
 interface KerberosSettings {
   /** Empty for whoever has the ticket in the cache. */
@@ -28,22 +28,32 @@ const failed = (problem: SessionProblem, message: DisplayText): SaslStep => ({
   failure: { problem, message },
 });
 
-/** The file of the ticket cache. On Windows, Java finds the cache itself. */
+/** The file that Java's own Kerberos reads. On Windows, it finds the cache itself. */
 function cacheName(): string {
   const standard = process.getuid === undefined ? '' : `/tmp/krb5cc_${process.getuid()}`;
   return (process.env['KRB5CCNAME'] || standard).replace(/^FILE:/i, '');
 }
 
+/** MIT Kerberos names the cache in some of its messages. */
+function libraryCacheName(problem: string): DisplayText {
+  return (
+    /default cache: ([^)]+)\)/.exec(problem)?.[1] ?? (process.env['KRB5CCNAME'] || messages.defaultCache)
+  );
+}
+
 export class KerberosLogin {
   readonly #settings: KerberosSettings;
-  readonly #ask: AskKerberos;
+  readonly #askProvider: (provider: KerberosProvider) => AskKerberos;
+  /** The system's library finds tickets as `klist` does. Java reads keytabs, and the cache of Windows. */
+  #provider: KerberosProvider;
   readonly #failures = new Map<string, { readonly step: SaslStep; readonly atMs: number }>();
   /** The names of a relayed port. One whose ticket the server rejects moves to the end. */
   #hostNames: readonly string[];
 
-  constructor(settings: KerberosSettings, ask: AskKerberos) {
+  constructor(settings: KerberosSettings, askProvider: (provider: KerberosProvider) => AskKerberos) {
     this.#settings = settings;
-    this.#ask = ask;
+    this.#askProvider = askProvider;
+    this.#provider = settings.keytab === '' && process.platform !== 'win32' ? 'library' : 'java';
     this.#hostNames = [...new Set(settings.hostNames)];
   }
 
@@ -57,7 +67,7 @@ export class KerberosLogin {
       return failed('ticketRejected', messages.ticketRejected({ service }));
     };
     const step = async (token: Uint8Array): Promise<SaslStep> => {
-      const response = await this.#ask(id, 'step', [token]);
+      const response = await this.#askProvider(this.#provider)(id, 'step', [token]);
       if (!response.ok) return failed('kerberos', response.error);
       const {
         word,
@@ -91,35 +101,53 @@ export class KerberosLogin {
     const recent = this.#failures.get(formatServer(server));
     if (recent !== undefined && performance.now() - recent.atMs < failureKeptMs) return recent.step;
     const { principal, keytab, service } = this.#settings;
+    const provider = this.#provider;
     const cache = cacheName();
-    if (keytab === '' && /^\w{2,}:/.test(cache) && !/^MSLSA:/i.test(cache))
+    if (provider === 'java' && keytab === '' && /^\w{2,}:/.test(cache) && !/^MSLSA:/i.test(cache))
       return failed('noTicket', messages.unsupportedCache({ cache }));
     const cacheFile = /^MSLSA:/i.test(cache) ? '' : cache;
     const hosts = this.#hostNames.length > 0 ? this.#hostNames : [server.host];
-    const names = service.includes('/') ? service : hosts.map((host) => `${service}/${host}`).join(', ');
+    const pattern = service.includes('/') ? service : `${service}/_HOST`;
+    const names = [...new Set(hosts.map((host) => pattern.replace('_HOST', host)))].join(', ');
     let step = failed('unknownService', messages.unknownService({ service: names }));
     for (const host of hosts) {
-      const response = await this.#ask(id, 'start', [principal, keytab, cacheFile, service, host]);
+      const response = await this.#askProvider(provider)(id, 'start', [
+        principal,
+        keytab,
+        cacheFile,
+        service,
+        host,
+      ]);
       const { word = '', fields: [first = Buffer.of(), name] = [] } = response.ok ? response.value : {};
       if (word === 'token') {
         onTicket({ host, service: String(name) });
         return { kind: 'send', packet: saslPacket(first) };
       }
+      if (word === 'noLibrary') {
+        this.#provider = 'java';
+        return this.#start(id, server, onTicket);
+      }
       if (word === 'error' && errorCodeOf(String(first)) === errorCodes.unknownServer) continue;
       if (!response.ok) step = failed('kerberos', response.error);
-      else if (word === 'error') step = this.#explain(String(first), cacheFile);
-      else step = failed('noTicket', messages.otherPrincipal({ cache, actual: String(first), principal }));
+      else step = this.#explain(word, String(first));
       break;
     }
     this.#failures.set(formatServer(server), { step, atMs: performance.now() });
     return step;
   }
 
-  /** `problem` is the message of Java's exception. */
-  #explain(problem: string, cacheFile: string): SaslStep {
+  /** `problem` is the message of Java's exception, or for `otherPrincipal` the owner of the ticket. */
+  #explain(word: string, problem: string): SaslStep {
     const { principal, keytab } = this.#settings;
-    const cache = cacheFile || 'MSLSA:';
+    const cacheFile = cacheName();
+    const cache = this.#provider === 'java' ? cacheFile || 'MSLSA:' : libraryCacheName(problem);
+    if (word === 'otherPrincipal')
+      return failed('noTicket', messages.otherPrincipal({ cache, actual: problem, principal }));
     const code = errorCodeOf(problem);
+    if (word === 'noTicket' && code !== errorCodes.expired)
+      return /cache|credentials/i.test(problem.replace(/^No valid credentials provided/, ''))
+        ? failed('noTicket', messages.noTicket({ cache }))
+        : failed('kerberos', messages.failed({ problem }));
     if (code === errorCodes.skew || code === errorCodes.notYetValid)
       return failed('clockSkew', messages.clockSkew);
     // Java would now prompt, because it has found no key or no current ticket.

@@ -1,4 +1,7 @@
-/** Runs `KerberosClient.java`. All connections of a process share one JVM, which starts on first use and ends with it. */
+/**
+ * Runs `KerberosClient.java`.
+ * The connections of a process share one JVM for each provider, which starts on first use and ends with the process.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
@@ -30,25 +33,37 @@ const responseSecondsMax = 20;
 const startSecondsMax = 35;
 const outputLengthMax = 500;
 
-let running: Promise<Result<AskKerberos, DisplayText>> | null = null;
+/** `library` is the system's GSS-API library. A JVM can use only one of the two. */
+export type KerberosProvider = 'library' | 'java';
 
-export const askKerberos: AskKerberos = async (...request) => {
-  running ??= startJava(() => {
-    running = null;
-  }).catch((failure: unknown) => fail(errorText(failure)));
-  const started = await running;
-  if (started.ok) return started.value(...request);
-  running = null;
-  return started;
-};
+const running = new Map<KerberosProvider, Promise<Result<AskKerberos, DisplayText>>>();
 
-async function startJava(onExit: () => void): Promise<Result<AskKerberos, DisplayText>> {
+export function askKerberos(provider: KerberosProvider): AskKerberos {
+  return async (...request) => {
+    const starting =
+      running.get(provider) ??
+      startJava(provider, () => running.delete(provider)).catch((failure: unknown) =>
+        fail(errorText(failure)),
+      );
+    running.set(provider, starting);
+    const started = await starting;
+    if (started.ok) return started.value(...request);
+    running.delete(provider);
+    return started;
+  };
+}
+
+async function startJava(
+  provider: KerberosProvider,
+  onExit: () => void,
+): Promise<Result<AskKerberos, DisplayText>> {
   const java = await findJava({ oldest: 11, needsCompiler: true });
   if (!java.ok) return fail(messages.noJava({ problem: concatText`${java.error.what} ${java.error.todo}` }));
   // Unlike MIT Kerberos, Java ignores this variable and reads only one file.
   const configuration = process.env['KRB5_CONFIG']?.split(delimiter).find((file) => existsSync(file));
   const flags = ['-Xmx128m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Duser.language=en'];
   if (configuration !== undefined) flags.push(`-Djava.security.krb5.conf=${configuration}`);
+  if (provider === 'library') flags.push('-Dsun.security.jgss.native=true');
   return withTemporaryFolder(async (folder) => {
     const file = join(folder, 'KerberosClient.java');
     mkdirSync(folder, { mode: 0o700 });

@@ -1,6 +1,6 @@
 /** Logins to Apache ZooKeeper servers that require Kerberos, with MIT's KDC. */
-import { spawnSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -57,6 +57,28 @@ describe.skipIf(!findApache().ok || !hasKdc)('Kerberos', { timeout: 400_000, tag
     kdc.destroyTicket();
     await save('keytab', apache, '--kerberos', 'ann', '--keytab', kdc.keytabOf('ann'));
     expect(await muster('keytab', 'get', '/own')).toMatchObject({ code: 0, data: { base64: btoa('mine') } });
+  });
+
+  it('finds a ticket in a configured collection of caches, and replaces _HOST', async () => {
+    const configuration = kdc.file('collection.conf');
+    const text = readFileSync(kdc.variables.KRB5_CONFIG, 'utf8');
+    writeFileSync(configuration, text.replace('\n', `\ndefault_ccache_name = DIR:${kdc.file('caches')}\n`));
+    vi.stubEnv('KRB5_CONFIG', configuration);
+    vi.stubEnv('KRB5CCNAME', undefined);
+    for (const user of ['bob', 'ann']) execFileSync('kinit', ['-k', '-t', kdc.keytabOf(user), user]);
+    await save('pattern', apache, '--kerberos', 'bob', '--kerberos-service', `zookeeper/_HOST@${realm}`);
+    expect(await muster('pattern', 'create', '/bob', '--acl', 'auth::cdrwa')).toMatchObject({ code: 0 });
+    expect(await muster('pattern', 'getacl', '/bob')).toMatchObject({ acl: [{ id: `bob@${realm}` }] });
+  });
+
+  it('offers only the remedy for the login if the ticket has expired', exhaustive, async () => {
+    await kdc.kinit('ann', '1s');
+    await sleep(2_000);
+    await save('named', apache, '--kerberos', 'ann');
+    const { code, stdout } = await home.run(['doctor', '--connection', 'named']);
+    expect(code).toBe(1);
+    expect(String(stdout)).toMatch(/1 of 1 voters.*has expired.*Run `kinit` again/s);
+    expect(String(stdout)).not.toMatch(/diagnose|runbook/);
   });
 
   it('names the cause of each failed login', exhaustive, async () => {

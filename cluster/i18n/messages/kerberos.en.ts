@@ -4,9 +4,11 @@ import { defineMessages } from '../message.ts';
 export const kerberosMessages = defineMessages('kerberos', {
   noTicket: 'there is no Kerberos ticket in {cache}',
   otherPrincipal: 'the Kerberos ticket in {cache} is that of {actual}, not of {principal}',
-  unsupportedCache: 'Java cannot read the Kerberos ticket cache {cache}',
+  defaultCache: 'the default ticket cache',
+  unsupportedCache:
+    'the ticket cache {cache} needs a GSS-API library, which Java did not find; install it, or set KRB5CCNAME=FILE:PATH',
   noTicketAdvice:
-    'Run `kinit`. Muster reads only ticket caches in files: if `klist` shows another type, set KRB5CCNAME=FILE:PATH for both `kinit` and Muster.',
+    'Run `kinit`, and check with `klist` that it shows a ticket in the environment in which Muster runs.',
   ticketExpired: 'the Kerberos ticket in {cache} has expired',
   ticketExpiredAdvice:
     'Run `kinit` again, or give the connection a keytab. An open console then reconnects by itself.',

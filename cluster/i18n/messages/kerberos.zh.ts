@@ -5,9 +5,10 @@ import type { kerberosMessages } from './kerberos.en.ts';
 export const kerberos: Translation<typeof kerberosMessages> = {
   noTicket: '{cache} 中没有 Kerberos 票据',
   otherPrincipal: '{cache} 中的 Kerberos 票据属于 {actual}，而不是 {principal}',
-  unsupportedCache: 'Java 无法读取 Kerberos 票据缓存 {cache}',
-  noTicketAdvice:
-    '请运行 `kinit`。Muster 只能读取文件形式的票据缓存：如果 `klist` 显示其他类型，请为 `kinit` 和 Muster 都设置 KRB5CCNAME=FILE:PATH。',
+  defaultCache: '默认票据缓存',
+  unsupportedCache:
+    '票据缓存 {cache} 需要 GSS-API 库，但 Java 未找到；请安装该库，或设置 KRB5CCNAME=FILE:PATH',
+  noTicketAdvice: '请运行 `kinit`，并在运行 Muster 的环境中用 `klist` 确认能看到票据。',
   ticketExpired: '{cache} 中的 Kerberos 票据已过期',
   ticketExpiredAdvice: '请重新运行 `kinit`，或为连接指定 keytab。已打开的控制台随后会自动重连。',
   clockSkew: '本机与 Kerberos KDC 的时钟相差过大',
