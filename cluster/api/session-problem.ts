@@ -33,3 +33,11 @@ export const sessionProblems = [
   'other',
 ] as const;
 export type SessionProblem = (typeof sessionProblems)[number];
+
+const loginProblems: readonly unknown[] = sessionProblems.slice(
+  sessionProblems.indexOf('loginRejected'),
+  sessionProblems.indexOf('kerberos') + 1,
+);
+
+/** Whether the user's own login has failed, which says nothing about the state of the servers. */
+export const isLoginProblem = (problem: unknown): boolean => loginProblems.includes(problem);

@@ -5,6 +5,7 @@ import { countsText } from '../../../api/findings/findings.ts';
 import { zookeeperPageOf } from '../../../api/findings/problems.ts';
 import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote-status.ts';
 import { impacts } from '../../../api/runbook.ts';
+import { isLoginProblem } from '../../../api/session-problem.ts';
 import type { TimelineEvent } from '../../../api/timeline.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { connectionAdvice } from '../../../client/connection-failure.ts';
@@ -14,8 +15,8 @@ import { monitoringMessages as messages } from '../../../i18n/messages/monitorin
 import type { PolledServer } from '../server-poller.ts';
 import { servingStats } from '../server-stats.ts';
 import { leadersOf, syncedVoters } from './health.ts';
-import { type IdentifiedEnsemble, ownServers } from './identify.ts';
-import { commonRefusal, type Finding, memberFindings, refusalAdvice } from './member-findings.ts';
+import { commonRefusal, hasFailedLogin, type IdentifiedEnsemble, ownServers } from './identify.ts';
+import { type Finding, memberFindings, refusalAdvice } from './member-findings.ts';
 import { formatConfiguredServer } from './membership.ts';
 import type { ServerWords } from './server-words.ts';
 
@@ -89,13 +90,15 @@ function* sessionFindings({ health, session, servers, hasRoot, chroot }: Finding
   if (isOutage(health.level)) return;
   const refusal = commonRefusal(servers);
   const problem = refusal?.what ?? (session.kind === 'connecting' ? session.words : null);
-  if (problem !== null)
-    yield {
-      kind: 'noSession',
-      impact,
-      what: messages.noSession({ problem }),
-      todo: refusalAdvice(refusal?.cause ?? causeOf(session)),
-    };
+  if (problem === null) return;
+  const cause = refusal?.cause ?? causeOf(session);
+  const finding = {
+    kind: 'noSession',
+    what: messages.noSession({ problem }),
+    todo: refusalAdvice(cause),
+  } as const;
+  // The user's own login affects no other client, and its remedy is in no runbook page.
+  yield isLoginProblem(cause) ? { ...finding, impact: 'nothing', page: null } : { ...finding, impact };
 }
 
 function* ensembleFindings({ servers, health, recent, differingCounts }: FindingInput): Generator<Finding> {
@@ -149,7 +152,8 @@ function* configurationFindings(input: FindingInput): Generator<Finding> {
   }
   const stats = ownServers(servers).flatMap((server) => statsOf(server) ?? []);
   const isStandalone = stats.some(({ mode }) => mode === 'standalone');
-  if (!hasMembership && !isStandalone && health.level !== 'unknown' && health.level !== 'unreachable') {
+  const couldRead = health.level !== 'unknown' && health.level !== 'unreachable' && !hasFailedLogin(servers);
+  if (!hasMembership && !isStandalone && couldRead) {
     const what = messages.membershipUnknown;
     const todo = messages.membershipUnknownAdvice;
     yield { kind: 'membershipUnknown', impact, what, todo };

@@ -5,7 +5,13 @@ import type { RemoteHealth } from '../../../api/remote-status.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf, servingStats } from '../server-stats.ts';
-import { hasSameAddress, type IdentifiedEnsemble, type IdentifiedServer, ownServers } from './identify.ts';
+import {
+  hasFailedLogin,
+  hasSameAddress,
+  type IdentifiedEnsemble,
+  type IdentifiedServer,
+  ownServers,
+} from './identify.ts';
 
 /** Servers are not polled at exactly the same time, so a busy ensemble always shows some lag. */
 const lagMin = 5_000;
@@ -71,6 +77,11 @@ export function assessHealth(input: HealthInput): Omit<RemoteHealth, 'sinceMs'> 
     ).length;
     const isUnknown = level === 'noQuorum' && unresponsive >= majority;
     return { level, working, total, tolerance: null, ...(isUnknown && { unresponsive }) };
+  }
+  // Without a session, the servers' own reports are the only evidence.
+  if (hasFailedLogin(servers)) {
+    const working = Math.min(total, voters.filter((server) => servingStats(server) !== null).length);
+    return { level: 'unverified', working, total, tolerance: null };
   }
   const confirmed = voters.filter(
     ({ standing }) => standing === 'confirmed' || standing === 'probableLeader',

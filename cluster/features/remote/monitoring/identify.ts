@@ -1,5 +1,6 @@
 /** Decides from the polls and probes which addresses of a connection are distinct voters of one ensemble. */
 import type { ServerStanding } from '../../../api/remote-status.ts';
+import { isLoginProblem } from '../../../api/session-problem.ts';
 import type { ProbeFailure } from '../../../client/probe-session.ts';
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf, servingStats } from '../server-stats.ts';
@@ -80,6 +81,17 @@ export function identifyServers(polled: readonly PolledServer[], results: ProbeR
 /** The servers without duplicates and without those of other ensembles. */
 export function ownServers<Server extends PolledServer>(servers: readonly Server[]): readonly Server[] {
   return servers.filter(({ standing }) => standing !== 'duplicate' && standing !== 'foreign');
+}
+
+/** The first server's refusal if all serving servers refuse sessions, which is reported once for the ensemble. */
+export function commonRefusal(servers: readonly IdentifiedServer[]): ProbeFailure | null {
+  const serving = ownServers(servers).filter((server) => servingStats(server) !== null);
+  return serving.every(({ refusal }) => refusal !== null) ? (serving[0]?.refusal ?? null) : null;
+}
+
+/** Whether every serving server refuses the user's login. If only some do, their configuration is at fault. */
+export function hasFailedLogin(servers: readonly IdentifiedServer[]): boolean {
+  return isLoginProblem(commonRefusal(servers)?.cause);
 }
 
 /** A standalone server does not stop serving, because it needs no quorum. */

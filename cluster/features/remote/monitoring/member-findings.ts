@@ -4,13 +4,13 @@ import type { ProblemKind } from '../../../api/findings/problems.ts';
 import type { RemoteFinding, RemoteServerStats, UnreachableReason } from '../../../api/remote-status.ts';
 import type { SessionProblem } from '../../../api/session-problem.ts';
 import { connectionAdvice } from '../../../client/connection-failure.ts';
-import type { ProbeFailure } from '../../../client/probe-session.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { monitoringMessages as messages } from '../../../i18n/messages/monitoring.en.ts';
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf, servingStats } from '../server-stats.ts';
 import { excessiveLag, hasDigestMismatch } from './health.ts';
 import {
+  commonRefusal,
   type IdentifiedEnsemble,
   type IdentifiedServer,
   onlyPossibleLeader,
@@ -21,6 +21,8 @@ import { voterIds } from './membership.ts';
 export interface Finding extends Pick<RemoteFinding, 'impact' | 'what' | 'todo'> {
   readonly kind: ProblemKind;
   readonly member?: number;
+  /** Null omits the runbook page of its kind. */
+  readonly page?: null;
 }
 
 /** A follower throttles at `globalOutstandingLimit` (1,000) divided by the number of followers. */
@@ -46,12 +48,6 @@ export function memberFindings(server: IdentifiedServer, ensemble: IdentifiedEns
   if (own.includes(server) && server.standing !== 'probableLeader')
     findings.push(...(stats === null ? outageFindings(server, ensemble) : loadFindings(server, stats, own)));
   return findings.map((finding) => ({ ...finding, member: server.number }));
-}
-
-/** The first server's refusal if all serving servers refuse sessions, which is reported once for the ensemble. */
-export function commonRefusal(servers: readonly IdentifiedServer[]): ProbeFailure | null {
-  const serving = ownServers(servers).filter((server) => servingStats(server) !== null);
-  return serving.every(({ refusal }) => refusal !== null) ? (serving[0]?.refusal ?? null) : null;
 }
 
 /** The advice for a server that answers `srvr` but grants no session. */
