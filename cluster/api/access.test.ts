@@ -29,7 +29,8 @@ it('allows a read-only client only these commands', () => {
     serverFile.list serverFile.read serverFile.shell session.list session.show
     timeline.read tree.applications tree.children tree.fileValue tree.giveUp tree.limitRate tree.natures
     tree.openFile tree.pack tree.plan tree.planCopy tree.progress tree.read tree.readFile tree.search
-    tree.survey tree.table tree.writeFile watch.list words.read work.list workload.read znode.acl
+    tree.survey tree.table tree.writeFile undo.forget undo.list undo.plan undo.value
+    watch.list words.read work.list workload.read znode.acl
     znode.acls znode.children znode.get znode.history znode.past znode.stat znode.sync`;
   expect(names.filter((name) => !isWriteCommand(name)).sort()).toEqual(readCommands.trim().split(/\s+/));
 });

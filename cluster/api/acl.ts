@@ -110,6 +110,18 @@ export function grants(
 export const isOpenToAll = (acl: readonly ZnodeAcl[]): boolean =>
   permissionNames.every((name) => grants(acl, name, []));
 
+/** Whether every client gets a permission from `acl` that it does not have from `previous`. */
+export function opensToEveryone(acl: readonly ZnodeAcl[], previous: readonly ZnodeAcl[]): boolean {
+  return (publicPermissions(acl) & ~publicPermissions(previous)) !== 0;
+}
+
+/** A network with the prefix length 0 has every address. */
+function publicPermissions(acl: readonly ZnodeAcl[]): number {
+  return acl
+    .filter(({ scheme, id }) => scheme === 'world' || (scheme === 'ip' && id.endsWith('/0')))
+    .reduce((bits, { permissions }) => bits | permissions, 0);
+}
+
 /** Without ADMIN permission, `getACL` returns `x` in place of each password hash. */
 export function isMasked(acl: readonly ZnodeAcl[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));

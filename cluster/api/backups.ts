@@ -8,6 +8,7 @@ import { byImplementation } from './engines.ts';
 import { unreadableZnodes } from './tree-unreadable.ts';
 import { treeWarnings } from './tree-warnings.ts';
 import { withMessage } from './validation.ts';
+import { undoId, undoOption, writeImpact } from './write-impact.ts';
 import { znodePath } from './znode.ts';
 
 /** A backup's file name, without a folder. */
@@ -187,6 +188,8 @@ export const restorePlan = z.object({
   unreadable: displayText.optional(),
   /** For a file whose root was at `root`: its subtree `from` goes to `to`, which is relative to any chroot. */
   placement: z.object({ root: z.string(), from: z.string(), to: z.string() }).optional(),
+  /** Absent for a comparison and for a restore of the whole tree. */
+  impact: writeImpact.optional(),
 });
 export type RestorePlan = z.infer<typeof restorePlan>;
 
@@ -199,6 +202,8 @@ export const restoreOutcome = restorePlan.extend({
   beforeZxid: decimalId.nullable(),
   /** The folders, relative to the data folder, that hold the replaced data files. */
   archived: z.array(z.string()).optional(),
+  /** The undo file of a write to a remote ensemble. */
+  undo: undoId.optional(),
 });
 export type RestoreOutcome = z.infer<typeof restoreOutcome>;
 
@@ -273,7 +278,12 @@ export const exportOutcome = z.object({
 });
 export type ExportOutcome = z.infer<typeof exportOutcome>;
 
+/** Restores data versions on a remote ensemble by repeating writes, as a local ensemble always does. */
+export const keepVersions = z.boolean().optional();
+
 export const importRequest = z.object({
+  ...undoOption,
+  keepVersions,
   file: backupLocation,
   /** The destination; null uses the original path. */
   path: znodePath.nullable().default(null),

@@ -10,6 +10,7 @@ import {
   existingRule,
   exportOutcome,
   importRule,
+  keepVersions,
   newAclRule,
   restorePlan,
   treeSource,
@@ -21,6 +22,7 @@ import { znodeLifetime } from './tree-listing.ts';
 import { unreadableZnodes } from './tree-unreadable.ts';
 import { treeUsage } from './tree-usage.ts';
 import { treeWarnings } from './tree-warnings.ts';
+import { undoId, undoOption, writeImpact, writeResult } from './write-impact.ts';
 import { znodeAcl, znodePath } from './znode.ts';
 
 /** Limits the list only; the count includes all matches. */
@@ -47,6 +49,8 @@ export const searchRequest = z.object({
   owner: decimalId.nullable(),
   /** Only znodes that were created or had their data set at this wall-clock time or later. */
   sinceMs: z.number().optional(),
+  /** Only znodes that were neither created nor had their data set at this time or later. */
+  olderThanMs: z.number().optional(),
 });
 export type SearchRequest = z.infer<typeof searchRequest>;
 
@@ -91,6 +95,7 @@ export const subtreeSurvey = z.object({
   /** Only for a remote ensemble. Their descendants are not counted. */
   unreadable: unreadableZnodes.optional(),
   warnings: treeWarnings,
+  impact: writeImpact.optional(),
 });
 export type SubtreeSurvey = z.infer<typeof subtreeSurvey>;
 
@@ -99,6 +104,7 @@ const copyRequest = z.object({
   to: znodePath,
   existing: existingRule,
   newAcl: newAclRule.optional(),
+  keepVersions,
 });
 
 /** `move` previews a move. `compare` only lists the differences, even if the copy would be refused. */
@@ -108,10 +114,16 @@ export const copyPreviewRequest = copyRequest.extend({
 });
 export type CopyPreviewRequest = z.infer<typeof copyPreviewRequest>;
 
-export const aclChange = z.object({ path: znodePath, acl: z.array(znodeAcl).min(1).max(aclEntriesMax) });
+export const aclChange = z.object({
+  path: znodePath,
+  acl: z.array(znodeAcl).min(1).max(aclEntriesMax),
+  ...undoOption,
+});
 export type AclChange = z.infer<typeof aclChange>;
 
 const confirm = z.string().nullable();
+
+export const undoRequest = z.object({ id: undoId, keepVersions });
 
 export const treeOperationRequest = z.discriminatedUnion('kind', [
   z.object({
@@ -122,9 +134,10 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     withBackup: z.boolean(),
     /** On a local ensemble and without a backup: uses the console's session, so that ACLs apply. */
     inSession: z.boolean().optional(),
+    ...undoOption,
   }),
   /** `move` deletes the source after the copy is verified. */
-  copyRequest.extend({ kind: z.literal('copy'), move: z.boolean(), confirm }),
+  copyRequest.extend({ kind: z.literal('copy'), move: z.boolean(), confirm, ...undoOption }),
   z.object({
     kind: z.literal('import'),
     file: z.string(),
@@ -132,8 +145,12 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     subtree: znodePath.optional(),
     newAcl: newAclRule.optional(),
     existing: importRule,
+    keepVersions,
     confirm,
+    ...undoOption,
   }),
+  /** Only on a remote ensemble: puts back what an undo file has. */
+  undoRequest.extend({ kind: z.literal('undo'), confirm, ...undoOption }),
 ]);
 export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
 
@@ -169,6 +186,7 @@ const aclOutcome = z.object({
   failedListed: z.array(z.object({ path: z.string(), why: z.enum(['noAuth', 'badVersion', 'newChildren']) })),
   unreadable: unreadableZnodes,
   warnings: treeWarnings,
+  ...writeResult,
 });
 export type AclOutcome = z.infer<typeof aclOutcome>;
 
@@ -189,7 +207,7 @@ export const treeOperationOutcome = z.discriminatedUnion('kind', [
     connect: z.string(),
     dataFolder: z.string(),
   }),
-  deletion.extend({ kind: z.literal('delete'), backup: backupName.nullable() }),
+  deletion.extend({ kind: z.literal('delete'), backup: backupName.nullable(), undo: undoId.optional() }),
   z.object({
     kind: z.literal('written'),
     plan: restorePlan,
@@ -201,6 +219,9 @@ export const treeOperationOutcome = z.discriminatedUnion('kind', [
     differing: z.number(),
     /** The result of deleting the source of a move; null if it was not deleted. */
     source: deletion.nullable(),
+    /** Whether the verification compared the data versions. */
+    hasVersions: z.boolean().optional(),
+    undo: undoId.optional(),
   }),
 ]);
 export type TreeOperationOutcome = z.infer<typeof treeOperationOutcome>;
@@ -209,7 +230,7 @@ export type WrittenOutcome = Extract<TreeOperationOutcome, { readonly kind: 'wri
 export const treeOperationView = z.object({
   id: z.number(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
-  step: z.enum(['reading', 'backup', 'looking', 'writing', 'comparing', 'deleting', 'starting']),
+  step: z.enum(['reading', 'backup', 'looking', 'saving', 'writing', 'comparing', 'deleting', 'starting']),
   startedAtMs: z.number(),
   endedAtMs: z.number().nullable(),
   /** Progress in znodes. `total` is 0 until it is known. */

@@ -7,6 +7,10 @@ export const treeWarning = z.object({
     /** `count` is the number of additional writes. */
     'counterWrites',
     'versionWrites',
+    /** Written znodes whose data version is then not that of the source. */
+    'versionsReset',
+    'versionsTooHigh',
+    'versionsAhead',
     /** An interrupted run left a temporary ACL entry, which this one removes. */
     'temporaryAcls',
     /** Persistent znodes that cannot be written, because the destination is ephemeral. */
@@ -20,6 +24,7 @@ export const treeWarning = z.object({
     'openedAcls',
     'inheritedAcls',
     'openSourceAcls',
+    'openedToEveryone',
     'temporarilyOpen',
     /** What a file does not say, and what is not used of it. */
     'maskedValues',
@@ -30,18 +35,23 @@ export const treeWarning = z.object({
     'largeListings',
     /** Values that a search could not decompress. */
     'compressedValues',
-    /** The source was read with client requests, which do not show container and TTL znodes. */
-    'unknownTypes',
-    'typesNotExported',
     /** Values that a copy for a rehearsal leaves empty. */
     'valuesOmitted',
     'quotasLeft',
     'quotasExceeded',
-    'quotasUnknown',
     /** What a move does with its source. */
     'sourceKept',
     'ephemeralsLeft',
     'replacingMove',
+    /** The undo file, or some znodes in it, cannot be saved. */
+    'undoNotSaved',
+    'notSaved',
+    'ephemeralsDeleted',
+    /** What an undo leaves as it is, and what it cannot know. */
+    'changedSince',
+    'undoDenied',
+    'undoNotEnded',
+    'undoOtherHistory',
     /** A tree that was read from files lacks writes. It has no `paths`. */
     'incompleteTree',
   ]),

@@ -23,7 +23,7 @@ const groups: Readonly<Record<string, string>> = {
   'Your cluster: inspect (with --connection; without it, the practice ensemble)':
     'connect status doctor ls get stat getacl find du diff session watches',
   'Your cluster: change znodes (with --connection; without it, the practice ensemble)':
-    'create set rm setacl cp mv export import',
+    'create set rm setacl cp mv export import undo',
   'Your cluster: recover': 'diagnose recover rehearse backup collect runbook log wal force-snapshot',
   'Help:': 'help',
 };
@@ -34,7 +34,7 @@ Exit codes:
   1  rejected or failed (missing znode, version mismatch, member in the wrong state)
   2  invalid command line
   3  no instance is running
-  4  ensemble unavailable: no quorum, or a timeout
+  4  ensemble unavailable: no connection, no quorum, or a timeout
   5  an instance is already running on this data folder
 The check command uses different exit codes; see its help.`;
 

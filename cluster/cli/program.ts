@@ -60,6 +60,7 @@ export const commandModules: readonly CommandModule[] = [
     names: ['cp', 'mv', 'diff'],
     load: async () => (await import('./znodes/copy-znodes.ts')).addCopyCommands,
   },
+  { names: ['undo'], load: async () => (await import('./znodes/undo.ts')).addUndoCommand },
   { names: ['du'], load: async () => (await import('./znodes/usage.ts')).addUsageCommand },
   {
     names: ['session', 'watches'],

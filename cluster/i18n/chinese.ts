@@ -10,6 +10,7 @@ import { autopilot } from './messages/autopilot.zh.ts';
 import { backup } from './messages/backup.zh.ts';
 import { base } from './messages/base.zh.ts';
 import { bridge } from './messages/bridge.zh.ts';
+import { bulkWrite } from './messages/bulk-write.zh.ts';
 import { capability } from './messages/capability.zh.ts';
 import { causes } from './messages/causes.zh.ts';
 import { check } from './messages/check.zh.ts';
@@ -84,6 +85,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   application,
   autopilot,
   backup,
+  bulkWrite,
   base,
   bridge,
   capability,

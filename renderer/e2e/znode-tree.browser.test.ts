@@ -87,7 +87,7 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await dialog.getByRole('region', { name: 'Diff of /services/svc1' }).getByText('mine').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Write 2 znodes' }).click();
-    await page.getByText('Verified: the target matches the source.').waitFor();
+    await page.getByText(/^Verified: .* match the source/).waitFor();
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
   });
 
@@ -101,7 +101,7 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await dialog.getByText('Changed 1').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Write 1 znode' }).click();
-    await page.getByText('Verified: the target matches the source.').waitFor();
+    await page.getByText(/^Verified: .* match the source/).waitFor();
     expect(await live.muster('get', '/services/svc0')).toContain('8000');
   });
 

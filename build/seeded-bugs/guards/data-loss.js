@@ -1,6 +1,7 @@
 // Seeded bugs in the commands that delete or overwrite data.
 
 const commandTests = ['cluster/verify/e2e/destructive-commands.test.ts'];
+const undoTests = ['cluster/features/remote/tree/undo.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [
@@ -95,6 +96,36 @@ export const bugs = [
       },
     ],
     tests: commandTests,
+  },
+  {
+    name: 'undo-overwrites-later-change',
+    breaks: 'an undo keeps what another client has written since',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/saved-write.ts',
+        original: 'stat.version === version && stat.mzxid <= (zxid ?? stat.mzxid)',
+        replacement: 'true',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'write-without-required-undo-file',
+    breaks: 'a write stops first if its undo file cannot be saved',
+    edits: [
+      {
+        file: 'cluster/features/znodes/subtree/undo-log.ts',
+        original: "rule === 'required'",
+        replacement: 'false',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-file-readable-by-others',
+    breaks: 'only its owner can read an undo file',
+    edits: [{ file: 'cluster/features/znodes/undo/undo-writer.ts', original: '0o600', replacement: '0o644' }],
+    tests: undoTests,
   },
   {
     name: 'deleteall-with-any-plan',

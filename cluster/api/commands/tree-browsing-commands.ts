@@ -72,7 +72,7 @@ export const treeBrowsingCommands = {
     output: restorePlan,
   },
   'tree.begin': {
-    description: 'Starts a recursive delete, a copy, a move or an import.',
+    description: 'Starts a recursive delete, a copy, a move, an import or an undo.',
     access: 'write',
     input: treeOperationRequest,
     output: operationId,

@@ -2,10 +2,12 @@
 
 import { z } from 'zod';
 import { paddingTransactionsMax, requestRate } from '../../base/limits.ts';
-import { absoluteFile, replaceOption, treeSource } from '../backups.ts';
+import { absoluteFile, replaceOption, restorePlan, treeSource } from '../backups.ts';
+import { encodedBytes } from '../bytes.ts';
 import { engineName } from '../engine-schemas.ts';
-import { aclChange } from '../tree-operations.ts';
+import { aclChange, undoRequest } from '../tree-operations.ts';
 import { usageQuery } from '../tree-usage.ts';
+import { undoId, undoList } from '../write-impact.ts';
 import { znodePath } from '../znode.ts';
 
 const rehearsalOptions = z.object({
@@ -44,6 +46,32 @@ export const remoteTreeCommands = {
     access: 'write',
     input: aclChange,
     output: z.object({ id: z.number() }),
+  },
+  'undo.list': {
+    description: 'Lists the undo files of a remote ensemble’s bulk writes.',
+    access: 'read',
+    input: z.object({}),
+    output: undoList,
+  },
+  'undo.plan': {
+    description: 'Previews an undo. `tree.begin` starts it.',
+    access: 'read',
+    timeoutMinutes: 10,
+    input: undoRequest,
+    output: restorePlan,
+  },
+  'undo.value': {
+    description: 'Returns the value that an undo file has for a znode, or null.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({ id: undoId, path: znodePath }),
+    output: encodedBytes.nullable(),
+  },
+  'undo.forget': {
+    description: 'Deletes an undo file. It changes no znode.',
+    access: 'read',
+    input: z.object({ id: undoId }),
+    output: z.null(),
   },
   'tree.padLog': {
     description: 'Sends a remote ensemble transactions that change no znode, and returns its last zxid.',

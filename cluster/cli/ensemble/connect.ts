@@ -56,6 +56,7 @@ interface ConnectOptions extends FormatOptions, TerminalOption {
   readonly ssh?: string;
   readonly hosts?: readonly string[];
   readonly adminPort?: string;
+  readonly undo?: OnOff;
   readonly saveOnly?: true;
   readonly open: boolean;
 }
@@ -83,7 +84,10 @@ export function addConnectCommand(program: Command): void {
       ).conflicts(['digest', 'sasl']),
     )
     .option('--keytab <file>', "with Kerberos: use the principal's key in this file instead of a ticket")
-    .option('--kerberos-service <name>', "the servers' service name or whole principal (default: zookeeper)")
+    .option(
+      '--kerberos-service <name>',
+      "the servers' service name, or their principal with or without _HOST (default: zookeeper)",
+    )
     .option('--tls', 'connect with TLS')
     .option(
       '--verify-host <on|off>',
@@ -99,6 +103,7 @@ export function addConnectCommand(program: Command): void {
       'how diagnose and recover reach the servers, such as ssh://zk-1; "" for none',
     )
     .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
+    .option('--undo <on|off>', 'save an undo file before each bulk write (default: on)', parseOnOff)
     .option('--save-only', 'save the connection for --connection without opening a console')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')
@@ -118,7 +123,12 @@ export function addConnectCommand(program: Command): void {
     .action(connect);
 }
 
-async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
+async function connect(
+  servers: string | undefined,
+  options: ConnectOptions,
+  command: Command,
+): Promise<void> {
+  if (servers === undefined) checkListOptions(command);
   const stored = connectionStore().all();
   if (!stored.ok) return reportFailure(toCliFailure(stored.error), formatOf(options));
   if (servers === undefined) return list(stored.value, options);
@@ -138,6 +148,17 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
   await connections.close();
   signals.release();
+}
+
+/** An option that takes an optional value, or several, also takes the servers if they follow it. */
+function checkListOptions(command: Command): void {
+  const given = command.options.filter(
+    (option) => option.long !== '--json' && command.getOptionValueSource(option.attributeName()) === 'cli',
+  );
+  const greedy = given.find(({ optional, variadic }) => optional || variadic);
+  const hint = greedy === undefined ? '' : `; put them first, because ${greedy.long} takes the word after it`;
+  if (given.length > 0)
+    command.error(`${given[0]?.long} needs the servers or the name of a connection${hint}`);
 }
 
 /** A saved name updates that connection. A connection string adds one, or replaces the one with the same name. */
@@ -162,6 +183,8 @@ async function saveConnection(
   if (pasted !== null) return fail(toCliFailure(pasted));
   if ((options.keytab ?? options.kerberosService) !== undefined && requested.login?.scheme !== 'kerberos')
     return fail(usageFailure('--keytab and --kerberos-service require a Kerberos login.', 'Add --kerberos.'));
+  if (options.keytab && !existsSync(options.keytab))
+    return fail(usageFailure(`The keytab ${options.keytab} does not exist.`, 'Check its path.'));
   const parsed = connectionSettings.safeParse(requested);
   if (!parsed.success)
     return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
@@ -188,6 +211,7 @@ function applyOptions(base: ConnectionSettings, options: ConnectOptions): Connec
   const settings = { ...base, name, environment };
   if (environment !== base.environment) settings.protection = defaultProtection[environment];
   if (options.adminPort !== undefined) settings.adminPorts = options.adminPort;
+  if (options.undo !== undefined) settings.savesUndo = options.undo === 'on';
   if (options.ssh !== undefined) settings.ssh = options.ssh;
   if (options.hosts !== undefined) settings.hosts = options.hosts.filter((source) => source !== '');
   if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };

@@ -14,10 +14,21 @@ import {
   type RestoreRequest,
   type TreeDifference,
 } from '../../api/backups.ts';
-import type { WrittenOutcome } from '../../api/tree-operations.ts';
+import type { TreeOperationRequest, WrittenOutcome } from '../../api/tree-operations.ts';
+import type { TreeWarning } from '../../api/tree-warnings.ts';
+import { isVerified, verifiedText } from '../../api/write-preview.ts';
 import { hexId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
+import {
+  impactLines,
+  type UndoOptions,
+  undoPreviewLines,
+  undoResultLines,
+  withUndo,
+  withUndoOption,
+  withVersionsOption,
+} from '../shared/bulk-write.ts';
 import {
   type FileOptions,
   type PointInTimeOptions,
@@ -51,8 +62,11 @@ import { differenceText, incompleteLines } from './backup-text.ts';
 import { addBackupCommands } from './backups.ts';
 import { resolveBackup } from './check-backups.ts';
 
-export interface MergeOptions<Rule = ExistingRule> extends TreeOptions {
+export interface MergeOptions<Rule = ExistingRule> extends TreeOptions, UndoOptions {
   readonly existing: Rule;
+  readonly keepVersions?: true;
+  /** Not an option: what the user calls the source file. */
+  readonly sourceName?: string;
   readonly newAcl?: NewAclRule;
   readonly dryRun?: true;
   readonly confirm?: string;
@@ -103,7 +117,9 @@ export function addRestoreCommands(program: Command): void {
     .option('--check', 'change nothing, and exit with 1 unless the import is complete')
     .addHelpText('after', importHelp)
     .action((name: string, path: string | undefined, options: ImportOptions) =>
-      withInput(name, options, (file) => importTree({ file, path: path ?? null }, options)),
+      withInput(name, options, (file) =>
+        importTree({ file, path: path ?? null }, { ...options, sourceName: name }),
+      ),
     );
 }
 
@@ -114,6 +130,7 @@ export const noRemoteHistory = usageFailure(
 
 const exportHelp = `
 On a remote cluster, znodes that an ACL hides are listed, and the exit code is then 1.
+Container and TTL znodes are exported from it as persistent znodes, because a client cannot identify them.
 
 Examples:
   $ muster export /config config.jsonl
@@ -122,7 +139,8 @@ Examples:
 
 const importHelp = `
 Without a path, the znodes return to their original place, also through a chroot. If the file does
-not record that place, the command asks for the path.
+not record that place, the command asks for the path. The path is the new root of a Muster export, and
+the parent of the znodes in a ZooNavigator export.
 "--existing unchanged" applies a file of \`muster recover --export\` without --confirm. It overwrites or
 deletes a znode only if that is still as in the compared copies, and lists the others as kept.
 
@@ -136,7 +154,8 @@ sessions expire; Apache ZooKeeper servers are restarted for this. Ephemeral znod
 A restore that overwrites or deletes data requires --confirm with the plan id from --dry-run, and takes
 a backup first.
 
-With --connection, --path is required and is relative to the chroot. No backup is taken first.
+With --connection, --path is required and is relative to the chroot. An undo file is saved instead
+of a backup; see \`muster undo\`.
 
 To find the zxid of a write, use \`muster log\` or \`muster wal export\`.
 
@@ -151,7 +170,7 @@ export function withMergeOptions(
   existing: ExistingRule,
   rules: readonly ImportRule[] = existingRule.options,
 ): Command {
-  return command
+  return withUndoOption(withVersionsOption(command))
     .addOption(
       new Option(
         '--existing <rule>',
@@ -207,7 +226,9 @@ async function restoreSubtree(backup: string | undefined, options: RestoreOption
   const file = await (await import('./remote-backups.ts')).findBackupFile(backup, options);
   if (!file.ok) return reportFailure(file.error, formatOf(options));
   const target = { file: file.value, path: null, subtree: options.path };
-  return withTree(options, (client) => importFile(client, target, options), { writes: !options.dryRun });
+  return withTree(options, (client) => importFile(client, target, { ...options, sourceName: backup }), {
+    writes: !options.dryRun,
+  });
 }
 
 function importTree(
@@ -248,24 +269,31 @@ export async function importFile(
   },
   options: MergeOptions<ImportRule>,
 ): Promise<Result<null, CliFailure>> {
-  const { existing, newAcl, confirm = null, dryRun } = options;
-  const request = { ...target, existing, newAcl, confirm };
+  const { existing, newAcl, keepVersions, confirm = null, dryRun } = options;
+  const request = { ...target, existing, newAcl, keepVersions, confirm };
   const amended = (plan: RestorePlan) => ({ ...plan, difference: amend(plan) });
   if (dryRun) {
     const response = await client.send('tree.plan', request);
     if (response.ok) printRestore(amended(response.value), options);
     return response.ok ? ok(null) : response;
   }
-  const written = await withNewAcl(options, async (rule) =>
-    finishTreeJob(
-      client,
-      await client.send('tree.begin', { kind: 'import', ...request, newAcl: rule }),
-      'written',
-    ),
-  );
+  const written = await writeMerge(client, { kind: 'import', ...request }, options);
   if (written.ok)
     printWritten({ ...written.value, plan: amended(written.value.plan) }, { ...options, move: false });
   return written.ok ? ok(null) : written;
+}
+
+/** Starts an import, a copy or a move, and waits for its result. */
+export function writeMerge(
+  client: TargetClient,
+  request: Extract<TreeOperationRequest, { readonly kind: 'import' | 'copy' }>,
+  options: MergeOptions<ImportRule>,
+): Promise<Result<WrittenOutcome, CliFailure>> {
+  return withNewAcl(options, (newAcl) =>
+    withUndo(options, async (undo) =>
+      finishTreeJob(client, await client.send('tree.begin', { ...request, newAcl, undo }), 'written'),
+    ),
+  );
 }
 
 async function exportTree(path: string, output: Output, options: ExportOptions): Promise<void> {
@@ -314,28 +342,45 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
 
 /** The exit code is 1 unless the destination matches the source and, for a move, the source is gone. */
 export function printWritten(
-  { plan, before, beforeZxid = null, differing, source }: WrittenOutcome,
+  { plan, before, beforeZxid = null, differing, source, hasVersions = false, undo }: WrittenOutcome,
   options: MergeOptions<ImportRule> & { readonly move: boolean },
 ): void {
   const sourceLines =
     source === null ? ['The source was kept because the copy does not match it.'] : deletionLines(source);
   const isConditional = options.existing === 'unchanged';
   const human = [
-    ...(isConditional ? conditionalLines(plan.difference) : [differenceText(plan.difference)]),
+    ...planLines(plan, options.sourceName),
+    ...(isConditional ? conditionalLines(plan.difference) : []),
+    ...(isVerified({ plan, differing }) ? [verifiedText({ hasVersions })] : []),
     ...(differing === 0 ? [] : [`Znodes that differ because of concurrent writes: ${differing}`]),
     ...(before === null ? [] : [`The previous state is in backup ${before}.`]),
     ...(options.move ? sourceLines : []),
+    ...undoResultLines(undo, options),
   ].join('\n');
-  const json = { dryRun: false, ...plan, zxid: null, before, beforeZxid, differing, source };
-  printResult(formatOf(options), { human, json });
+  const json = { dryRun: false, ...plan, zxid: null, before, beforeZxid, differing, source, undo };
+  printResult(formatOf(options), { human, isUserData: true, json });
   if ((differing > 0 && !isConditional) || (options.move && source?.left !== 0))
     process.exitCode = exitCodes.refused;
   failIfIncomplete(plan.difference);
+  if (options.keepVersions && hasWarning(plan, 'versionsTooHigh')) process.exitCode = exitCodes.refused;
+}
+
+const hasWarning = ({ difference }: RestorePlan, kind: TreeWarning['kind']): boolean =>
+  difference.warnings?.some((warning) => warning.kind === kind) === true;
+
+/** What a preview and its result have in common. */
+export function planLines(plan: RestorePlan, sourceName?: string): readonly string[] {
+  return [
+    differenceText(plan.difference),
+    ...(hasWarning(plan, 'versionsReset')
+      ? ['--keep-versions keeps these versions, with one write for each.']
+      : []),
+    ...impactLines(plan.impact, sourceName),
+  ];
 }
 
 function conditionalLines(difference: TreeDifference): readonly string[] {
   return [
-    differenceText(difference),
     ...(difference.kept === 0
       ? []
       : [
@@ -353,7 +398,7 @@ export function printRestore(
 ): void {
   const { difference, unreadable } = result;
   const warning = unreadable === undefined ? '' : `Warning: compared with an empty tree. ${unreadable}\n`;
-  const differences = warning + differenceText(difference);
+  const differences = warning + planLines(result, options.sourceName).join('\n');
   const json = { dryRun: options.dryRun === true, ...result };
   if (!('before' in result)) {
     const next = result.destroys
@@ -361,7 +406,9 @@ export function printRestore(
       : options.existing === 'unchanged'
         ? 'Nothing was changed. Repeat without --dry-run to apply.'
         : 'Nothing was changed. No existing data would be lost. Repeat without --dry-run to apply.';
-    printResult(formatOf(options), { human: [differences, ...notes, next].join('\n'), json });
+    const { added, changed, removed } = difference;
+    const undo = added + changed + removed + notes.length > 0 ? undoPreviewLines(result.impact, options) : [];
+    printResult(formatOf(options), { human: [differences, ...notes, ...undo, next].join('\n'), json });
     return;
   }
   failIfIncomplete(difference);

@@ -1,6 +1,8 @@
 /** Opens the remote cluster that `--connection` names. */
 
+import { isOutage } from '../../api/connection-rules.ts';
 import type { ConnectionView } from '../../api/connections.ts';
+import type { RemoteStatus } from '../../api/remote-status.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { isHostSource } from '../../features/outage/hosts/sources.ts';
 import { openTarget, throughRelay } from '../../features/remote/connection-target.ts';
@@ -8,7 +10,7 @@ import { openRemote } from '../../features/remote/remote-instance.ts';
 import { readSecrets } from './connection-secrets.ts';
 import { type InstanceClient, runOnInstance } from './instance-client.ts';
 import { instanceContext } from './instance-context.ts';
-import { type CliFailure, markStale, printError, toCliFailure } from './outcome.ts';
+import { type CliFailure, exitCodes, markStale, printError, toCliFailure } from './outcome.ts';
 import { type ConnectionOptions, selectConnection } from './select-connection.ts';
 
 export interface ConnectionUse {
@@ -29,22 +31,22 @@ export async function runOnRemote(
 ): Promise<Result<null, CliFailure>> {
   const connection = selectConnection(options, use.writes === true);
   if (!connection.ok) return connection;
+  const run = (reached: ConnectionView) =>
+    runOnConnection(reached, action, { ...use, named: connection.value });
   // A repair sets this for its own commands, which must reach the server that its plan names.
   const relay = process.env['MUSTER_RELAY'];
-  if (relay) return runOnConnection(throughRelay(connection.value, relay), action, use);
-  if (!isHostSource(connection.value.servers)) return runOnConnection(connection.value, action, use);
+  if (relay) return run(throughRelay(connection.value, relay));
+  if (!isHostSource(connection.value.servers)) return run(connection.value);
   const { openClientPort } = await import('../../features/outage/hosts/open-client-port.ts');
   const port = await openClientPort(connection.value.servers, printError);
   if (!port.ok) return fail(toCliFailure(port.error));
-  return runOnConnection({ ...connection.value, servers: port.value.address }, action, use).finally(
-    port.value.close,
-  );
+  return run({ ...connection.value, servers: port.value.address }).finally(port.value.close);
 }
 
 async function runOnConnection(
   connection: ConnectionView,
   action: Action,
-  { isSource = false }: ConnectionUse,
+  { isSource = false, named }: ConnectionUse & { readonly named: ConnectionView },
 ): Promise<Result<null, CliFailure>> {
   const secrets = await readSecrets(connection, isSource ? 'MUSTER_SOURCE_' : 'MUSTER_');
   if (!secrets.ok) return secrets;
@@ -54,6 +56,7 @@ async function runOnConnection(
   const connections = context.connections.forConsole(connection.id);
   const remote = await openRemote(context, {
     connection,
+    named,
     target: target.value,
     connections,
     isPrivate: true,
@@ -64,9 +67,24 @@ async function runOnConnection(
       // A production connection always opens read-only.
       const { protection, name } = connection;
       const applied = await client.send('connection.protect', { protection, name });
-      return applied.ok ? action({ ...client, connection }) : applied;
+      if (!applied.ok) return applied;
+      const polled: RemoteStatus[] = [];
+      const send: typeof client.send = async (command, input) => {
+        const response = await client.send(command, input);
+        if (command === 'remote.read' && response.ok) polled.push(response.value as RemoteStatus);
+        return response;
+      };
+      const outcome = await action({ ...client, send, connection });
+      for (const status of polled) failIfUnavailable(status);
+      return outcome;
     });
   } finally {
     await remote.close();
   }
+}
+
+/** A poll of the servers succeeds whatever it finds, but a script needs the exit code that any request would get. */
+function failIfUnavailable({ health, findings }: RemoteStatus): void {
+  if (isOutage(health.level)) process.exitCode = exitCodes.cannotServe;
+  else if (findings.some(({ kind }) => kind === 'noSession')) process.exitCode ||= exitCodes.refused;
 }

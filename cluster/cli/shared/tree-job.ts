@@ -28,6 +28,7 @@ const stepNames: Readonly<Record<TreeOperationView['step'], string>> = {
   reading: 'Reading',
   backup: 'Taking a backup',
   looking: 'Scanning',
+  saving: 'Saving the undo file',
   writing: 'Writing',
   comparing: 'Verifying',
   deleting: 'Deleting',
@@ -76,7 +77,7 @@ export async function finishTreeJob<Kind extends TreeOperationOutcome['kind']>(
       what: 'The operation was cancelled.',
       meaning: error?.meaning ?? 'Completed writes were not rolled back.',
       todo: 'Repeat the command to preview or finish the rest.',
-      facts: error?.facts ?? {},
+      facts: error?.facts ?? (outcome !== null && 'undo' in outcome ? { undo: outcome.undo ?? null } : {}),
     });
   if (error !== null) return fail(toCliFailure(error));
   assert(outcome?.kind === kind, 'unexpected outcome of a tree operation');

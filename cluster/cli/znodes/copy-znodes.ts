@@ -13,13 +13,13 @@ import {
   printRestore,
   printWritten,
   withMergeOptions,
+  writeMerge,
 } from '../recovery/restore.ts';
 import { type FileOptions, withFileOptions } from '../shared/file-options.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { failIfIncomplete, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
-import { withNewAcl } from './open-acl.ts';
 
 interface SourceOptions extends TreeOptions, FileOptions {
   readonly fromConnection?: string;
@@ -71,7 +71,7 @@ function copy(
   { from, to, move }: { readonly from: string; readonly to: string; readonly move: boolean },
   options: MergeOptions & SourceOptions,
 ): Promise<void> {
-  const { existing, newAcl, confirm = null, dryRun, fromConnection } = options;
+  const { existing, newAcl, keepVersions, confirm = null, dryRun, fromConnection } = options;
   const run = async (client: TargetClient): Outcome => {
     if (fromConnection !== undefined)
       return withSourceFile(from, options, (file, exported) => {
@@ -82,14 +82,12 @@ function copy(
         return importFile(client, { file, path: to, amend }, options);
       });
     if (dryRun) {
-      const plan = await client.send('tree.planCopy', { from, to, existing, newAcl, move });
+      const plan = await client.send('tree.planCopy', { from, to, existing, newAcl, keepVersions, move });
       if (plan.ok) printRestore(plan.value, options, move ? [`The move then deletes ${from}.`] : []);
       return plan.ok ? ok(null) : plan;
     }
-    const request = { kind: 'copy', from, to, existing, move, confirm } as const;
-    const written = await withNewAcl(options, async (rule) =>
-      finishTreeJob(client, await client.send('tree.begin', { ...request, newAcl: rule }), 'written'),
-    );
+    const request = { kind: 'copy', from, to, existing, keepVersions, move, confirm } as const;
+    const written = await writeMerge(client, request, options);
     if (written.ok) printWritten(written.value, { ...options, move });
     return written.ok ? ok(null) : written;
   };

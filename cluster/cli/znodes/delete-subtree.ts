@@ -1,15 +1,23 @@
 /** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
+
 import { createHash } from 'node:crypto';
 import type { Deletion, SubtreeSurvey } from '../../api/tree-operations.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
-import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';
+import {
+  impactLines,
+  type UndoOptions,
+  undoPreviewLines,
+  undoResultLines,
+  withUndo,
+} from '../shared/bulk-write.ts';
+import type { InstanceClient } from '../shared/instance-client.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { finishTreeJob } from '../shared/tree-job.ts';
 import { deletionLines, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
 
-export interface DeleteSubtreeOptions extends InstanceOptions {
+export interface DeleteSubtreeOptions extends UndoOptions {
   readonly confirm?: string;
   readonly dryRun?: true;
   readonly backup: boolean;
@@ -31,17 +39,21 @@ export async function deleteSubtree(
       `That plan id is not valid for ${path}.`,
       'Repeat without --confirm for a new preview.',
     );
-  const started = await client.send('tree.begin', {
-    kind: 'delete',
-    paths: [path],
-    seen: zxid,
-    withBackup: options.backup && client.connection === null,
+  const withBackup = options.backup && client.connection === null;
+  const finished = await withUndo(options, async (undo) => {
+    const started = await client.send('tree.begin', {
+      kind: 'delete',
+      paths: [path],
+      seen: zxid,
+      withBackup,
+      undo,
+    });
+    return finishTreeJob(client, started, 'delete');
   });
-  const finished = await finishTreeJob(client, started, 'delete');
   if (!finished.ok) return finished;
   const outcome = finished.value;
   printResult(formatOf(options), {
-    human: resultText(outcome, outcome.backup),
+    human: [resultText(outcome, outcome.backup), ...undoResultLines(outcome.undo, options)].join('\n'),
     isUserData: true,
     json: { dryRun: false, path, ...outcome },
   });
@@ -64,7 +76,7 @@ async function preview(
     );
   const id = planId(client, path, survey.value.zxid);
   printResult(formatOf(options), {
-    human: previewText(survey.value, id),
+    human: previewText(survey.value, id, options),
     isUserData: true,
     json: { dryRun: true, id, path, ...survey.value },
   });
@@ -77,13 +89,15 @@ function planId({ instance }: InstanceClient, path: string, zxid: string): strin
   return `${hash.digest('hex').slice(0, 12)}-${zxid}`;
 }
 
-function previewText(survey: SubtreeSurvey, id: string): string {
-  const { znodes, dataBytes, ephemerals, guarded, paths, unreadable, warnings } = survey;
+function previewText(survey: SubtreeSurvey, id: string, options: UndoOptions): string {
+  const { znodes, dataBytes, ephemerals, guarded, paths, unreadable, warnings, impact } = survey;
   return [
     `Znodes to delete: ${znodes} (${sizeText(dataBytes)}, ${ephemerals} ephemeral, ${guarded} with ACL restrictions)`,
     ...truncatedList(paths, znodes),
     ...unreadableLines(unreadable),
     ...warningLines(warnings),
+    ...impactLines(impact),
+    ...undoPreviewLines(impact, options),
     `Nothing was deleted. To apply the plan, repeat with --confirm ${id}`,
   ].join('\n');
 }

@@ -35,6 +35,7 @@ import { unreadableLines, warningLines } from '../shared/tree-text.ts';
 
 interface FindOptions extends TreeOptions, FileOptions {
   readonly since?: number;
+  readonly olderThan?: number;
   readonly in: SearchRequest['where'];
   readonly regex?: true;
   readonly matchCase?: true;
@@ -52,12 +53,14 @@ const deletionsNote =
 
 const help = `
 A percent-encoded name matches as stored and decoded, and is printed as stored.
---since compares the mtime of the znodes that exist, and lists the newest first.
+--since and --older-than compare the mtime, which a change of children does not affect. --since lists the
+newest first.
 ${deletionsNote}
 Exit code 1 if a part of the tree could not be read, or if more than ${hitsListedMax} znodes match.
 
 Examples:
   $ muster find / --since 5m
+  $ muster find /locks --older-than 7d
   $ muster find /config db-old --in value --connection staging
   $ muster find / --type ephemeral --dir zk1.tar.gz`;
 
@@ -69,6 +72,11 @@ export function addFindCommand(program: Command): void {
     .option(
       '--since <duration|time>',
       'only znodes that were created or set since then, such as 5m',
+      parseSince,
+    )
+    .option(
+      '--older-than <duration|time>',
+      'only znodes that were last set before then, such as 30d',
       parseSince,
     )
     .addOption(
@@ -106,7 +114,10 @@ async function find(path: string, text: string, options: FindOptions, command: C
     kinds: options.type ?? [],
     owner: options.owner ?? null,
     sinceMs: options.since,
+    olderThanMs: options.olderThan,
   };
+  if ((options.since ?? 0) >= (options.olderThan ?? Number.POSITIVE_INFINITY))
+    command.error('no znode can match, because --since must be further in the past than --older-than');
   if (!isValidPath(path)) command.error(`"${path}" is not an absolute znode path`);
   if (options.dir !== undefined) return findInFiles(request, options);
   if (options.connection !== undefined) {

@@ -1,10 +1,19 @@
 /** `setacl`: sets the ACL of a znode, or of a subtree. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { aclError, lostAccess, parseAclList } from '../../api/acl.ts';
+import { aclError, lostAccess, opensToEveryone, parseAclList } from '../../api/acl.ts';
 import type { AclOutcome } from '../../api/tree-operations.ts';
+import type { UndoRule } from '../../api/write-impact.ts';
 import type { ZnodeAcl } from '../../api/znode.ts';
 import { fail, ok } from '../../base/result.ts';
+import {
+  impactLines,
+  type UndoOptions,
+  undoPreviewLines,
+  undoResultLines,
+  withUndo,
+  withUndoOption,
+} from '../shared/bulk-write.ts';
 import { confirm, isInteractive } from '../shared/confirm.ts';
 import {
   type CliFailure,
@@ -19,7 +28,7 @@ import {
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { failIfUnreadable, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
 
-interface AclOptions extends TreeOptions {
+interface AclOptions extends TreeOptions, UndoOptions {
   readonly recursive?: true;
   readonly dryRun?: true;
   readonly yes?: true;
@@ -36,12 +45,12 @@ const notConfirmed: CliFailure = {
   code: 'notConfirmed',
   what: 'The new ACL was not confirmed.',
   meaning: 'Nothing was changed.',
-  todo: 'Add an entry that grants you READ and ADMIN, or repeat the command with --yes.',
+  todo: 'Change the entries or the path, or repeat the command with --yes.',
   facts: {},
 };
 
 export function addSetAclCommand(program: Command): void {
-  withTreeOptions(program.command('setacl'), { writes: true })
+  withUndoOption(withTreeOptions(program.command('setacl'), { writes: true }))
     .description("replace a znode's ACL")
     .argument('<path>', 'absolute path')
     .argument(
@@ -51,7 +60,10 @@ export function addSetAclCommand(program: Command): void {
     )
     .option('-r, --recursive', 'also set the ACL of every descendant')
     .option('--dry-run', 'with -r: only preview')
-    .option('-y, --yes', 'on a terminal: do not ask before removing your own READ or ADMIN permission')
+    .option(
+      '-y, --yes',
+      'on a terminal: do not ask before removing your own access, or opening a subtree to everyone',
+    )
     .addHelpText(
       'after',
       '\nExample:\n  $ muster setacl -r /config world:anyone:r sasl:kafka:cdrwa --connection staging',
@@ -70,10 +82,16 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
     const identity = await client.send('identity.read', {});
     if (!identity.ok) return identity;
     const lost = lostAccess(acl, identity.value.identities);
-    if (lost.length > 0 && !dryRun && !options.yes && format === 'human' && isInteractive()) {
-      printError(warningLines(lost.map((text) => ({ text }))).join('\n'));
-      if (!(await confirm(`Set this ACL on ${path}${recursive ? ' and all its descendants' : ''}?`)))
-        return fail(notConfirmed);
+    const preview = async () =>
+      finishTreeJob(client, await client.send('tree.read', { kind: 'planAcl', path, acl }), 'acl');
+    if (!dryRun && !options.yes && format === 'human' && isInteractive()) {
+      const planned = recursive && opensToEveryone(acl, []) ? await preview() : null;
+      if (planned?.ok === false) return planned;
+      const opened = planned?.value.warnings?.filter(({ kind }) => kind === 'openedToEveryone') ?? [];
+      const risks = warningLines([...lost.map((text) => ({ text })), ...opened]);
+      if (risks.length > 0) printError(risks.join('\n'));
+      const question = `Set this ACL on ${path}${recursive ? ' and all its descendants' : ''}?`;
+      if (risks.length > 0 && !(await confirm(question))) return fail(notConfirmed);
     }
     if (!recursive) {
       const warnings = lost.map((text) => ({
@@ -91,13 +109,12 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
       });
       return ok(null);
     }
-    const started = await (dryRun
-      ? client.send('tree.read', { kind: 'planAcl', path, acl })
-      : client.send('tree.setAcls', { path, acl }));
-    const outcome = await finishTreeJob(client, started, 'acl');
+    const apply = async (undo: UndoRule) =>
+      finishTreeJob(client, await client.send('tree.setAcls', { path, acl, undo }), 'acl');
+    const outcome = await (dryRun ? preview() : withUndo(options, apply));
     if (!outcome.ok) return outcome;
     printResult(format, {
-      human: outcomeText(outcome.value, dryRun),
+      human: outcomeText(outcome.value, options),
       isUserData: true,
       json: { dryRun, ...outcome.value },
     });
@@ -109,9 +126,10 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
 }
 
 function outcomeText(
-  { changed, unchanged, paths, failed, failedListed, unreadable, warnings }: AclOutcome,
-  dryRun: boolean,
+  { changed, unchanged, paths, failed, failedListed, unreadable, warnings, impact, undo }: AclOutcome,
+  options: AclOptions,
 ): string {
+  const { dryRun } = options;
   const failures = failedListed.map(({ path, why }) => `${path}: ${failureReasons[why]}`);
   return [
     `ACLs ${dryRun ? 'to change' : 'changed'}: ${changed} (${unchanged} already equal)`,
@@ -119,6 +137,8 @@ function outcomeText(
     ...(failed === 0 ? [] : [`ACLs not changed: ${failed}`, ...truncatedList(failures, failed)]),
     ...unreadableLines(unreadable),
     ...warningLines(warnings),
+    ...(dryRun && changed > 0 ? [...impactLines(impact), ...undoPreviewLines(impact, options)] : []),
+    ...undoResultLines(undo, options),
   ].join('\n');
 }
 

@@ -1,18 +1,19 @@
 /** `create`, `set` and `rm`: modifies znodes. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { inheritanceOf, parseAclList } from '../../api/acl.ts';
+import { aclError, inheritanceOf, parseAclList } from '../../api/acl.ts';
 import type { EncodedBytes } from '../../api/bytes.ts';
 import type { TreeWarning } from '../../api/tree-warnings.ts';
 import type { ZnodeAcl, ZnodeCreateMode } from '../../api/znode.ts';
 import { clientFrameBytesMax } from '../../base/limits.ts';
-import { parentPath } from '../../base/path.ts';
+import { isValidPath, parentPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decodeText, encodeText, findUnencodable, type TextEncoding } from '../../base/text-encodings.ts';
 import { readBytes } from '../../engine/runtime/text-file.ts';
 import { subtreeWarningMessages } from '../../i18n/messages/subtree-warning.en.ts';
 import { treeFileErrors } from '../../i18n/messages/tree-file.en.ts';
 import { znodesErrors } from '../../i18n/messages/znodes.en.ts';
+import { withUndoOption } from '../shared/bulk-write.ts';
 import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { parseEncoding, parseMilliseconds } from '../shared/option-values.ts';
@@ -26,6 +27,7 @@ import {
   usageFailure,
 } from '../shared/outcome.ts';
 import { withTree, withTreeOptions } from '../shared/tree-job.ts';
+import { afterParents, createParents, findMissingParents } from './create-parents.ts';
 import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
 import { acceptsOpenAcl } from './open-acl.ts';
 
@@ -49,8 +51,9 @@ const encodingOption = () =>
 export function addWriteCommands(program: Command): void {
   withTargetOptions(program.command('create'), { writes: true })
     .description('create a znode')
-    .argument('<path>', 'absolute path; its parent must exist')
+    .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text (default: empty)')
+    .option('-p, --parents', 'create missing parents as empty persistent znodes')
     .option('-e, --ephemeral', "owned by the console's session; deleted when `muster up` exits")
     .option('-s, --sequential', 'append a sequence number to the path')
     .option('-c, --container', 'delete automatically after its last child is deleted')
@@ -63,7 +66,7 @@ export function addWriteCommands(program: Command): void {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster create -s /jobs/job- "first one"\n  $ muster create /db/password --file - --acl parent',
+      '\nExamples:\n  $ muster create -s /jobs/job- "first one"\n  $ muster create /db/password --file - --acl parent\n  $ muster create -p /app/config/db on',
     )
     .action(create);
   withTargetOptions(program.command('set'), { writes: true })
@@ -75,7 +78,7 @@ export function addWriteCommands(program: Command): void {
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
-  withTreeOptions(program.command('rm'), { writes: true })
+  withUndoOption(withTreeOptions(program.command('rm'), { writes: true }))
     .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
@@ -86,7 +89,7 @@ export function addWriteCommands(program: Command): void {
     )
     .option('--confirm <plan>', 'with -r: apply the plan with this id')
     .option('--dry-run', 'with -r: only preview, even with --confirm')
-    .option('--no-backup', 'with -r: do not take a backup first; a remote cluster has none')
+    .option('--no-backup', 'with -r on a local ensemble: do not take a backup first')
     .addHelpText('after', removeHelp)
     .action(remove);
 }
@@ -94,6 +97,7 @@ export function addWriteCommands(program: Command): void {
 const write: typeof withTarget = (options, action) => withTarget(options, action, { writes: true });
 
 interface CreateOptions extends DataOptions {
+  readonly parents?: true;
   readonly ephemeral?: boolean;
   readonly sequential?: boolean;
   readonly container?: boolean;
@@ -115,15 +119,30 @@ async function create(path: string, text: string | undefined, options: CreateOpt
   if (options.ephemeral && options.connection !== undefined)
     return reportFailure(ephemeralOnConnection, formatOf(options));
   await write(options, async ({ send }) => {
-    const chosen = await chooseAcl({ send }, path, options);
+    // An invalid path or ACL must not leave new parents behind. A sequential path may end with a slash.
+    const hasParents = options.parents && isValidPath(options.sequential ? `${path}0` : path);
+    const missing = hasParents ? await findMissingParents({ send }, `${path}0`) : ok([]);
+    if (!missing.ok) return missing;
+    const chosen = await chooseAcl({ send }, missing.value[0] ?? path, options);
     if (!chosen.ok) return chosen;
     const { acl, ...warnings } = chosen.value;
+    const refusal = hasParents && acl !== null ? aclError(path, acl) : null;
+    if (refusal !== null) return fail(toCliFailure(refusal));
+    const parents = await createParents({ send }, { missing: missing.value, acl });
+    if (!parents.ok) return parents;
     const created = await send('znode.create', { path, data: data.value, mode, acl });
-    if (!created.ok) return created;
+    if (!created.ok && created.error.code === 'noNode' && !options.parents)
+      return fail({ ...created.error, todo: `${created.error.todo} --parents creates missing parents.` });
+    if (!created.ok) return fail(afterParents(created.error, parents.value));
     printResult(formatOf(options), {
       human: created.value.path,
       isUserData: true,
-      json: { path: created.value.path, mode, ...warnings },
+      json: {
+        path: created.value.path,
+        mode,
+        ...(options.parents && { parents: parents.value }),
+        ...warnings,
+      },
     });
     return ok(null);
   });
@@ -219,8 +238,11 @@ async function remove(
     const writes = options.confirm !== undefined && !options.dryRun;
     return withTree(options, (client) => deleteSubtree(client, path, options), { writes });
   }
-  if (options.dryRun || options.confirm !== undefined || !options.backup) {
-    const failure = usageFailure('--dry-run, --confirm and --no-backup require --recursive.', 'Add -r.');
+  if (options.dryRun || options.confirm !== undefined || !options.backup || !options.undo) {
+    const failure = usageFailure(
+      '--dry-run, --confirm, --no-backup and --no-undo require --recursive.',
+      'Add -r.',
+    );
     return reportFailure(failure, formatOf(options));
   }
   await write(options, async ({ send }) => {

@@ -266,7 +266,8 @@ function describeTreeJob(job: z.infer<typeof treeOperationRequest>): Description
     const message = job.move ? drillMessages.moveSubtree : drillMessages.copySubtree;
     return { text: message({ from: job.from, to: job.to }) };
   }
-  const [path = '', ...rest] = job.paths;
+  // A local ensemble refuses an undo, so a drill has none to describe.
+  const [path = '', ...rest] = job.kind === 'delete' ? job.paths : [];
   if (rest.length === 0) return { text: drillMessages.deleteSubtree({ path }) };
   return { text: drillMessages.deleteSubtrees({ path, count: rest.length }) };
 }

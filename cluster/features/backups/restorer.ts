@@ -119,8 +119,8 @@ export class Restorer {
     if (part === null) return sources.run(backupJobs.planReplacement, { source, live });
     const planned = await sources.run(backupJobs.mergeTree, { source, live, ...part, write: null });
     if (!planned.ok) return planned;
-    const { id, difference, destroys, placement } = planned.value;
-    return ok({ id, difference, destroys, ...(placement && { placement }) });
+    const { id, difference, destroys, placement, impact } = planned.value;
+    return ok({ id, difference, destroys, ...(placement && { placement }), ...(impact && { impact }) });
   }
 
   async #execute(

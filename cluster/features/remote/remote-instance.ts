@@ -20,6 +20,7 @@ import { remoteBackend } from './remote-backend.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { RemoteTree } from './tree/remote-tree.ts';
 import { treeAccess } from './tree/tree-access.ts';
+import { undoFolderOf } from './tree/undo-commands.ts';
 
 export interface RemoteContext {
   /** The built renderer. */
@@ -49,6 +50,8 @@ export async function openRemote(
   context: RemoteContext,
   parts: {
     readonly connection: ConnectionView;
+    /** The connection as the user named it, if `connection` has the address of a temporary relay. */
+    readonly named?: ConnectionView;
     readonly target: ConnectionTarget;
     readonly connections: ConsoleConnections;
     /** Serves one CLI command, so other processes must not discover it. */
@@ -65,7 +68,8 @@ export async function openRemote(
   scope.add(async () => tunnel?.close());
   const ensemble = new RemoteEnsemble(connection, target, parts.onReadOnly);
   scope.add(() => ensemble.close());
-  const tree = new RemoteTree(treeAccess(ensemble), context);
+  const undoFolder = undoFolderOf(parts.named ?? connection, instancesFolder);
+  const tree = new RemoteTree({ ...treeAccess(ensemble), undoFolder }, context);
   scope.add(() => tree.close());
   const token = createToken();
   const gameDay = new GameDayService({ ensemble, target }, context.workloadHost ?? null);

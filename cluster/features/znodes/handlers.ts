@@ -25,6 +25,8 @@ export interface SessionOperations {
   ): Outcome<Deletion>;
 }
 
+const remoteOnly = async () => fail(remoteTreeErrors.remoteOnly());
+
 export function treeHandlers(
   tree: TreeService,
   inspection: InspectionService,
@@ -57,11 +59,15 @@ export function treeHandlers(
       if (input.kind === 'usage') return tree.measure(input);
       return input.kind === 'planAcl'
         ? ok(tree.tasks.start((reporter) => session.planAcls(input, reporter)))
-        : fail(remoteTreeErrors.remoteOnly());
+        : remoteOnly();
     },
     'tree.setAcls': async (change) => ok(tree.tasks.start((reporter) => session.setAcls(change, reporter))),
-    'tree.padLog': async () => fail(remoteTreeErrors.remoteOnly()),
-    'tree.limitRate': async () => fail(remoteTreeErrors.remoteOnly()),
+    'tree.padLog': remoteOnly,
+    'tree.limitRate': remoteOnly,
+    'undo.list': remoteOnly,
+    'undo.plan': remoteOnly,
+    'undo.value': remoteOnly,
+    'undo.forget': remoteOnly,
     ...transferHandlers(tree.files),
   } satisfies Handlers;
 }

@@ -27,12 +27,14 @@ export type Match = (znode: SearchCandidate) => SearchHit | null;
 
 /** Throws `SyntaxError` for an invalid regular expression. `onCompressed` gets each value that could not be searched. */
 export function createMatcher(query: Query, onCompressed?: (path: string) => void): Match {
-  const { where, text, kinds, owner, sinceMs, encoding = 'utf-8' } = query;
+  const { where, text, kinds, owner, sinceMs, olderThanMs, encoding = 'utf-8' } = query;
   const pattern = text === '' ? null : patternOf(query);
   return ({ path, kind, owner: session, data, dataLength, mtimeMs }) => {
     if (kinds.length > 0 && !kinds.includes(kind)) return null;
     if (owner !== null && session !== owner) return null;
     if (sinceMs !== undefined && mtimeMs < sinceMs) return null;
+    // The built-in znodes, and those of an export, have no time.
+    if (olderThanMs !== undefined && (mtimeMs >= olderThanMs || mtimeMs === 0)) return null;
     const inPath = pattern === null || where === 'value' ? null : findInPath(path, pattern);
     const readsValue =
       pattern !== null && where !== 'path' && inPath === null && data !== null && data.length > 0;

@@ -16,6 +16,7 @@ import type { ChangeEnvironment } from '../../control/supervisor/environment.ts'
 import type { NewEvent } from '../../control/supervisor/timeline.ts';
 import { ownerCredential } from '../../engine/member/protocol/owner-key.ts';
 import { backupErrors } from '../../i18n/messages/backup.en.ts';
+import { remoteTreeErrors } from '../../i18n/messages/remote-tree.en.ts';
 import type { BackupService } from '../backups/backup-service.ts';
 import { servingMembers } from '../backups/committed-log.ts';
 import { treeJobPart } from '../backups/jobs.ts';
@@ -100,6 +101,7 @@ export class TreeService {
   }
 
   start(task: TreeOperationRequest): Result<{ readonly id: number }, ApiError> {
+    if (task.kind === 'undo') return fail(remoteTreeErrors.remoteOnly());
     return ok(
       this.tasks.start((reporter) =>
         task.kind === 'delete' ? this.#delete(task, reporter) : this.#write(task, reporter),
@@ -143,13 +145,14 @@ export class TreeService {
       difference,
       destroys,
       placement,
+      impact,
       before,
       beforeZxid,
       differing = 0,
       source = null,
     } = written.value;
     if (task.kind === 'copy' && source !== null) this.#recordDeletion([task.from], source);
-    const plan = { id, difference, destroys, ...(placement && { placement }) };
+    const plan = { id, difference, destroys, ...(placement && { placement }), impact };
     return ok({ kind: 'written', plan, before, beforeZxid, differing, source });
   }
 

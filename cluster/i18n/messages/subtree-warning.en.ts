@@ -5,6 +5,12 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   counterWrites:
     'Advancing sequence counters takes {count} additional writes, which trigger child watches ({paths}).',
   versionWrites: 'Restoring the versions under {paths} takes {count} additional writes.',
+  versionsReset:
+    'Znodes that get a lower data version than in the source: {count} ({paths}). This affects applications that store or compare versions.',
+  versionsTooHigh:
+    'Znodes whose data version takes too many writes to restore, and stays lower: {count} ({paths}).',
+  versionsAhead:
+    'Znodes that get a higher data version than in the source, because a version cannot decrease: {count} ({paths}).',
   temporaryAcls: 'Temporary ACL entries of an interrupted run to remove: {count} ({paths}).',
   ephemeralDestination:
     'Persistent znodes skipped because their destination is ephemeral: {count} ({paths}).',
@@ -15,9 +21,20 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
     'New znodes that get the open ACL (world:anyone:cdrwa) below a protected znode: {count} ({paths}). Any client can read and change them.',
   inheritedAcls: "New znodes that have no ACL in the source and get their parent's: {count} ({paths}).",
   openSourceAcls:
-    'Znodes that get the open ACL from the source, although they or their parents are protected here: {count} ({paths}).',
+    'Znodes whose ACL in the source gives everyone access, although they or their parents are protected here: {count} ({paths}).',
+  openedToEveryone: 'Protected znodes on which the new ACL gives everyone more access: {count} ({paths}).',
   temporarilyOpen:
-    'This session is not logged in, so these new parents are open to everyone until their children exist: {count} ({paths}).',
+    'This session is not logged in, so these new znodes are open to everyone until they are complete: {count} ({paths}).',
+  notSaved:
+    'Znodes that an undo cannot put back, because their value or ACL is hidden without READ and ADMIN permission: {count} ({paths}).',
+  ephemeralsDeleted: 'Ephemeral znodes, which an undo cannot put back: {count} ({paths}).',
+  changedSince:
+    'Znodes that are not put back, because they, their parents or their children have changed since: {count} ({paths}).',
+  undoDenied: 'Znodes that are not put back, because an ACL denies it to this session: {count} ({paths}).',
+  undoNotEnded:
+    'The write to {paths} is still running or has crashed. Znodes that it was about to delete are put back even if another client deleted them.',
+  undoOtherHistory:
+    'The cluster has a lower zxid than before the write to {paths}. It has been rebuilt, or is another cluster.',
   maskedValues: 'Values that zkui has masked, and that are not imported: {count} ({paths}).',
   chrootNotRecorded: 'The file does not record a chroot, so its paths below {paths} are taken as absolute.',
   parentNotRecorded: 'The file does not record the parent of its znodes, so they are placed below {paths}.',
@@ -27,16 +44,11 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   largeValues:
     'Values above the default `jute.maxbuffer`: {count} ({paths}). Every server, and every client that reads them, needs a higher limit.',
   largeListings: 'Clients with the default `jute.maxbuffer` cannot list the children of {paths}.',
-  unknownTypes:
-    'Versions restart at 0, and any container and TTL znodes in {paths} are copied as persistent znodes.',
-  typesNotExported:
-    'Any container and TTL znodes in {paths} become persistent znodes, because a client cannot identify them.',
   valuesOmitted:
     'Znodes copied without their values, which are too large for the default `jute.maxbuffer`: {count} ({paths}).',
   quotasLeft: 'Quotas stay on their paths and are neither copied nor deleted: {paths}.',
   quotasExceeded:
     'The destination exceeds the quota on {paths}. If the server enforces it, the writes stop at the limit.',
-  quotasUnknown: 'A chroot or an ACL hides the quotas. Any quota on {paths} stays on that path.',
   sourceKept: 'The source is not deleted, because the destination keeps different znodes: {count} ({paths}).',
   ephemeralsLeft: 'Ephemeral znodes that stay in the source with their ancestors: {count} ({paths}).',
   replacingMove:

@@ -5,6 +5,9 @@ import type { subtreeWarningMessages } from './subtree-warning.en.ts';
 export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   counterWrites: '推进序列计数器需要额外 {count} 次写入，会触发子节点监听（{paths}）。',
   versionWrites: '还原 {paths} 下的版本号需要额外 {count} 次写入。',
+  versionsReset: '数据版本号会低于来源的 Znode：{count} 个（{paths}）。这会影响保存或比较版本号的应用。',
+  versionsTooHigh: '还原数据版本号所需写入过多、版本号仍然偏低的 Znode：{count} 个（{paths}）。',
+  versionsAhead: '因版本号无法减小而高于来源的 Znode：{count} 个（{paths}）。',
   temporaryAcls: '需移除的、由中断的操作留下的临时 ACL 条目：{count} 个（{paths}）。',
   ephemeralDestination: '因目标是临时节点而跳过的持久 Znode：{count} 个（{paths}）。',
   denied: 'ACL 可能会拒绝本会话的部分写入（{paths}）。',
@@ -13,9 +16,16 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   openedAcls:
     '位于受保护的 Znode 之下、却将获得开放 ACL（world:anyone:cdrwa）的新 Znode：{count} 个（{paths}）。任何客户端都能读取和修改它们。',
   inheritedAcls: '来源中没有 ACL、将使用父节点 ACL 的新 Znode：{count} 个（{paths}）。',
-  openSourceAcls: '自身或父节点在此处受保护、却将从来源获得开放 ACL 的 Znode：{count} 个（{paths}）。',
-  temporarilyOpen:
-    '本会话未登录，因此这些新的父节点在其子节点创建完成之前对所有人开放：{count} 个（{paths}）。',
+  openSourceAcls: '自身或父节点在此处受保护、来源中的 ACL 却允许所有人访问的 Znode：{count} 个（{paths}）。',
+  openedToEveryone: '新 ACL 会给所有人更多权限的受保护 Znode：{count} 个（{paths}）。',
+  temporarilyOpen: '本会话未登录，因此这些新的 Znode 在写入完成之前对所有人开放：{count} 个（{paths}）。',
+  notSaved: '因缺少 READ 和 ADMIN 权限而读不到值或 ACL、撤销时无法恢复的 Znode：{count} 个（{paths}）。',
+  ephemeralsDeleted: '撤销时无法恢复的临时节点：{count} 个（{paths}）。',
+  changedSince: '自身、父节点或子节点此后已被修改、因而不会恢复的 Znode：{count} 个（{paths}）。',
+  undoDenied: '因 ACL 拒绝本会话而不会恢复的 Znode：{count} 个（{paths}）。',
+  undoNotEnded:
+    '对 {paths} 的写入仍在进行或已崩溃。它准备删除的 Znode 即使是被其他客户端删除的，也会被恢复。',
+  undoOtherHistory: '集群的 zxid 低于写入 {paths} 之前的值。它已被重建，或者是另一个集群。',
   maskedValues: '被 zkui 屏蔽、因而不会导入的值：{count} 个（{paths}）。',
   chrootNotRecorded: '该文件未记录 chroot，因此其中 {paths} 之下的路径按绝对路径处理。',
   parentNotRecorded: '该文件未记录其中 Znode 的父节点，因此它们会放在 {paths} 之下。',
@@ -25,12 +35,9 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   largeValues:
     '超过默认 `jute.maxbuffer` 的值：{count} 个（{paths}）。所有服务器以及读取它们的客户端都需要更高的上限。',
   largeListings: '使用默认 `jute.maxbuffer` 的客户端无法列出 {paths} 的子节点。',
-  unknownTypes: '版本号从 0 重新开始，{paths} 中如有容器和 TTL 节点，会复制为持久节点。',
-  typesNotExported: '客户端无法识别容器和 TTL 节点，因此 {paths} 中如有这类节点，会变为持久节点。',
   valuesOmitted: '值超出默认 `jute.maxbuffer` 的限制、因而只复制了节点本身的 Znode：{count} 个（{paths}）。',
   quotasLeft: '配额保留在原路径上，既不复制也不删除：{paths}。',
   quotasExceeded: '目标超出了 {paths} 上的配额。如果服务器强制执行配额，写入会在达到上限时停止。',
-  quotasUnknown: 'chroot 或 ACL 隐藏了配额。{paths} 上如有配额，会保留在原路径上。',
   sourceKept: '目标保留了不同的 Znode，因此不删除来源：{count} 个（{paths}）。',
   ephemeralsLeft: '连同祖先一起留在来源中的临时节点：{count} 个（{paths}）。',
   replacingMove:

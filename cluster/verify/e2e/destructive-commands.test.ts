@@ -18,6 +18,7 @@ import type { RunningInstance } from '../../app/instance.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import { recoverJob } from '../../features/recovery/worker/recovery-jobs.ts';
 import { unwrap } from '../../features/remote/tree/testing/store-sessions.ts';
+import { runSourceCli } from './testing/source-cli.ts';
 import { muster, startSourceInstance } from './testing/source-instance.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
@@ -325,3 +326,36 @@ it('forces a recovery or a rebuild only with its plan, and only if nothing bette
   await succeed('rebuild', backup, '--confirm', rebuild.plan);
   await expect.poll(() => read('/in-backup')).toBe('old');
 }, 240_000);
+
+describe('on a connection', () => {
+  const prod = ['--connection', 'prod', '--allow-writes', 'prod'];
+
+  it('undoes a recursive delete with the commands that it prints', async () => {
+    const created = await succeed('create', '--parents', '/undone/a/b', 'value', ...prod);
+    expect(created.parents).toEqual(['/undone', '/undone/a']);
+    const { id } = await succeed('rm', '-r', '/undone', ...prod);
+    const printedBy = ({ stdout }: { readonly stdout: string }) =>
+      /\bundo \d{8}-.*/.exec(stdout)?.[0].split(' ') ?? [];
+    const deleted = await runSourceCli(['rm', '-r', '/undone', '--confirm', id, ...prod]);
+    const preview = await runSourceCli(printedBy(deleted));
+    expect([preview.code, await read('/undone')]).toEqual([1, null]);
+    expect(await runSourceCli(printedBy(preview))).toMatchObject({ code: 0 });
+    expect(await read('/undone/a/b')).toBe('value');
+  });
+
+  it('finds the znodes that are older than a time', async () => {
+    await succeed('create', '--parents', '/aged/old', ...prod);
+    const { stat } = await succeed('stat', '/aged/old', '--connection', 'prod');
+    await vi.waitFor(() => expect(Date.now()).toBeGreaterThan(stat.mtimeMs + 1));
+    await succeed('create', '/aged/new', ...prod);
+    const { znodes } = await succeed(
+      'find',
+      '/aged',
+      '--older-than',
+      new Date(stat.mtimeMs + 1).toISOString(),
+      '--connection',
+      'prod',
+    );
+    expect(znodes).toMatchObject([{ path: '/aged' }, { path: '/aged/old' }]);
+  });
+});

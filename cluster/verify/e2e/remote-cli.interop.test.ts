@@ -94,7 +94,7 @@ describe.skipIf(!findApache().ok)('the CLI on a remote cluster', () => {
       /1 ephemeral and skipped.*skipped +\/config\/lock/s,
     );
     expect(await home.json('cp', ...between)).toMatchObject({
-      difference: { added: 2, skipped: 1, warnings: [{ kind: 'typesNotExported' }] },
+      difference: { added: 2, skipped: 1 },
     });
     expect(await home.json('diff', ...between)).toMatchObject({ difference: { unchanged: 2, skipped: 1 } });
     expect(await home.json('mv', '/config', '/old', '--connection', 'dev')).toMatchObject({

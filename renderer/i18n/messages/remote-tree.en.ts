@@ -8,9 +8,7 @@ export const en = {
   'remoteTree.maskedAcl': 'no ADMIN permission; password hashes in its ACL are masked',
   'remoteTree.noAdmin': 'no ADMIN permission',
   'remoteTree.deleteHelp':
-    'Children are deleted first. Znodes created or changed after this preview are kept, as are those whose parent denies DELETE permission. There is no backup.',
-  'remoteTree.noBackup':
-    'Existing znodes will be overwritten or deleted. There is no backup; export them first.',
+    'Children are deleted first. Znodes created or changed after this preview are kept, as are those whose parent denies DELETE permission.',
   'remoteTree.exportFormat':
     'The file has one JSON line per znode, with its data, ACL and versions. It is not a snapshot: clients can write during the export.',
   'remoteTree.newChildren': 'has new children, which may have another ACL',

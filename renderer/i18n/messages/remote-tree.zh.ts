@@ -10,8 +10,7 @@ export const zh = {
   'remoteTree.maskedAcl': '无 ADMIN 权限，其 ACL 中的密码哈希已被隐藏',
   'remoteTree.noAdmin': '无 ADMIN 权限',
   'remoteTree.deleteHelp':
-    '自底向上删除。此后新建或修改的 Znode，以及父节点未授予 DELETE 权限的 Znode 不会删除。不会备份。',
-  'remoteTree.noBackup': '现有 Znode 将被覆盖或删除。不会备份，请先导出。',
+    '自底向上删除。此后新建或修改的 Znode，以及父节点未授予 DELETE 权限的 Znode 不会删除。',
   'remoteTree.exportFormat':
     '每个 Znode 一行 JSON，包含数据、ACL 和版本号。这不是快照：导出期间客户端仍可写入。',
   'remoteTree.newChildren': '有新的子节点，其 ACL 可能不同',

@@ -115,6 +115,11 @@ export function ConnectionForm(props: FormProps) {
       <AddressFields settings={settings} onChange={change} />
       <NetworkFields settings={settings} onChange={change} />
       <ProtectionFields settings={settings} onChange={change} />
+      <Checkbox
+        label={t('undo.setting')}
+        checked={settings.savesUndo !== false}
+        onChange={(savesUndo) => change({ savesUndo })}
+      />
       {(!needsPassword(settings.login) || settings.opensAtStart) && (
         <Checkbox
           label={t('clusters.opensAtStart')}
@@ -294,6 +299,7 @@ function TestDetails({ view }: { readonly view: RemoteEnsembleView }) {
   const isUsable = session.kind === 'connected' && hasRoot !== false;
   const Icon = isUsable ? CircleCheck : CircleAlert;
   const errorText = session.kind === 'connecting' ? session.words : null;
+  const advice = view.findings.find(({ kind }) => kind === 'noSession')?.todo;
   return (
     <div role="status" className="rounded-md bg-sunken p-3">
       <p className="flex items-center gap-2 font-medium">
@@ -305,6 +311,11 @@ function TestDetails({ view }: { readonly view: RemoteEnsembleView }) {
           : t('remote.noSession')}
       </p>
       {errorText !== null && <ServerText text={errorText} />}
+      {advice !== undefined && (
+        <p>
+          <ServerText text={advice} />
+        </p>
+      )}
       <ul className="mt-2 grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1 text-sm">
         {servers.map((server) => (
           <li key={server.number} className="contents">

@@ -1,5 +1,5 @@
 /** Side panel with the tree and search tabs and the progress of bulk operations. */
-import { FlaskConical, Import, LayoutDashboard } from 'lucide-react';
+import { FlaskConical, Import, LayoutDashboard, Undo2 } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
@@ -34,6 +34,11 @@ export function SidePanel() {
                 onClick={() => startTask({ kind: 'rehearse', path: '/' })}
               >
                 <FlaskConical size="0.875rem" aria-hidden />
+              </IconButton>
+            )}
+            {isRemote && (
+              <IconButton label={t('undo.menu')} onClick={() => startTask({ kind: 'undo', id: null })}>
+                <Undo2 size="0.875rem" aria-hidden />
               </IconButton>
             )}
             <IconButton

@@ -59,6 +59,15 @@ export function planUpdate(
   ];
 }
 
+/** Writes that raise the data version of `before` to that of `after`, which has the same value. */
+export function planVersion(
+  path: string,
+  { before, after }: { readonly before: Znode; readonly after: Znode },
+): readonly TreeWrite[] {
+  const count = repeatCount(after.version - before.version);
+  return count === 0 ? [] : [...dataWrites({ path, data: after.data, version: before.version }, count)];
+}
+
 /** Only the last write carries the data; the others advance the version from `version`. */
 function* dataWrites(
   {

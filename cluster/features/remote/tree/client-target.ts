@@ -9,12 +9,13 @@ import { syncServer, type TreeAccess } from '../../znodes/subtree/tree-access.ts
 import { withZooKeeperAdvice } from './advice.ts';
 
 export function clientTarget(access: TreeAccess): TreeTarget {
-  const { name, chroot, limiter, identities, extendedTypesError } = access;
+  const { name, chroot, limiter, identities, extendedTypesError, undoFolder } = access;
   return {
     name,
     chroot,
     isOwner: false,
     mayBeApache: true,
+    undoFolder,
     identities,
     extendedTypesError,
     acceptsPacket: (bytes) => access.request('/', (client) => client.acceptsPacket(bytes)),

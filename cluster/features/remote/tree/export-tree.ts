@@ -107,7 +107,6 @@ async function findOmissions(access: TreeAccess, root: string, reporter: Reporte
   );
   if (!quotas.ok) return quotas;
   const warnings = new Warnings();
-  warnings.add('typesNotExported', root);
   for (const { path } of quotas.value ?? []) if (isWithin(path, root)) warnings.add('quotasLeft', path);
   return ok(warnings);
 }

@@ -100,7 +100,6 @@ describe('a preview', () => {
       temporarilyOpen: ['/to/fixed'],
       ephemeralsLeft: ['/from/lock'],
       ephemeralDestination: ['/to/taken'],
-      unknownTypes: ['/from'],
     });
   });
 

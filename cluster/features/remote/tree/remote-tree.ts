@@ -28,6 +28,7 @@ import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subt
 import { cancelled } from '../../znodes/subtree/errors.ts';
 import { loadFile } from '../../znodes/subtree/load-subtree.ts';
 import { placeFile } from '../../znodes/subtree/place-file.ts';
+import { undoTransfer } from '../../znodes/subtree/plan-undo.ts';
 import { searchTree } from '../../znodes/subtree/search.ts';
 import { planAcls, setAcls } from '../../znodes/subtree/set-acls.ts';
 import type { TreeTarget } from '../../znodes/subtree/target.ts';
@@ -35,6 +36,7 @@ import { planTransfer, runTransfer, type Transfer } from '../../znodes/subtree/t
 import type { TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import { measureUsage } from '../../znodes/subtree/usage.ts';
 import { type Reporter, TreeTasks } from '../../znodes/tree-tasks.ts';
+import type { UndoFolder } from '../../znodes/undo/undo-folder.ts';
 import { requestedLimit } from '../../znodes/usage-limit.ts';
 import { unsupportedForRemote } from '../failures.ts';
 import { withZooKeeperAdvice } from './advice.ts';
@@ -42,6 +44,7 @@ import { clientTarget } from './client-target.ts';
 import { exportTree } from './export-tree.ts';
 import { fetchTree } from './fetch-tree.ts';
 import { padLog } from './pad-log.ts';
+import { undoFileHandlers } from './undo-commands.ts';
 
 export interface RemoteTreeOptions {
   readonly instancesFolder: string;
@@ -53,7 +56,7 @@ type Operation<Value> = (reporter: Reporter) => Outcome<Value>;
 export class RemoteTree {
   readonly #options: RemoteTreeOptions;
   readonly #access: TreeAccess;
-  readonly #target: TreeTarget;
+  readonly #target: TreeTarget & { readonly undoFolder: UndoFolder };
   readonly #applications: ApplicationFinder;
   readonly #tasks = new TreeTasks();
   readonly #folder: string;
@@ -62,10 +65,10 @@ export class RemoteTree {
   readonly #closing = new AbortController();
   #preview = new AbortController();
 
-  constructor(access: TreeAccess, options: RemoteTreeOptions) {
+  constructor(access: TreeAccess & { readonly undoFolder: UndoFolder }, options: RemoteTreeOptions) {
     this.#options = options;
     this.#access = access;
-    this.#target = clientTarget(access);
+    this.#target = { ...clientTarget(access), undoFolder: access.undoFolder };
     this.#applications = new ApplicationFinder(
       sessionSource(async (path, operation) => {
         const { signal } = this.#closing;
@@ -82,6 +85,12 @@ export class RemoteTree {
     const target = this.#target;
     return {
       ...transferHandlers(this.#files),
+      ...undoFileHandlers(target.undoFolder),
+      'undo.plan': ({ id, keepVersions }) =>
+        this.#runPreview(async (reporter) => {
+          const transfer = await undoTransfer(target, id, reporter);
+          return transfer.ok ? planTransfer(target, { ...transfer.value, keepVersions }, reporter) : transfer;
+        }),
       'tree.applications': ({ path }) => this.#applications.find(path),
       'tree.search': async (query) => this.#search(query),
       'tree.survey': ({ paths }) => this.#runPreview((reporter) => surveySubtrees(target, paths, reporter)),
@@ -106,9 +115,9 @@ export class RemoteTree {
       },
       'tree.import': async (request) => {
         const written = await this.#run((reporter) => this.#import(request, reporter));
-        return written.ok
-          ? ok({ ...written.value.plan, zxid: null, before: null, beforeZxid: null })
-          : written;
+        if (!written.ok) return written;
+        const { plan, undo } = written.value;
+        return ok({ ...plan, zxid: null, before: null, beforeZxid: null, undo });
       },
       'tree.begin': async (request) =>
         request.kind === 'delete' && request.withBackup
@@ -156,14 +165,22 @@ export class RemoteTree {
   async #write(request: TreeOperationRequest, reporter: Reporter): Outcome<TreeOperationOutcome> {
     if (request.kind === 'import') return this.#import(request, reporter);
     if (request.kind === 'copy') return runTransfer(this.#target, request, reporter);
+    if (request.kind === 'undo') {
+      const transfer = await undoTransfer(this.#target, request.id, reporter);
+      return transfer.ok ? runTransfer(this.#target, { ...request, ...transfer.value }, reporter) : transfer;
+    }
     const deleted = await deleteSubtrees(this.#target, request, reporter);
     return deleted.ok ? ok({ kind: 'delete', backup: null, ...deleted.value }) : deleted;
   }
 
   #import(request: ImportRequest, reporter: Reporter): Outcome<WrittenOutcome> {
-    const { confirm } = request;
+    const { confirm, undo, subtree } = request;
     return withFile(request, this.#access.chroot, async (transfer, withWarnings) => {
-      const written = await runTransfer(this.#target, { ...transfer, confirm, compare: false }, reporter);
+      const written = await runTransfer(
+        this.#target,
+        { ...transfer, confirm, undo, subtree, compare: false },
+        reporter,
+      );
       return written.ok ? ok({ ...written.value, plan: withWarnings(written.value.plan) }) : written;
     });
   }
@@ -232,12 +249,12 @@ async function withFile<Value>(
   chroot: string,
   operation: (transfer: Transfer, withWarnings: (plan: RestorePlan) => RestorePlan) => Outcome<Value>,
 ): Outcome<Value> {
-  const { file, existing, newAcl, compare } = request;
+  const { file, existing, newAcl, keepVersions, compare } = request;
   const loaded = await loadFile(file);
   if (!loaded.ok) return loaded;
   const placed = placeFile(loaded.value, chroot, request);
   if (!placed.ok) return placed;
-  return operation({ ...placed.value, existing, newAcl, compare }, (plan) => ({
+  return operation({ ...placed.value, existing, newAcl, keepVersions, compare }, (plan) => ({
     ...plan,
     difference: withIncompleteWarnings(plan.difference, [loaded.value]),
   }));

@@ -23,6 +23,7 @@ import { clientTarget } from './client-target.ts';
 import { exportTree } from './export-tree.ts';
 import { checkInterruptions, scenarios } from './testing/interruptions.ts';
 import { onlyAnn, readOnly, unwrap } from './testing/store-sessions.ts';
+import { checkUndo } from './testing/undo-runs.ts';
 
 const move = { existing: 'keep', move: true, confirm: null } as const;
 
@@ -339,5 +340,24 @@ describe.skipIf(!findApache().ok)('tree operations on Apache ZooKeeper', () => {
       error: { code: 'noNode' },
     });
     expect(readdirSync(empty)).toEqual([]);
+  });
+
+  async function checkUndos(first: number, count: number): Promise<ReadonlySet<string>> {
+    const kinds = new Set<string>();
+    for (let seed = first; seed < first + count; seed += 1)
+      kinds.add(await checkUndo({ anonymous: client, ann, chroot: '/app' }, { seed, path: folder }));
+    return kinds;
+  }
+
+  it('previews random writes exactly, and undoes them', async () => {
+    expect((await checkUndos(0, 6)).size).toBeGreaterThan(4);
+  });
+
+  it('does so for every kind of write, also if it is interrupted', {
+    tags: ['exhaustive'],
+    timeout: 900_000,
+  }, async () => {
+    const kinds = await checkUndos(100, 240);
+    expect([...kinds].filter((kind) => kind !== 'nothing written')).toHaveLength(12);
   });
 });

@@ -126,6 +126,13 @@ export function encodeBundleTrailer(znodes: number): string {
   return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof trailerSchema>);
 }
 
+/** Where and when a file was written. Only a backup has the time. */
+interface Provenance {
+  readonly ensemble: string;
+  readonly zxid: string;
+  readonly takenAtMs?: number;
+}
+
 export interface ParsedBundle {
   readonly imported: ImportedTree;
   /** Original path of the subtree, including the chroot unless that is `unrecorded`. */
@@ -138,6 +145,8 @@ export interface ParsedBundle {
   readonly changes?: HistoryChanges | undefined;
   /** What the file does not say about the original place of its znodes. */
   readonly unrecorded?: 'chroot' | 'parent' | undefined;
+  /** Absent for the files of other programs. */
+  readonly provenance?: Provenance;
   /** The znodes for which the file has a mask instead of the value. They are not in the tree. */
   readonly masked?: readonly string[];
 }
@@ -164,13 +173,14 @@ export class BundleReader {
 
   finish(lines: number): ParsedBundle {
     if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
-    const { path, chroot } = this.#header;
+    const { path, chroot, ensemble, zxid: lastZxid } = this.#header;
     // The export of another history comes from a server's files, whose paths are absolute.
     const isHistory = this.#header.version === 2;
     return {
       imported: this.#imported,
       path: absolutePath(path, chroot || rootPath),
       specified: null,
+      provenance: { ensemble, zxid: lastZxid },
       unreadable: this.#unreadable,
       changes: isHistory ? this.#changes : undefined,
       unrecorded: chroot === undefined && !isHistory ? 'chroot' : undefined,
@@ -239,20 +249,20 @@ function addZnode(
   }
 }
 
-function isOpenAcl(acl: readonly Acl[]): boolean {
+export function isOpenAcl(acl: readonly Acl[]): boolean {
   const [entry] = acl;
   return acl.length === 1 && entry?.scheme === 'world' && entry.permissions === permissions.all;
 }
 
 /** Uses text only if the bytes survive a UTF-8 round trip. */
-function encodeData(data: Uint8Array | null): Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'> {
+export function encodeData(data: Uint8Array | null): Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'> {
   if (data === null) return { text: null };
   if (data.length === 0) return {};
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);
   return isUtf8(bytes) ? { text: bytes.toString('utf8') } : { base64: bytes.toString('base64') };
 }
 
-function decodeData({
+export function decodeData({
   text,
   base64,
 }: Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'>): Uint8Array | null {

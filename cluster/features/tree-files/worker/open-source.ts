@@ -30,7 +30,8 @@ import { type LoadOptions, loadBackup } from './stored-tree.ts';
 import { readCheckedTree, readEnsembleTree } from './zookeeper-tree.ts';
 import { readZooNavigator } from './zoonavigator.ts';
 
-export interface LoadedTree extends Pick<ParsedBundle, 'specified' | 'changes' | 'unrecorded' | 'masked'> {
+export interface LoadedTree
+  extends Pick<ParsedBundle, 'specified' | 'changes' | 'unrecorded' | 'masked' | 'provenance'> {
   readonly tree: Tree;
   readonly zxid: Zxid;
   /** For a subtree export, the original path of its root, including any chroot. Null for a complete tree. */
@@ -88,7 +89,11 @@ export async function openFile(file: string, options: LoadOptions = {}): Promise
   const start = await withFileContext(file, () => readFirstBytes(file));
   if (start !== null && hasBackupMagic(start)) {
     const { title, imported } = await loadBackup(file, options);
-    return { ...toLoadedTree(imported, zxid(Number(title.zxid))), incomplete: title.incomplete };
+    return {
+      ...toLoadedTree(imported, zxid(Number(title.zxid))),
+      incomplete: title.incomplete,
+      provenance: title,
+    };
   }
   const type = start === null ? null : await withFileContext(file, () => fileTypeOf(file));
   if (type === 'text' || type === 'jsonArray') {

@@ -2,6 +2,7 @@
  * Writes a planned merge. A znode is overwritten or deleted only if it has not changed since planning. The writes
  * can stop after any request, and the next merge of the same trees completes them.
  */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { isWithin } from '../../../base/path.ts';
@@ -9,6 +10,7 @@ import { fail, ok } from '../../../base/result.ts';
 import type { ClientPromise, ZkClient } from '../../../client/client.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { incrementWrites } from '../../../engine/store/merge/sequence-counters.ts';
+import type { Stat } from '../../../engine/store/records.ts';
 import type { TreeWrite } from '../../../engine/store/requests.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { remoteTreeMessages as messages } from '../../../i18n/messages/remote-tree.en.ts';
@@ -17,8 +19,9 @@ import { batchesOf, writesPerBatch } from './batches.ts';
 import { afterWrites, withNote } from './errors.ts';
 import type { MergePlan } from './plan-merge.ts';
 import type { TreeTarget } from './target.ts';
-import { allowsCompletion, needsTemporaryEntry, withTemporaryEntry } from './temporary-acl.ts';
+import { allowsCompletion, temporaryEntriesOf, withTemporaryEntries } from './temporary-acl.ts';
 import { multiBytes, packetBytes, transactionsOf } from './transactions.ts';
+import type { UndoLog } from './undo-log.ts';
 
 const aclsPerBatch = 128;
 const conflicts: ReadonlySet<string> = new Set(['badVersion', 'nodeExists', 'noNode', 'notEmpty']);
@@ -39,13 +42,15 @@ interface Transaction {
   readonly counts?: 'znode' | 'increment' | undefined;
 }
 
-export function applyMerge(target: TreeTarget, merge: MergePlan, reporter: Reporter): Outcome<null> {
+type LoggedMerge = MergePlan & { readonly log: UndoLog };
+
+export function applyMerge(target: TreeTarget, merge: LoggedMerge, reporter: Reporter): Outcome<null> {
   return new MergeWriter(target, merge, reporter).run();
 }
 
 class MergeWriter {
   readonly #target: TreeTarget;
-  readonly #merge: MergePlan;
+  readonly #merge: LoggedMerge;
   readonly #reporter: Reporter;
   /** Both in the order of the steps, which has parents first. */
   readonly #acls: (readonly AclWrite[])[] = [];
@@ -55,7 +60,7 @@ class MergeWriter {
   /** An upper bound: it includes a batch whose outcome is unknown. */
   #written = 0;
 
-  constructor(target: TreeTarget, merge: MergePlan, reporter: Reporter) {
+  constructor(target: TreeTarget, merge: LoggedMerge, reporter: Reporter) {
     this.#target = target;
     this.#merge = merge;
     this.#reporter = reporter;
@@ -98,7 +103,9 @@ class MergeWriter {
       this.#reporter.progress({ done, total });
       const error = await this.#send(batch);
       if (error === null || error.code === 'outcomeUnknown') {
-        this.#written += batch.filter(({ counts }) => counts === 'znode').length;
+        const paths = batch.flatMap(({ counts, path }) => (counts === 'znode' ? [path] : []));
+        this.#written += paths.length;
+        this.#merge.log.sent(paths);
         for (const { path, finalAcl } of batch) if (finalAcl !== undefined) this.#temporary.add(path);
       }
       if (error !== null) return { error, path: batch[0]?.path ?? '/' };
@@ -133,12 +140,11 @@ class MergeWriter {
     const { identities, unfinished } = this.#merge;
     const finalAcl = { kind: 'setAcl', path, acl: after.acl.acl, version: 0 } as const;
     if (unfinished.has(path)) return { step, finalAcl };
-    const [write] = writes;
-    if (this.#target.isOwner || write?.kind !== 'create' || !needsTemporaryEntry(step)) return { step };
-    return {
-      step: { ...step, writes: [{ ...write, acl: withTemporaryEntry(write.acl, identities) }] },
-      finalAcl,
-    };
+    const [write, ...later] = writes;
+    const entries = this.#target.isOwner ? [] : temporaryEntriesOf(step);
+    if (write?.kind !== 'create' || entries.length === 0) return { step };
+    const acl = withTemporaryEntries(write.acl, entries, identities);
+    return { step: { ...step, writes: [{ ...write, acl }, ...later] }, finalAcl };
   }
 
   async #send(batch: readonly Transaction[]): Promise<ApiError | null> {
@@ -163,10 +169,18 @@ class MergeWriter {
     const synced = await request('/', (client) => client.sync('/'));
     if (!synced.ok) return synced.error;
     const errors = await Promise.all(
-      existing.map(async ({ path, expected }) => {
-        const stat = await request(path, (client) => client.exists(path));
-        if (!stat.ok) return stat.error;
-        const isSame = stat.value?.mzxid === expected?.mzxid && stat.value?.aversion === expected?.aversion;
+      existing.map(async ({ path, expected, writes }) => {
+        // A new ACL overwrites no value, and needs ADMIN but not READ permission.
+        const isAclOnly = writes.length === 0;
+        const stat = await request<Stat | null>(path, async (client) => {
+          if (!isAclOnly) return client.exists(path);
+          const header = await client.getAcl(path);
+          return header.ok ? ok(header.value.stat) : header;
+        });
+        if (!stat.ok) return asConflict(stat.error);
+        const field = isAclOnly ? 'czxid' : 'mzxid';
+        const isSame =
+          stat.value?.[field] === expected?.[field] && stat.value?.aversion === expected?.aversion;
         return isSame ? null : backupErrors.conflict({ path });
       }),
     );

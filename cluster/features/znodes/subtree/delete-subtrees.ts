@@ -1,21 +1,24 @@
 /** Previews and runs a recursive delete. */
 
-import { grants } from '../../../api/acl.ts';
+import { grants, isMasked } from '../../../api/acl.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import type { Deletion, SubtreeSurvey } from '../../../api/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+import type { UndoRule } from '../../../api/write-impact.ts';
 import { isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { type DeleteCandidate, deleteZnodes, emptyDeletion, recordKept } from './delete-znodes.ts';
 import { afterWrites, loadLimits, tooLarge } from './errors.ts';
+import { impactOf } from './impact.ts';
 import { PackedStack } from './packed-stack.ts';
 import { readQuotas } from './quotas.ts';
 import { outermost } from './roots.ts';
 import type { TreeReader, TreeTarget, VisitedZnode } from './target.ts';
-import { Warnings } from './warnings.ts';
-import { isSystemZnode, ownerOf } from './znode-facts.ts';
+import { encodeOld, previewUndo, type UndoLog, withUndoLog } from './undo-log.ts';
+import { resultWarnings, Warnings, warningsField } from './warnings.ts';
+import { childrenCreated, isSystemZnode, ownerOf } from './znode-facts.ts';
 
 const pathsListedMax = 200;
 const ownersListedMax = 10;
@@ -64,6 +67,7 @@ export async function surveySubtrees(
       if (paths.length < pathsListedMax) paths.push(path);
       if (znode.isReadable) checkParent(path, znode.acl, znode.children.length);
       else addUnreadable(unreadable, { path, why: 'noAuth' });
+      if (reader.undoFolder?.isEnabled) noteUnsaved(znode, warnings.value);
       return totals.znodes > loadLimits.znodes && !reader.isOwner ? tooLarge(root) : undefined;
     };
     const walked = await reader.walk({ ...reporter, from: root, includeData: false, visit });
@@ -73,6 +77,7 @@ export async function surveySubtrees(
     if (parentAcl.value !== null) checkParent(parentPath(root), parentAcl.value, Math.min(1, subtree.znodes));
   }
   const topOwners = [...owners].sort(([, count], [, other]) => other - count).slice(0, ownersListedMax);
+  const { warnings: ofUndo, ...undo } = previewUndo(reader, totals.dataBytes);
   return ok({
     zxid: String(zxid.value),
     subtrees,
@@ -81,14 +86,47 @@ export async function surveySubtrees(
     ownersTotal: owners.size,
     paths,
     unreadable,
-    ...warnings.value.field,
+    ...warningsField([...warnings.value.list, ...ofUndo]),
+    impact: impactOf({ deleted: totals.znodes, ...undo }),
   });
+}
+
+/** Warns if an undo could not put the znode back after its deletion. */
+function noteUnsaved({ path, stat, acl, isReadable }: VisitedZnode, warnings: Warnings): void {
+  // An unreadable parent is not deleted.
+  if (stat === null || (!isReadable && stat.numChildren > 0)) return;
+  if (ownerOf(stat) !== null) warnings.add('ephemeralsDeleted', path);
+  else if (!isReadable || isMasked(acl ?? [])) warnings.add('notSaved', path);
+}
+
+interface Selection {
+  readonly paths: readonly string[];
+  readonly seen: string;
+  readonly undo?: UndoRule;
 }
 
 /** Keeps the znodes that were written after the zxid `seen`. Reads all subtrees before the first delete. */
 export async function deleteSubtrees(
   target: TreeTarget,
-  { paths, seen }: { readonly paths: readonly string[]; readonly seen: string },
+  selection: Selection,
+  reporter: Reporter,
+): Outcome<Deletion & { readonly undo?: string }> {
+  const subject = {
+    operation: 'delete',
+    path: selection.paths[0] ?? rootPath,
+    rule: selection.undo,
+  } as const;
+  const logged = await withUndoLog(target, subject, (log) =>
+    saveAndDelete(target, { ...selection, log }, reporter),
+  );
+  if (!logged.ok) return logged;
+  const { written, warnings, ...undo } = logged.value;
+  return ok({ ...written, ...resultWarnings(written.warnings, warnings), ...undo });
+}
+
+async function saveAndDelete(
+  target: TreeTarget,
+  { paths, seen, log }: Selection & { readonly log: UndoLog },
   reporter: Reporter,
 ): Outcome<Deletion> {
   reporter.step('looking');
@@ -96,21 +134,40 @@ export async function deleteSubtrees(
   if (!synced.ok) return synced;
   const warnings = await quotaWarnings(target, paths, reporter);
   if (!warnings.ok) return warnings;
-  const deletion = { ...emptyDeletion(), ...warnings.value.field };
+  const deletion = emptyDeletion();
   const candidates = new PackedStack<DeleteCandidate>();
   for (const root of outermost(paths).filter((path) => !isReserved(target, path))) {
-    const visit = ({ path, stat, isReadable }: VisitedZnode) => {
+    const visit = (znode: VisitedZnode) => {
+      const { path, stat, isReadable } = znode;
       if (stat === null || (!isReadable && stat.numChildren > 0))
         recordKept(deletion, { path, why: 'unreadable' });
       else if (stat.mzxid > Number(seen)) recordKept(deletion, { path, why: 'changed' });
-      else candidates.push({ path, mzxid: stat.mzxid, aversion: stat.aversion });
+      else {
+        candidates.push({ path, mzxid: stat.mzxid, aversion: stat.aversion });
+        if (log.isSaving) noteUnsaved(znode, warnings.value);
+        if (log.isSaving && znode.isReadable && ownerOf(stat) === null) {
+          const { version, aversion } = stat;
+          const old = {
+            data: znode.data,
+            acl: znode.acl,
+            version,
+            aversion,
+            sequence: childrenCreated(stat),
+          };
+          log.save({ path, change: 'deleted', old: encodeOld(old) });
+        }
+      }
       return candidates.length > loadLimits.znodes && !target.isOwner ? tooLarge(root) : undefined;
     };
-    const walked = await target.walk({ ...reporter, from: root, includeData: false, visit });
+    const walked = await target.walk({ ...reporter, from: root, includeData: log.isSaving, visit });
     if (!walked.ok) return walked;
   }
-  const deleted = await deleteZnodes(target, { candidates, deletion }, reporter);
-  return deleted.ok ? deleted : fail(afterWrites(deleted.error, deletion.deleted));
+  const unsaved = await log.commit();
+  if (unsaved !== null) return fail(unsaved);
+  const deleted = await deleteZnodes(target, { candidates, deletion, log }, reporter);
+  return deleted.ok
+    ? ok({ ...deleted.value, ...warnings.value.field })
+    : fail(afterWrites(deleted.error, deletion.deleted));
 }
 
 async function quotaWarnings(

@@ -11,6 +11,7 @@ import type { Reporter } from '../tree-tasks.ts';
 import { batchesOf, writesPerBatch } from './batches.ts';
 import type { PackedStack } from './packed-stack.ts';
 import type { TreeTarget } from './target.ts';
+import type { UndoLog } from './undo-log.ts';
 import { childrenCreated } from './znode-facts.ts';
 
 const keptListedMax = 200;
@@ -30,6 +31,7 @@ interface DeleteRequest {
   readonly deletion: Deletion;
   /** For a move: the path of a znode's copy. */
   readonly copyOf?: (path: string) => string;
+  readonly log: UndoLog;
 }
 
 type Status = 'deleted' | 'goneAlready' | SkippedZnode['why'];
@@ -53,7 +55,7 @@ export function recordKept(deletion: Deletion, znode: SkippedZnode): void {
 /** After a cancellation, the result covers only the batches that were sent. */
 export async function deleteZnodes(
   { request, throttle, chroot, batchSize = writesPerBatch }: TreeTarget,
-  { candidates, deletion, copyOf }: DeleteRequest,
+  { candidates, deletion, copyOf, log }: DeleteRequest,
   { signal, step, progress }: Reporter,
 ): Outcome<Deletion> {
   step('deleting');
@@ -64,6 +66,10 @@ export async function deleteZnodes(
     await throttle({ reads: batch.length, writes: batch.length }, signal);
     if (signal.aborted) break;
     const statuses = await request('/', (client) => deleteBatch(client, batch, copyOf));
+    // A batch that fails may have been applied in part.
+    log.sent(
+      batch.flatMap(({ path }, index) => (!statuses.ok || statuses.value[index] === 'deleted' ? [path] : [])),
+    );
     if (!statuses.ok) return statuses;
     for (const [index, status] of statuses.value.entries()) {
       if (status === 'deleted' || status === 'goneAlready') deletion[status] += 1;

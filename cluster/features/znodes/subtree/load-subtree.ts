@@ -45,7 +45,7 @@ export interface DestinationTree {
 type Counterpart = SubtreeRef & Pick<LoadedTree, 'changes'>;
 
 /** Shorter values are always held, because the planner recognizes its placeholder by the content. */
-const omittedBytesMin = 33;
+export const omittedBytesMin = 33;
 /** The planner only needs to know that a znode is ephemeral. */
 const anySession = sessionId(1);
 const defaultFields = initialFields({ zxid: zxid(0), timeMs: 0 }, noOwner);
@@ -55,7 +55,7 @@ export async function loadSource(access: TreeAccess, root: string, reporter: Rep
   const unreadable: string[] = [];
   const loaded = await load(access, { root, tree, reporter }, (znode) => {
     const path = relativePath(znode.path, root);
-    if (znode.isReadable || isEphemeral(znode.stat)) insert(tree, { ...znode, path });
+    if (znode.isReadable || isEphemeral(znode.stat)) insertZnode(tree, { ...znode, path });
     else unreadable.push(path);
   });
   if (!loaded.ok) return loaded;
@@ -93,7 +93,9 @@ export async function loadDestination(
     if (!stat.ok && stat.error.code !== 'noAuth') return stat;
     if (stat.ok && stat.value === null)
       return path === rootPath ? fail(chrootMissing(access)) : ok({ tree, unreadable });
-    insert(tree, { path, isReadable: false, stat: stat.ok ? stat.value : null, acl: null });
+    const header = await access.request(path, (client) => client.getAcl(path));
+    if (!header.ok && header.error.code !== 'noAuth' && header.error.code !== 'noNode') return header;
+    insertZnode(tree, { path, stat: stat.ok ? stat.value : null, acl: header.ok ? header.value.acl : null });
   }
   const inSource = (path: string) => absolutePath(relativePath(path, root), source?.path ?? rootPath);
   const isImplied = (path: string) => source?.specified?.get(inSource(path)) === 'place';
@@ -107,12 +109,12 @@ export async function loadDestination(
       const { path } = znode;
       if (!znode.isReadable && isImplied(path)) {
         // A znode can be readable although its parent is not.
-        insert(tree, { ...znode, acl: znode.acl ?? [] });
+        insertZnode(tree, { ...znode, acl: znode.acl ?? [] });
         for (const name of source?.tree.get(inSource(path))?.childNames() ?? [])
           starts.push(childPathOf(path, name));
         return;
       }
-      if (source === undefined) insert(tree, znode);
+      if (source === undefined) insertZnode(tree, znode);
       else insertCompared(tree, znode, { source, path: inSource(path) });
       if (!znode.isReadable) unreadable.push(path);
     });
@@ -162,20 +164,24 @@ function insertCompared(
 ): void {
   // If a file does not specify a value, the source later receives the current one.
   if (!znode.isReadable || znode.data === null || source.specified?.get(path) === 'place') {
-    insert(tree, znode);
+    insertZnode(tree, znode);
     return;
   }
   const { data } = znode;
   const original = source.tree.get(path);
   const isSame = original !== undefined && hasSameData({ data, dataLength: data.length }, original);
   const isHeld = !isSame && data.length < omittedBytesMin;
-  const inserted = insert(tree, isHeld ? znode : { ...znode, data: null });
+  const inserted = insertZnode(tree, isHeld ? znode : { ...znode, data: null });
   if (inserted === null || isHeld) return;
   if (isSame) tree.shareData(inserted, original);
   else tree.omitData(inserted, data.length);
 }
 
-function insert(tree: Tree, znode: VisitedZnode): Znode | null {
+/** The parent must be in the tree. A hidden ACL counts as open. */
+export function insertZnode(
+  tree: Tree,
+  znode: Pick<VisitedZnode, 'path' | 'stat' | 'acl'> & { readonly data?: Uint8Array | null | undefined },
+): Znode | null {
   const { path, stat } = znode;
   const fields =
     stat === null
@@ -183,6 +189,7 @@ function insert(tree: Tree, znode: VisitedZnode): Znode | null {
       : {
           ...defaultFields,
           owner: isEphemeral(stat) ? anySession : noOwner,
+          czxid: stat.czxid,
           mzxid: stat.mzxid,
           version: stat.version,
           aversion: stat.aversion,
@@ -190,7 +197,7 @@ function insert(tree: Tree, znode: VisitedZnode): Znode | null {
         };
   return tree.load({
     path,
-    data: znode.isReadable ? znode.data : null,
+    data: znode.data ?? null,
     acl: tree.internAcl(znode.acl ?? openAcl),
     fields,
   });

@@ -1,5 +1,5 @@
 /** Chooses the ACL of a new znode for which the source has none, and notes what a merge opens to everyone. */
-import { inheritanceOf, isOpenToAll } from '../../../api/acl.ts';
+import { inheritanceOf, opensToEveryone } from '../../../api/acl.ts';
 import type { NewAclRule } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { ancestorsOf, parentPath, rootPath } from '../../../base/path.ts';
@@ -19,7 +19,7 @@ export interface NewAcls {
   readonly check: (step: MergeStep, warnings: Warnings) => ApiError | null;
 }
 
-/** `tree` is the destination, which has no ACLs above `to`. An empty ACL in it is one that the server hides. */
+/** `tree` is the destination, in which a hidden ACL is open above `to`, and otherwise empty. */
 export async function prepareNewAcls(
   reader: Pick<TreeReader, 'aclOf'>,
   tree: Tree,
@@ -32,7 +32,7 @@ export async function prepareNewAcls(
     let parent = parentPath(path);
     while (parent !== rootPath && tree.get(parent) === undefined) parent = parentPath(parent);
     const acl = parent === above ? aclAbove.value : tree.get(parent)?.acl.acl;
-    return { parent, ...inheritanceOf(acl?.length ? acl : null) };
+    return { parent, parentAcl: acl ?? [], ...inheritanceOf(acl?.length ? acl : null) };
   };
   const chosen = new Set<string>();
   return ok({
@@ -48,10 +48,9 @@ export async function prepareNewAcls(
         if (newAcl === 'parent' && acl === null) return treeFileErrors.parentAclHidden({ parent });
         warnings.add(newAcl === 'parent' ? 'inheritedAcls' : 'openedAcls', path);
       } else if (before !== undefined || tree.get(parentPath(path)) !== undefined) {
-        const setsOpenAcl = writes.some((write) => 'acl' in write && isOpenToAll(write.acl));
-        const wasProtected = () =>
-          before ? !isOpenToAll(before.acl.acl) : nearestExisting(path).isProtected;
-        if (setsOpenAcl && wasProtected()) warnings.add('openSourceAcls', path);
+        const { acl } = writes.find((write) => 'acl' in write) ?? {};
+        if (acl !== undefined && opensToEveryone(acl, before?.acl.acl ?? nearestExisting(path).parentAcl))
+          warnings.add('openSourceAcls', path);
       }
       return null;
     },

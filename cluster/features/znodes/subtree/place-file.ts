@@ -1,9 +1,13 @@
 /** Decides where the znodes of a file belong in an ensemble, whose paths may be relative to a chroot. */
+
 import type { ImportRequest, RestorePlan } from '../../../api/backups.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { hexId } from '../../../base/ids.ts';
 import { absolutePath, isWithin, relativePath, rootPath } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
+import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
 import { treeFileErrors } from '../../../i18n/messages/tree-file.en.ts';
 import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
 import { type MergeSource, mergeSource } from './target.ts';
@@ -29,7 +33,7 @@ export function placeFile(
     const { from, to } = placement;
     const origin = isWithin(from, base) ? relativePath(from, base) : from;
     const source = mergeSource(loaded, { path: relativePath(from, root), origin });
-    return ok({ from: { ...source, placement, note }, to });
+    return ok({ from: { ...source, placement, note, description: describeFile(loaded, from) }, to });
   };
   if (destination !== null && subtree === undefined) {
     // With the chroot /kafka, the destination /kafka/config is /kafka/kafka/config.
@@ -46,6 +50,22 @@ export function placeFile(
   const placement = { root, from, to: relativePath(from, base) };
   if (loaded.unrecorded !== undefined) return place(placement, `${loaded.unrecorded}NotRecorded`);
   return place(placement, subtree === undefined && from !== root ? 'outsideChroot' : undefined);
+}
+
+/** Says where the subtree at `path` of a file comes from. */
+export function describeFile({ provenance, specified, zxid }: LoadedTree, path: string): DisplayText {
+  if (specified !== null) return bulkWriteMessages.fromOtherExport({ path });
+  if (provenance === undefined) return bulkWriteMessages.fromDataFiles({ path, zxid: hexId(String(zxid)) });
+  const { ensemble, takenAtMs } = provenance;
+  // The header of an export can be edited.
+  const facts = {
+    path,
+    ensemble,
+    zxid: /^\d+$/.test(provenance.zxid) ? hexId(provenance.zxid) : provenance.zxid,
+  };
+  return takenAtMs === undefined
+    ? bulkWriteMessages.fromExport(facts)
+    : bulkWriteMessages.fromBackup({ ...facts, time: new Date(takenAtMs).toISOString() });
 }
 
 function missingError({

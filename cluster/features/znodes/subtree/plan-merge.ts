@@ -1,6 +1,6 @@
 /** Compares a source tree with a subtree of an ensemble and plans the writes that merge them. */
 
-import { createHash } from 'node:crypto';
+import { createHash, type Hash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isMasked, type KnownIdentity } from '../../../api/acl.ts';
 import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../../engine/store/merge/compare-trees.ts';
 import { mergeHistory } from '../../../engine/store/merge/merge-history.ts';
 import { type MergeStep, mergeTrees } from '../../../engine/store/merge/merge-trees.ts';
+import { planVersion } from '../../../engine/store/merge/znode-writes.ts';
 import type { TreeWrite } from '../../../engine/store/requests.ts';
 import { DifferenceCounter } from '../../backups/worker/compare-job.ts';
 import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
@@ -26,7 +27,8 @@ import { type NewAcls, prepareNewAcls } from './missing-acls.ts';
 import { MergeReview } from './review-merge.ts';
 import { type Destination, type MergeSource, maskedPaths, type TreeReader } from './target.ts';
 import { hasTemporaryEntry } from './temporary-acl.ts';
-import { withoutVersionWrites } from './transactions.ts';
+import { withoutAclVersionWrites, withoutVersionWrites } from './transactions.ts';
+import { warningsField } from './warnings.ts';
 import { isSystemZnode } from './znode-facts.ts';
 
 export interface MergeRequest {
@@ -34,6 +36,7 @@ export interface MergeRequest {
   readonly to: string;
   readonly existing: ImportRule;
   readonly newAcl?: NewAclRule | undefined;
+  readonly keepVersions?: boolean | undefined;
   /** `copy` and `move` have their source in the same ensemble. `compare` only lists the differences. */
   readonly purpose: 'import' | 'copy' | 'move' | 'compare';
 }
@@ -60,7 +63,10 @@ export async function planMerge(
   reporter: Reporter,
 ): Outcome<MergePlan> {
   const { source, to, existing, purpose } = request;
-  const destination = await reader.loadDestination(to, { ...reporter, source });
+  const { undoing } = source;
+  const destination = undoing
+    ? ok(undoing.destination)
+    : await reader.loadDestination(to, { ...reporter, source });
   if (!destination.ok) return destination;
   const identities = await reader.identities();
   if (!identities.ok) return identities;
@@ -75,23 +81,20 @@ export async function planMerge(
   let total = 0;
   let planned = 0;
   for (const step of steps((path) => lost.push(path))) {
-    const { path, what, before, writes, advances = [] } = step;
+    const { path, what, writes, advances = [] } = step;
     counter.add(path, what);
     total += advances.reduce((sum, { count }) => sum + count, writes.length === 0 ? 0 : 1);
     const refusal = review.check(step);
     if (refusal !== null) return fail(refusal);
-    // The id covers what would be lost and what would replace it.
-    if (what === 'changed' || what === 'removed') {
-      id.update(`${what} ${path} ${before?.mzxid} ${before?.aversion}\n`);
-      for (const write of writes) id.update(contentOf(write));
-    }
+    if (what === 'changed' || what === 'removed' || (undoing && what === 'added')) addToId(id, step);
     planned += 1;
     if (planned % stepsPerTurn === 0) await nextTurn();
     if (reporter.signal.aborted) return fail(cancelled());
   }
-  const warnings = await review.finish({ unfinished, reporter });
-  if (!warnings.ok) return warnings;
-  const difference = { ...counter.difference, ...warnings.value.field };
+  const reviewed = await review.finish({ unfinished, reporter });
+  if (!reviewed.ok) return reviewed;
+  const { warnings, ...impact } = reviewed.value;
+  const difference = { ...counter.difference, ...warningsField(warnings) };
   if (!reader.isOwner || unreadable.count > 0) difference.unreadable = unreadable;
   if (lost.length > 0 && purpose !== 'compare')
     difference.lostCounters = { count: lost.length, paths: lost.slice(0, lostCountersListedMax) };
@@ -101,18 +104,25 @@ export async function planMerge(
   // With `unchanged`, each write repeats one that a client made on the same version.
   const losesData = existing !== 'unchanged' && difference.changed + difference.removed > 0;
   const assumesParent = source.note === 'parentNotRecorded' && total > 0;
-  const destroys = losesData || losesCounters || assumesParent;
+  const destroys = losesData || losesCounters || assumesParent || (undoing !== undefined && total > 0);
   const { placement } = source;
-  const plan = { id: id.digest('hex').slice(0, 12), difference, destroys, ...(placement && { placement }) };
+  const plan = {
+    id: id.digest('hex').slice(0, 12),
+    difference,
+    destroys,
+    ...(placement && { placement }),
+    ...impact,
+  };
   return ok({ plan, identities: identities.value, unfinished, total, steps });
 }
 
 /** Adjusts the two trees in memory, so that the planner sees only the differences that it should remove. */
 async function prepare(
   reader: TreeReader,
-  { source, to, existing, purpose }: MergeRequest,
+  request: MergeRequest,
   destination: Destination & Pick<MergePlan, 'identities'> & { readonly newAcls: NewAcls },
 ) {
+  const { source, to, existing, purpose } = request;
   const into: SubtreeRef = { tree: destination.tree, path: to, hasSystemZnodes: reader.isOwner };
   const hidden = source.unreadable
     .filter((path) => isWithin(path, source.path))
@@ -159,14 +169,32 @@ async function prepare(
       existing === 'unchanged'
         ? mergeHistory({ ...merge, onCounterLost }, source.changes ?? new Map())
         : mergeTrees({ ...merge, existing, onCounterLost });
-    for (const step of planned) {
+    for (const step of source.undoing?.refine(planned) ?? planned) {
       if (protectsSystem && step.path !== '/' && isSpecialPath(step.path)) continue;
-      yield reader.isOwner || step.writes.length <= 1
-        ? step
-        : { ...step, writes: withoutVersionWrites(step) };
+      yield reader.isOwner ? step : withRequestedVersions(step, request);
     }
   }
   return { steps, unreadable, unfinished };
+}
+
+/** On request, it also raises the version of an equal value, which an earlier restore may have left lower. */
+function withRequestedVersions(step: MergeStep, { keepVersions, existing }: MergeRequest): MergeStep {
+  const { path, what, before, after, writes } = step;
+  if (!keepVersions) return writes.length <= 1 ? step : { ...step, writes: withoutVersionWrites(step) };
+  const mayRaise =
+    (existing === 'overwrite' || existing === 'replace') &&
+    (what === 'unchanged' || what === 'changed') &&
+    !writes.some(({ kind }) => kind === 'setData');
+  const raising = mayRaise && before && after ? planVersion(path, { before, after }) : [];
+  const all = [...raising, ...withoutAclVersionWrites(step)];
+  return { ...step, what: raising.length > 0 ? 'changed' : what, writes: all };
+}
+
+/** The id covers what would be lost and what would replace it. A value that stays may change meanwhile. */
+function addToId(id: Hash, { path, what, before, writes }: MergeStep): void {
+  const keepsValue = writes.every(({ kind }) => kind === 'setAcl');
+  id.update(`${what} ${path} ${keepsValue ? before?.czxid : before?.mzxid} ${before?.aversion}\n`);
+  for (const write of writes) id.update(contentOf(write));
 }
 
 function contentOf(write: TreeWrite): string | Uint8Array {

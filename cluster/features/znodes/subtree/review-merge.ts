@@ -1,32 +1,47 @@
 /** Finds, before the first write, what a merge must refuse and what its preview must mention. */
-import { aclError, grants, type KnownIdentity, lostAccess, type Permission } from '../../../api/acl.ts';
+
+import {
+  aclError,
+  grants,
+  isMasked,
+  type KnownIdentity,
+  lostAccess,
+  type Permission,
+} from '../../../api/acl.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type { TreeWarning } from '../../../api/tree-warnings.ts';
+import type { WriteImpact } from '../../../api/write-impact.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { absolutePath, isWithin, parentPath, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
+import { hasSameAcl, hasSameData } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { isSession } from '../../../engine/store/owner.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import type { TreeWrite } from '../../../engine/store/requests.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
+import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
 import { znodesErrors } from '../../../i18n/messages/znodes.en.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import { impactOf } from './impact.ts';
 import type { NewAcls } from './missing-acls.ts';
 import { readQuotas } from './quotas.ts';
 import { type MergeSource, maskedPaths, type TreeReader } from './target.ts';
-import { isAuthenticated, needsTemporaryEntry } from './temporary-acl.ts';
-import { packetBytes, transactionsOf, withoutVersionWrites } from './transactions.ts';
+import { isAuthenticated, temporaryEntriesOf } from './temporary-acl.ts';
+import { packetBytes, transactionsOf, versionAfter, withoutVersionWrites } from './transactions.ts';
+import { previewUndo } from './undo-log.ts';
 import { Warnings } from './warnings.ts';
 
 /** ZooKeeper writes snapshots recursively. With 3,000 levels it can fail with a `StackOverflowError`. */
 const levelsMax = 1_000;
-/** Fewer writes take no noticeable time. */
+/** Fewer writes take no noticeable time on a local ensemble. */
 const versionWritesWarnedMin = 10_000;
 
 interface Request {
   readonly source: MergeSource;
   readonly to: string;
   readonly purpose: 'import' | 'copy' | 'move' | 'compare';
+  readonly keepVersions?: boolean | undefined;
 }
 
 interface Destination {
@@ -45,6 +60,9 @@ export class MergeReview {
   /** The largest request above the default packet limit, and the error in case the server does not accept it. */
   #largest: { readonly bytes: number; readonly error: ApiError } | null = null;
   #versionWrites = 0;
+  readonly #counts = { created: 0, deleted: 0, moved: 0, overwritten: 0, aclsChanged: 0 };
+  /** The size of the values that an undo file must hold. */
+  #savedBytes = 0;
   #needsExtendedTypes = false;
 
   constructor(reader: TreeReader, request: Request, destination: Destination) {
@@ -66,10 +84,13 @@ export class MergeReview {
       for (const permission of ['create', 'delete'] as const) this.#require(permission, parentPath(child));
     }
     if (writes.length === 0) return null;
+    this.#countLosses(step);
     const aclRefusal = this.#destination.newAcls.check(step, this.#warnings);
     if (aclRefusal !== null) return aclRefusal;
     const isTemporarilyOpen =
-      !this.#reader.isOwner && !isAuthenticated(this.#destination.identities) && needsTemporaryEntry(step);
+      !this.#reader.isOwner &&
+      !isAuthenticated(this.#destination.identities) &&
+      temporaryEntriesOf(step).length > 0;
     if (isTemporarilyOpen) this.#warnings.add('temporarilyOpen', path);
     this.#growth.znodes += Number(before === undefined) - Number(what === 'removed');
     this.#growth.bytes += (after?.dataLength ?? 0) - (before?.dataLength ?? 0);
@@ -93,13 +114,13 @@ export class MergeReview {
   }: {
     readonly unfinished: Iterable<string>;
     readonly reporter: Reporter;
-  }): Outcome<Warnings> {
+  }): Outcome<{ readonly warnings: readonly TreeWarning[]; readonly impact?: WriteImpact }> {
     const reader = this.#reader;
     const warnings = this.#warnings;
     const { source, to, purpose } = this.#request;
     if (source.note !== undefined) warnings.add(source.note, reader.chroot || to);
     for (const path of maskedPaths(source, to)) warnings.add('maskedValues', path);
-    if (purpose === 'compare') return ok(warnings);
+    if (purpose === 'compare') return ok({ warnings: warnings.list });
     const tooOld = this.#needsExtendedTypes ? await reader.extendedTypesError() : null;
     if (tooOld !== null) return fail(tooOld);
     if (this.#largest !== null) {
@@ -108,8 +129,8 @@ export class MergeReview {
       if (!isAccepted.value) return fail(this.#largest.error);
     }
     for (const path of unfinished) warnings.add('temporaryAcls', path);
-    if (this.#versionWrites >= versionWritesWarnedMin) warnings.add('versionWrites', to, this.#versionWrites);
-    if (purpose !== 'import' && !reader.isOwner) warnings.add('unknownTypes', source.origin);
+    if (this.#versionWrites >= (reader.isOwner ? versionWritesWarnedMin : 1))
+      warnings.add('versionWrites', source.undoing?.path ?? to, this.#versionWrites);
     if (purpose === 'move') {
       const acl = await reader.aclOf(parentPath(source.origin));
       if (!acl.ok) return acl;
@@ -117,7 +138,6 @@ export class MergeReview {
     }
     const quotas = await readQuotas(reader, reporter);
     if (!quotas.ok) return quotas;
-    if (quotas.value === null && purpose === 'move') warnings.add('quotasUnknown', source.origin);
     for (const { path, znodesFree, bytesFree } of quotas.value ?? []) {
       const coversSource = isWithin(path, source.origin) || isWithin(source.origin, path);
       if (purpose !== 'import' && coversSource && !isWithin(to, path)) warnings.add('quotasLeft', path);
@@ -125,7 +145,34 @@ export class MergeReview {
       const isExceeded = znodes > Math.max(0, znodesFree) || bytes > Math.max(0, bytesFree);
       if (isWithin(to, path) && isExceeded) warnings.add('quotasExceeded', path);
     }
-    return ok(warnings);
+    const all = [...(source.undoing?.warnings ?? []), ...warnings.list];
+    const description = source.description ?? bulkWriteMessages.fromCluster({ path: source.origin });
+    const { undo, warnings: ofUndo } = previewUndo(reader, this.#savedBytes);
+    const impact = impactOf({ source: description, ...this.#counts, ...(undo && { undo }) }, all);
+    return ok({ warnings: [...all, ...ofUndo], impact });
+  }
+
+  #countLosses(step: MergeStep): void {
+    const { path, what, before, after, writes } = step;
+    const { source, keepVersions } = this.#request;
+    const counts = this.#counts;
+    const setsData = writes.some(({ kind }) => kind === 'setData');
+    if (before !== undefined && (setsData || what === 'removed')) this.#savedBytes += before.dataLength;
+    if (what === 'added') counts.created += 1;
+    else if (what === 'removed') {
+      counts.deleted += 1;
+      if (this.#reader.undoFolder?.isEnabled && isMasked(before?.acl.acl ?? []))
+        this.#warnings.add('notSaved', path);
+    } else if (before !== undefined && after !== undefined) {
+      counts.overwritten += Number(!hasSameData(before, after));
+      counts.aclsChanged += Number(!hasSameAcl(before, after));
+    }
+    // The exports of other programs have no versions.
+    if (after === undefined || source.specified || (before !== undefined && !setsData)) return;
+    const version = versionAfter(step, this.#reader.chroot);
+    if (version > after.version) this.#warnings.add('versionsAhead', path);
+    if (version < after.version)
+      this.#warnings.add(keepVersions || this.#reader.isOwner ? 'versionsTooHigh' : 'versionsReset', path);
   }
 
   #checkMoved({ path, what, after }: MergeStep): void {
@@ -135,6 +182,8 @@ export class MergeReview {
     if (after === undefined) return;
     const original = absolutePath(relativePath(path, to), source.origin);
     if (isSession(after.owner)) this.#warnings.add('ephemeralsLeft', original);
+    else this.#counts.moved += 1;
+    this.#savedBytes += after.dataLength;
     if (after.childCount > 0 && !this.#allows(after.acl.acl, 'delete'))
       this.#warnings.add('denied', original);
   }

@@ -1,6 +1,6 @@
 /** Previews and applies one ACL to a whole subtree. */
 
-import { aclError, grants, lostAccess } from '../../../api/acl.ts';
+import { aclError, grants, lostAccess, opensToEveryone } from '../../../api/acl.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import type { AclChange, AclOutcome } from '../../../api/tree-operations.ts';
 import { addUnreadable } from '../../../api/tree-unreadable.ts';
@@ -9,8 +9,10 @@ import { isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
 import { noZnode } from '../client/znode-failures.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { afterWrites, loadLimits, reservedPath, tooLarge } from './errors.ts';
+import { impactOf } from './impact.ts';
 import type { TreeReader, TreeTarget, VisitedZnode } from './target.ts';
-import { Warnings } from './warnings.ts';
+import { encodeAcl, encodeOld, previewUndo, type UndoLog, withUndoLog } from './undo-log.ts';
+import { resultWarnings, Warnings, warningsField } from './warnings.ts';
 import { childrenCreated, isSystemZnode } from './znode-facts.ts';
 
 const batchSize = 64;
@@ -28,7 +30,7 @@ interface AclPlan {
 
 export async function planAcls(
   reader: TreeReader,
-  { path: root, acl }: AclChange,
+  { path: root, acl, log }: AclChange & { readonly log?: UndoLog },
   reporter: Reporter,
 ): Outcome<AclPlan> {
   const refusal = isSystemZnode(reader, root) ? reservedPath(root) : aclError(root, acl);
@@ -48,6 +50,7 @@ export async function planAcls(
     failedListed: [],
     unreadable: { count: 0, listed: [] },
   };
+  const entries = encodeAcl(acl);
   const visit = ({ path, stat, acl: current, isReadable }: VisitedZnode) => {
     if (!isReadable) addUnreadable(outcome.unreadable, { path, why: 'noAuth' });
     if (stat === null || current === null) return undefined;
@@ -55,7 +58,12 @@ export async function planAcls(
       outcome.unchanged += 1;
       return undefined;
     }
-    differing.push({ path, version: stat.aversion, counter: childrenCreated(stat) });
+    const { version, aversion } = stat;
+    const counter = childrenCreated(stat);
+    differing.push({ path, version: aversion, counter });
+    const old = encodeOld({ acl: current, version, aversion, sequence: counter });
+    log?.save({ path, change: 'changed', old, acl: { entries, version: aversion + 1 } });
+    if (opensToEveryone(acl, current)) warnings.add('openedToEveryone', path);
     if (differing.length <= pathsListedMax) outcome.paths.push(path);
     if (!grants(current, 'admin', identities.value)) warnings.add('denied', path);
     return differing.length > loadLimits.znodes ? tooLarge(root) : undefined;
@@ -65,24 +73,47 @@ export async function planAcls(
   if (!walked.ok) return walked;
   if (differing.length + outcome.unchanged + outcome.unreadable.count === 0) return fail(noZnode(root));
   const lost = differing.length === 0 ? [] : lostAccess(acl, identities.value);
+  const { warnings: ofUndo, ...undo } = previewUndo(reader, 0);
   const all = [
     ...lost.map((text) => ({ kind: 'lostAccess' as const, count: differing.length, paths: [root], text })),
-    ...(warnings.field.warnings ?? []),
+    ...warnings.list,
+    ...ofUndo,
   ];
+  const impact = impactOf({ aclsChanged: differing.length, ...undo }, all);
   return ok({
-    outcome: { ...outcome, changed: differing.length, ...(all.length > 0 && { warnings: all }) },
+    outcome: { ...outcome, changed: differing.length, ...warningsField(all), impact },
     differing,
   });
 }
 
-/** Children first, so that an interrupted change never hides the znodes that are still pending. */
 export async function setAcls(
   target: TreeTarget,
   change: AclChange,
   reporter: Reporter,
 ): Outcome<AclOutcome> {
+  const subject = { operation: 'acl', path: change.path, rule: change.undo } as const;
+  const logged = await withUndoLog(target, subject, (log) =>
+    saveAndSet(target, { ...change, log }, reporter),
+  );
+  if (!logged.ok) return logged;
+  const {
+    written: { warnings, ...outcome },
+    warnings: ofUndo,
+    ...undo
+  } = logged.value;
+  return ok({ ...outcome, ...resultWarnings(warnings, ofUndo), ...undo });
+}
+
+/** Children first, so that an interrupted change never hides the znodes that are still pending. */
+async function saveAndSet(
+  target: TreeTarget,
+  change: AclChange & { readonly log: UndoLog },
+  reporter: Reporter,
+): Outcome<AclOutcome> {
   const planned = await planAcls(target, change, reporter);
   if (!planned.ok) return planned;
+  const unsaved = await change.log.commit();
+  if (unsaved !== null) return fail(unsaved);
   const outcome = { ...planned.value.outcome, changed: 0 };
   const recordFailure = (znode: AclOutcome['failedListed'][number]): void => {
     outcome.failed += 1;
@@ -101,9 +132,9 @@ export async function setAcls(
         response: await target.request(path, (client) => client.setAcl({ path, acl: change.acl, version })),
       })),
     );
-    const writtenMax =
-      outcome.changed +
-      responses.filter(({ response }) => response.ok || response.error.code === 'outcomeUnknown').length;
+    const sent = responses.filter(({ response }) => response.ok || response.error.code === 'outcomeUnknown');
+    change.log.sent(sent.map(({ path }) => path));
+    const writtenMax = outcome.changed + sent.length;
     for (const { path, counter, response } of responses) {
       if (response.ok) {
         outcome.changed += 1;

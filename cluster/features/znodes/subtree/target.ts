@@ -3,17 +3,22 @@
  * (`remote/tree/client-target.ts`) or from a member's files (`znodes/worker/owner-target.ts`). All writes are
  * client requests.
  */
+
 import type { KnownIdentity } from '../../../api/acl.ts';
 import type { RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { SearchHit } from '../../../api/tree-operations.ts';
+import type { TreeWarning } from '../../../api/tree-warnings.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import type { SubtreeRef } from '../../../engine/store/merge/compare-trees.ts';
+import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
 import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
 import type { RunRequest } from '../client/request-runner.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import type { UndoFolder } from '../undo/undo-folder.ts';
 
 /** Why a list of children was not received. `responseBytes` is the size of the `getChildren` response. */
 export type MissingListing =
@@ -66,6 +71,17 @@ export interface MergeSource
   readonly origin: string;
   /** What the preview must say about the placement of a file. */
   readonly note?: 'chrootNotRecorded' | 'parentNotRecorded' | 'outsideChroot' | undefined;
+  /** Where the data comes from. */
+  readonly description?: DisplayText;
+  /** Set if the source was built from the undo file `id`, whose write was to `path`. */
+  readonly undoing?: {
+    readonly id: string;
+    readonly path: string;
+    /** The state that the source was built from. */
+    readonly destination: Destination;
+    readonly warnings: readonly TreeWarning[];
+    refine(steps: Iterable<MergeStep>): Iterable<MergeStep>;
+  };
 }
 
 export interface Destination {
@@ -86,6 +102,8 @@ export interface TreeReader {
   readonly isOwner: boolean;
   /** False if the servers are known to run an embedded engine. */
   readonly mayBeApache: boolean;
+  /** Absent for a local ensemble, which takes backups instead. */
+  readonly undoFolder?: UndoFolder | undefined;
   identities(): Outcome<readonly KnownIdentity[]>;
   /** The error to report if a server is too old for container and TTL znodes. */
   extendedTypesError(): Promise<ApiError | null>;

@@ -1,6 +1,7 @@
 /**
- * A new parent's ACL may deny its creator, so the znode has an additional entry until its children exist. An
- * interrupted operation can leave the entry behind, and the next one recognizes it.
+ * A new parent's ACL may deny its creator, so the znode has an additional entry until its children exist. So
+ * has a znode whose version is restored. An interrupted operation can leave the entry behind, and the next one
+ * recognizes it.
  */
 import { grants, type KnownIdentity, permissionBits } from '../../../api/acl.ts';
 import { hasSameData, isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
@@ -12,29 +13,62 @@ import type { Znode } from '../../../engine/store/znode.ts';
 const needed = ['read', 'create', 'delete'] as const;
 /** ADMIN is for setting the final ACL. */
 const temporaryPermissions = needed.reduce((bits, name) => bits | permissionBits[name], permissionBits.admin);
+/** For the writes that restore a version. */
+const versionPermissions = permissionBits.write | permissionBits.read | permissionBits.admin;
 
 /** Whether these identities could add the children of a znode that has this ACL. */
 export function allowsCompletion(acl: readonly Acl[], identities: readonly KnownIdentity[]): boolean {
   return needed.every((name) => grants(acl, name, identities));
 }
 
-/** The caller's identities are not trusted here: an entry with the same user name may have another password. */
-export function needsTemporaryEntry({ after, writes: [write], advances = [] }: MergeStep): boolean {
+/**
+ * The permissions of the entries that a new znode needs. The caller's identities are not trusted here: an entry with
+ * the same user name may have another password.
+ */
+export function temporaryEntriesOf({
+  after,
+  writes: [write, next],
+  advances = [],
+}: MergeStep): readonly number[] {
+  if (write?.kind !== 'create') return [];
   const isParent = after !== undefined && (after.childCount > 0 || advances.length > 0);
-  return isParent && write?.kind === 'create' && !allowsCompletion(write.acl, []);
+  return [
+    ...(isParent && !allowsCompletion(write.acl, []) ? [temporaryPermissions] : []),
+    ...(next?.kind === 'setData' && !grants(write.acl, 'write', []) ? [versionPermissions] : []),
+  ];
 }
 
 export const isAuthenticated = (identities: readonly KnownIdentity[]): boolean =>
   identities.some(({ scheme }) => scheme !== 'ip');
 
-export function withTemporaryEntry(
+export function withTemporaryEntries(
   acl: readonly Acl[],
+  entries: readonly number[],
   identities: readonly KnownIdentity[],
 ): readonly Acl[] {
   const identity = isAuthenticated(identities)
     ? { scheme: 'auth', id: '' }
     : { scheme: 'world', id: 'anyone' };
-  return [...acl, { ...identity, permissions: temporaryPermissions }];
+  return [...acl, ...entries.map((permissions) => ({ ...identity, permissions }))];
+}
+
+/** The server replaces `auth` with one entry for each of the caller's identities. */
+const isTemporary = (entry: Acl, identities: readonly KnownIdentity[]): boolean =>
+  [temporaryPermissions, versionPermissions].includes(entry.permissions) &&
+  grants([entry], 'admin', identities);
+
+/** Whether `acl` is `original` followed by temporary entries of this caller. */
+export function extendsAcl(
+  acl: readonly Acl[],
+  original: readonly Acl[],
+  identities: readonly KnownIdentity[],
+): boolean {
+  const { length } = original;
+  return (
+    acl.length > length &&
+    acl.slice(length).every((entry) => isTemporary(entry, identities)) &&
+    isSameAcl(acl.slice(0, length), original)
+  );
 }
 
 /** Whether `copy` is `original` as this caller creates it, with the temporary entry still in place. */
@@ -42,16 +76,9 @@ export function hasTemporaryEntry(
   { copy, original }: { readonly copy: Znode; readonly original: Znode },
   identities: readonly KnownIdentity[],
 ): boolean {
-  const { acl } = copy.acl;
-  const { length } = original.acl.acl;
-  // The server replaces `auth` with one entry for each of the caller's identities.
   return (
     copy.aversion === 0 &&
-    acl.length > length &&
-    acl
-      .slice(length)
-      .every((entry) => entry.permissions === temporaryPermissions && grants([entry], 'admin', identities)) &&
-    isSameAcl(acl.slice(0, length), original.acl.acl) &&
+    extendsAcl(copy.acl.acl, original.acl.acl, identities) &&
     hasSameData(copy, original)
   );
 }

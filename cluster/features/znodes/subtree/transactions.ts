@@ -43,7 +43,13 @@ export function transactionsOf(step: MergeStep, chroot: string): readonly (reado
   return needsPlaceholder ? [[{ ...write, data: placeholderData }], [setData]] : [[write]];
 }
 
-/** The planner restores a version with up to 1,000 writes per znode, which is too much for a shared cluster. */
+/** Only the owner restores ACL versions, because a new ACL may deny the next `setACL`. */
+export function withoutAclVersionWrites(step: MergeStep): readonly TreeWrite[] {
+  const isAcl = ({ kind }: TreeWrite) => kind === 'setAcl';
+  return [...step.writes.filter((write) => !isAcl(write)), ...withoutVersionWrites(step).filter(isAcl)];
+}
+
+/** The planner restores a version with up to 1,000 writes per znode, which a shared cluster gets only on request. */
 export function withoutVersionWrites({ writes, before }: MergeStep): readonly TreeWrite[] {
   const [first] = writes;
   if (writes.length <= 1) return writes;
@@ -54,4 +60,10 @@ export function withoutVersionWrites({ writes, before }: MergeStep): readonly Tr
     ...(data === undefined ? [] : [{ ...data, version: before?.version ?? 0 }]),
     ...(acl === undefined ? [] : [{ ...acl, version: before?.aversion ?? 0 }]),
   ];
+}
+
+/** The data version of the znode after the step. */
+export function versionAfter(step: MergeStep, chroot: string): number {
+  const last = transactionsOf(step, chroot).at(-1)?.at(-1);
+  return last?.kind === 'setData' ? last.version + 1 : (step.before?.version ?? 0);
 }

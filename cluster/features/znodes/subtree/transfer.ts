@@ -1,14 +1,13 @@
 /** Import, restore, copy and move: plan, write, verify, and for a move delete the source. */
 
-import { isMasked } from '../../../api/acl.ts';
 import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { Deletion, WrittenOutcome } from '../../../api/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+import type { UndoRule, UndoSubject } from '../../../api/write-impact.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
-import { maskAcl } from '../../../engine/store/acl.ts';
-import { hasSameData, isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
+import { hasSameData } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { isSession } from '../../../engine/store/owner.ts';
 import { remoteTreeErrors } from '../../../i18n/messages/remote-tree.en.ts';
@@ -17,13 +16,18 @@ import { treeFileErrors, treeFileMessages } from '../../../i18n/messages/tree-fi
 import { znodesMessages } from '../../../i18n/messages/znodes.en.ts';
 import { notConfirmed } from '../../backups/errors.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import { matchesAcl } from '../undo/saved-write.ts';
 import { applyMerge } from './apply-merge.ts';
 import { batchesOf } from './batches.ts';
 import { type DeleteCandidate, deleteZnodes, emptyDeletion, recordKept } from './delete-znodes.ts';
 import { afterWrites, cancelled, exceedsLoadLimits, reservedPath, tooLarge, withNote } from './errors.ts';
 import { PackedStack } from './packed-stack.ts';
 import { type MergePlan, type MergeRequest, planMerge } from './plan-merge.ts';
+import { saveMerge } from './save-merge.ts';
 import type { MergeSource, TreeReader, TreeTarget } from './target.ts';
+import { versionAfter } from './transactions.ts';
+import { type UndoLog, withUndoLog } from './undo-log.ts';
+import { resultWarnings } from './warnings.ts';
 import { isSystemZnode } from './znode-facts.ts';
 
 export interface Transfer {
@@ -32,6 +36,7 @@ export interface Transfer {
   readonly to: string;
   readonly existing: ImportRule;
   readonly newAcl?: NewAclRule | undefined;
+  readonly keepVersions?: boolean | undefined;
   readonly move?: boolean | undefined;
   /** Only lists the differences. */
   readonly compare?: boolean | undefined;
@@ -49,23 +54,44 @@ export async function planTransfer(
   return planned.ok ? ok(planned.value.merge.plan) : planned;
 }
 
+type Confirmed = Transfer & {
+  readonly confirm: string | null;
+  readonly undo?: UndoRule;
+  /** Set for a restore of one subtree of a file. */
+  readonly subtree?: string | undefined;
+};
+
 /** With the rule `unchanged`, a concurrent write leads to a new plan, which keeps that write. */
 export async function runTransfer(
   target: TreeTarget,
-  transfer: Transfer & { readonly confirm: string | null },
+  transfer: Confirmed,
   reporter: Reporter,
 ): Outcome<WrittenOutcome> {
-  for (let attempt = 1; ; attempt += 1) {
-    const written = await attemptTransfer(target, transfer, reporter);
-    const isConflict = !written.ok && written.error.facts['reason'] === 'changedMeanwhile';
-    if (!isConflict || transfer.existing !== 'unchanged' || attempt === conditionalAttemptsMax)
-      return written;
-  }
+  const logged = await withUndoLog(target, { ...subjectOf(transfer), rule: transfer.undo }, async (log) => {
+    for (let attempt = 1; ; attempt += 1) {
+      const written = await attemptTransfer(target, { ...transfer, log }, reporter);
+      const isConflict = !written.ok && written.error.facts['reason'] === 'changedMeanwhile';
+      if (!isConflict || transfer.existing !== 'unchanged' || attempt === conditionalAttemptsMax)
+        return written;
+    }
+  });
+  if (!logged.ok) return logged;
+  const { written, warnings: ofUndo, ...undo } = logged.value;
+  const { warnings, ...counts } = written.plan.difference;
+  const difference = { ...counts, ...resultWarnings(warnings, ofUndo) };
+  return ok({ ...written, plan: { ...written.plan, difference }, ...undo });
+}
+
+function subjectOf({ from, to, move, subtree }: Confirmed): UndoSubject {
+  if (typeof from === 'string')
+    return move ? { operation: 'move', path: to, from } : { operation: 'copy', path: to };
+  if (from.undoing) return { operation: 'undo', path: from.undoing.path, undoes: from.undoing.id };
+  return { operation: subtree === undefined ? 'import' : 'restore', path: to };
 }
 
 async function attemptTransfer(
   target: TreeTarget,
-  transfer: Transfer & { readonly confirm: string | null },
+  { log, ...transfer }: Confirmed & { readonly log: UndoLog },
   reporter: Reporter,
 ): Outcome<WrittenOutcome> {
   const planned = await plan(target, transfer, reporter);
@@ -76,8 +102,10 @@ async function attemptTransfer(
   const opened = difference.warnings?.find(({ kind }) => kind === 'openedAcls');
   if (opened !== undefined && transfer.newAcl === 'ask')
     return fail(treeFileErrors.opensProtected({ warning: opened.text }, {}));
+  const unsaved = await saveMerge(target, { request, merge, log }, reporter);
+  if (unsaved !== null) return fail(unsaved);
   reporter.step('writing');
-  const applied = await applyMerge(target, merge, reporter);
+  const applied = await applyMerge(target, { ...merge, log }, reporter);
   if (!applied.ok) return applied;
   reporter.step('comparing');
   const verified = await verify(target, planned.value, reporter);
@@ -88,10 +116,18 @@ async function attemptTransfer(
     ...merge.plan,
     difference: unreadable.count === 0 ? difference : { ...difference, unreadable },
   };
-  const outcome = { kind: 'written', plan: written, before: null, differing, source: null } as const;
+  const hasVersions = comparesVersions(planned.value);
+  const outcome = {
+    kind: 'written',
+    plan: written,
+    before: null,
+    differing,
+    source: null,
+    hasVersions,
+  } as const;
   if (request.purpose !== 'move' || differing + kept > 0) return ok(outcome);
   const copyOf = (path: string) => absolutePath(relativePath(path, request.source.origin), request.to);
-  const source = await deleteZnodes(target, { candidates, deletion, copyOf }, reporter);
+  const source = await deleteZnodes(target, { candidates, deletion, copyOf, log }, reporter);
   if (source.ok) return ok({ ...outcome, source: source.value });
   const error = afterWrites(source.error, added + changed + removed + deletion.deleted);
   return fail(request.existing === 'replace' ? withNote(error, znodesMessages.repeatMove) : error);
@@ -119,8 +155,15 @@ interface Planned {
   readonly merge: MergePlan;
 }
 
+/** Versions are verified only if the plan writes values, and restores the versions of all of them. */
+function comparesVersions({ request, merge }: Planned): boolean {
+  const { created = 0, overwritten = 0, versionsLost } = merge.plan.impact ?? {};
+  const writesValues = created + overwritten > 0 || request.keepVersions === true;
+  return writesValues && !request.source.specified && versionsLost === 0;
+}
+
 async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter): Outcome<Planned> {
-  const { from, to, existing, newAcl, move = false, compare = false } = transfer;
+  const { from, to, existing, newAcl, keepVersions, move = false, compare = false } = transfer;
   const isCopy = typeof from === 'string';
   if (!compare) {
     if (isCopy && (isWithin(to, from) || isWithin(from, to)))
@@ -141,7 +184,7 @@ async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter):
   reporter.step('looking');
   const writtenAs = isCopy ? 'copy' : 'import';
   const purpose = compare ? 'compare' : move ? 'move' : writtenAs;
-  const request = { source, to, existing, newAcl, purpose } as const;
+  const request = { source, to, existing, newAcl, keepVersions, purpose } as const;
   const merge = await planMerge(reader, request, reporter);
   if (!merge.ok) return merge;
   const { count: hidden = 0, listed: [first] = [] } = merge.value.plan.difference.unreadable ?? {};
@@ -160,11 +203,8 @@ interface Verification {
 }
 
 /** Reads back every znode that was written. */
-async function verify(
-  target: TreeTarget,
-  { request, merge }: Planned,
-  reporter: Reporter,
-): Outcome<Verification> {
+async function verify(target: TreeTarget, planned: Planned, reporter: Reporter): Outcome<Verification> {
+  const { request, merge } = planned;
   const { added, changed, unreadable = { count: 0, listed: [] } } = merge.plan.difference;
   const result: Verification = {
     differing: 0,
@@ -180,7 +220,10 @@ async function verify(
     await target.throttle({ reads: 2 * count, writes: 0 }, reporter.signal);
     if (reporter.signal.aborted) return fail(cancelled());
     const copies = await Promise.all(
-      batch.map(async (step) => ({ step, copy: isWritten(step) ? await readBack(target, step) : null })),
+      batch.map(async (step) => ({
+        step,
+        copy: isWritten(step) ? await readBack(target, step, planned) : null,
+      })),
     );
     for (const { step, copy } of copies) {
       if (copy?.ok === false) return copy;
@@ -201,24 +244,34 @@ async function verify(
   return ok(result);
 }
 
-/** Resolves to the version of the copy if it equals the source. */
+/**
+ * Resolves to the version of the copy if it equals the source. A value that was not written is compared only for a
+ * move, which deletes the original.
+ */
 async function readBack(
-  { request }: TreeTarget,
-  { path, after }: MergeStep,
+  { request, chroot }: TreeTarget,
+  step: MergeStep,
+  planned: Planned,
 ): Outcome<number | 'differs' | 'hidden'> {
+  const { path, after, writes } = step;
+  const hasValue = planned.request.purpose === 'move' || writes.some((write) => 'data' in write);
   const read = await request(path, async (client) => {
-    const [value, header] = await Promise.all([client.getNullableData(path), client.getAcl(path)]);
-    if (!value.ok) return value;
-    return header.ok ? ok({ ...value.value, acl: header.value.acl }) : header;
+    const [value, header] = await Promise.all([
+      hasValue ? client.getNullableData(path) : null,
+      client.getAcl(path),
+    ]);
+    if (value?.ok === false) return value;
+    return header.ok ? ok({ ...header.value, data: null, ...value?.value }) : header;
   });
   if (!read.ok) {
     if (read.error.code === 'noNode') return ok('differs');
     return read.error.code === 'noAuth' ? ok('hidden') : read;
   }
   const { data, stat, acl } = read.value;
-  const isEqual =
-    after !== undefined &&
-    hasSameData({ data, dataLength: data?.length ?? 0 }, after) &&
-    (isMasked(acl) ? isSameAcl(maskAcl(acl), maskAcl(after.acl.acl)) : isSameAcl(acl, after.acl.acl));
-  return ok(isEqual ? stat.version : 'differs');
+  if (after === undefined || !matchesAcl(acl, after.acl.acl)) return ok('differs');
+  if (!hasValue) return ok(stat.version);
+  const hasVersion = !comparesVersions(planned) || stat.version === versionAfter(step, chroot);
+  return ok(
+    hasVersion && hasSameData({ data, dataLength: data?.length ?? 0 }, after) ? stat.version : 'differs',
+  );
 }

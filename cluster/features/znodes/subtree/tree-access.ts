@@ -5,6 +5,7 @@ import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { ok } from '../../../base/result.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';
 import type { RunRequest } from '../client/request-runner.ts';
+import type { UndoFolder } from '../undo/undo-folder.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
 export interface TreeAccess {
@@ -14,6 +15,8 @@ export interface TreeAccess {
   readonly chroot: string;
   readonly request: RunRequest;
   readonly limiter: RateLimiter;
+  /** Without it, no undo files are saved. */
+  readonly undoFolder?: UndoFolder;
   /** The identities of the session, as far as they are known. */
   readonly identities: () => Outcome<readonly KnownIdentity[]>;
   /** The error to report if a server is too old for container and TTL znodes. */

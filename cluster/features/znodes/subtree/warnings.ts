@@ -17,12 +17,26 @@ export class Warnings {
     if (found.paths.length < pathsListedMax && !found.paths.includes(path)) found.paths.push(path);
   }
 
-  /** The field of a preview or result, which is absent without warnings. */
-  get field(): { readonly warnings?: TreeWarning[] } {
-    const warnings = [...this.#found].map(([kind, { count, paths }]) => {
+  get list(): TreeWarning[] {
+    return [...this.#found].map(([kind, { count, paths }]) => {
       const shown = paths.length > pathsInTextMax ? [...paths.slice(0, pathsInTextMax), '…'] : paths;
       return { kind, count, paths, text: subtreeWarningMessages[kind]({ count, paths: shown.join(', ') }) };
     });
-    return warnings.length === 0 ? {} : { warnings };
   }
+
+  get field(): WarningsField {
+    return warningsField(this.list);
+  }
+}
+
+type WarningsField = { readonly warnings?: TreeWarning[] };
+
+/** The field of a preview or result, which is absent without warnings. */
+export function warningsField(warnings: readonly TreeWarning[]): WarningsField {
+  return warnings.length === 0 ? {} : { warnings: [...warnings] };
+}
+
+/** A write reports itself whether it saved its undo file, which replaces what its preview expected. */
+export function resultWarnings(planned: readonly TreeWarning[] | undefined, ofUndo: readonly TreeWarning[]) {
+  return warningsField([...(planned ?? []).filter(({ kind }) => kind !== 'undoNotSaved'), ...ofUndo]);
 }

@@ -12,7 +12,7 @@ import { type LoadedTree, openEnsembleTree, openSource } from '../../tree-files/
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { treeJobs } from '../jobs.ts';
 import { deleteSubtrees, surveySubtrees } from '../subtree/delete-subtrees.ts';
-import { placeFile } from '../subtree/place-file.ts';
+import { describeFile, placeFile } from '../subtree/place-file.ts';
 import { searchTree } from '../subtree/search.ts';
 import { mergeSource, type TreeReader } from '../subtree/target.ts';
 import { planTransfer, runTransfer, type Transfer } from '../subtree/transfer.ts';
@@ -110,9 +110,9 @@ function placeSource(
   if (loaded === null) return ok({ from: from ?? '/', to: to ?? '/' });
   if (from === null) return placeFile(loaded, '', { path: to, subtree });
   const path = resolveSourcePath(loaded, from);
-  return path.ok
-    ? ok({ from: mergeSource(loaded, { path: path.value, origin: from }), to: to ?? from })
-    : path;
+  if (!path.ok) return path;
+  const source = mergeSource(loaded, { path: path.value, origin: from });
+  return ok({ from: { ...source, description: describeFile(loaded, from) }, to: to ?? from });
 }
 
 function withLiveTree<Value>(

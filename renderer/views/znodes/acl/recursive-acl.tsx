@@ -1,6 +1,8 @@
 /** Previews a recursive ACL change, and shows the result of one. */
+
 import { useEffect, useState } from 'react';
 import type { AclChange, AclOutcome } from '../../../../cluster/api/tree-operations.ts';
+import type { UndoRule } from '../../../../cluster/api/write-impact.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
@@ -9,6 +11,7 @@ import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { TreeWarnings } from '../../tree-warnings.tsx';
+import { useUndoChoice, WriteLosses } from '../bulk/write-summary.tsx';
 import { RateLimit, ReadProgress } from '../remote/read-progress.tsx';
 import { ProblemList, UnreadableList } from '../remote/unreadable-list.tsx';
 import { useIsRemote } from '../remote/use-is-remote.ts';
@@ -57,8 +60,8 @@ export function RecursiveAcl(props: {
         {back}
       </Message>
     );
-  const apply = () => {
-    void startTreeJob({ kind: 'acl', path, acl: [...acl] });
+  const apply = (rule: { readonly undo?: UndoRule }) => {
+    void startTreeJob({ kind: 'acl', path, acl: [...acl], ...rule });
     props.onDone();
   };
   return <AclPreview plan={plan.value} onBack={props.onBack} onApply={apply} />;
@@ -67,10 +70,11 @@ export function RecursiveAcl(props: {
 function AclPreview(props: {
   readonly plan: AclOutcome;
   readonly onBack: () => void;
-  readonly onApply: () => void;
+  readonly onApply: (rule: { readonly undo?: UndoRule }) => void;
 }) {
   const t = useTranslate();
-  const { paths, changed, unchanged, unreadable, warnings } = props.plan;
+  const { paths, changed, unchanged, unreadable, warnings, impact } = props.plan;
+  const undo = useUndoChoice(impact);
   const rest = changed - pathsShownMax;
   return (
     <section aria-label={t('acl.preview')} className="flex flex-col gap-2">
@@ -85,9 +89,16 @@ function AclPreview(props: {
       <UnreadableList unreadable={unreadable} />
       <TreeWarnings warnings={warnings} />
       <p className="text-xs text-ink-3">{t('remoteTree.aclHelp')}</p>
+      {changed > 0 && undo.field}
       <div className="flex flex-wrap justify-end gap-2">
+        <WriteLosses impact={impact} />
         <Button onClick={props.onBack}>{t('edit.back')}</Button>
-        <Button changes tone="primary" disabled={changed === 0} onClick={props.onApply}>
+        <Button
+          changes
+          tone={impact?.opened ? 'danger' : 'primary'}
+          disabled={changed === 0}
+          onClick={() => props.onApply(undo.rule)}
+        >
           {t('acl.writeAll', { count: changed })}
         </Button>
       </div>
@@ -97,7 +108,7 @@ function AclPreview(props: {
 
 export function AclResult({ outcome }: { readonly outcome: AclOutcome }) {
   const t = useTranslate();
-  const { changed, failed, failedListed, unreadable } = outcome;
+  const { changed, failed, failedListed, unreadable, warnings } = outcome;
   return (
     <>
       <p>{t('remoteTree.aclChanged', { count: changed })}</p>
@@ -107,6 +118,7 @@ export function AclResult({ outcome }: { readonly outcome: AclOutcome }) {
         listed={failedListed.map(({ path, why }) => ({ path, reason: t(failureReasons[why]) }))}
       />
       <UnreadableList unreadable={unreadable} />
+      <TreeWarnings warnings={warnings} />
     </>
   );
 }

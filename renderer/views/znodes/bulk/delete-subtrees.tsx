@@ -19,6 +19,7 @@ import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
+import { useUndoChoice } from './write-summary.tsx';
 
 /** The backup option is preselected for at least this many znodes. */
 const backupThreshold = 100;
@@ -50,11 +51,12 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
   const hasBackups = useCan('copies');
   const bypassesAcls = useCan('owner');
   const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);
+  const undo = useUndoChoice(survey.impact);
   const { znodes } = survey;
   const [singlePath] = paths.length === 1 ? paths : [];
   if (znodes === 0) return <p>{t('delete.nothing')}</p>;
   const confirm = () => {
-    void startTreeJob({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup });
+    void startTreeJob({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup, ...undo.rule });
     dispatch({ kind: 'tree.chosen', paths: new Set() });
     const deletedAncestor = paths.find((path) => selected === path || selected.startsWith(`${path}/`));
     if (deletedAncestor !== undefined) navigate({ screen: 'znodes', path: parentPath(deletedAncestor) });
@@ -71,6 +73,7 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
       {hasBackups && (
         <Checkbox label={t('delete.withBackup')} checked={withBackup} onChange={setWithBackup} />
       )}
+      {undo.field}
       <ConfirmPhrase
         phrase={singlePath ?? String(znodes)}
         request={

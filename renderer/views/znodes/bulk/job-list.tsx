@@ -94,7 +94,10 @@ function jobTitle(job: TreeWriteRequest, t: Translate): string {
       return t(job.move ? 'bulk.move' : 'bulk.copy', { from: job.from, to: job.to });
     case 'acl':
       return t('acl.notice', { path: job.path });
+    case 'undo':
+      return t('undo.title');
     case 'import':
+      if (job.subtree !== undefined) return t('transfer.restoreTitle', { path: job.subtree });
       return job.path === null ? t('bulk.import') : t('bulk.importInto', { path: job.path });
   }
 }

@@ -1,20 +1,23 @@
-/** Result of a bulk operation, with a restore button after a deletion. */
+/** Result of a bulk operation, with the button that undoes it. */
 
 import type {
   Deletion,
   TreeOperationView,
   TreeWriteRequest,
 } from '../../../../cluster/api/tree-operations.ts';
+import { isVerified, verifiedText } from '../../../../cluster/api/write-preview.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CommandError } from '../../command-error.tsx';
 import { FailureText } from '../../failure-text.tsx';
+import { ServerText } from '../../server-text.tsx';
 import { DifferenceWarnings, TreeWarnings } from '../../tree-warnings.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 import { AclResult } from '../acl/recursive-acl.tsx';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
+import { useTreeTasks } from './tree-tasks.tsx';
 
 export function JobResult({
   job,
@@ -25,9 +28,16 @@ export function JobResult({
 }) {
   const t = useTranslate();
   const canRestore = useCan('copies');
+  const { startTask } = useTreeTasks();
   const { outcome, error, state } = view;
+  const undo = outcome !== null && 'undo' in outcome ? outcome.undo : error?.facts['undo'];
   return (
     <div role="status" className="flex flex-col gap-1 text-ink-2">
+      {typeof undo === 'string' && (
+        <Button className="self-start" onClick={() => startTask({ kind: 'undo', id: undo })}>
+          {t('undo.button')}
+        </Button>
+      )}
       {state === 'stopped' && <p>{t('bulk.stopped')}</p>}
       {error !== null && (state !== 'stopped' || 'temporaryAcls' in error.facts) && (
         <div className="text-bad">
@@ -52,10 +62,13 @@ export function JobResult({
               removed: outcome.plan.difference.removed,
             })}
           </p>
-          {outcome.differing > 0 ? (
+          {outcome.differing > 0 && (
             <p className="text-warn">{t('bulk.differing', { count: outcome.differing })}</p>
-          ) : (
-            !outcome.plan.difference.unreadable?.count && <p className="text-ok">{t('bulk.verified')}</p>
+          )}
+          {isVerified(outcome) && (
+            <p className="text-ok">
+              <ServerText text={verifiedText({ hasVersions: outcome.hasVersions === true })} />
+            </p>
           )}
           <DifferenceWarnings difference={outcome.plan.difference} />
           <UnreadableList unreadable={outcome.plan.difference.unreadable} />

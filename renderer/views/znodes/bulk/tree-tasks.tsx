@@ -11,6 +11,7 @@ import { CopyDialog } from '../transfer/copy-dialog.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
 import { ImportDialog } from '../transfer/import-dialog.tsx';
 import { RestoreDialog } from '../transfer/restore-dialog.tsx';
+import { UndoDialog } from '../transfer/undo-dialog.tsx';
 import { UsageDialog } from '../usage/usage-dialog.tsx';
 
 export type TreeTask =
@@ -18,6 +19,7 @@ export type TreeTask =
   | { readonly kind: 'delete'; readonly paths: readonly string[] }
   | { readonly kind: 'copy'; readonly path: string; readonly mode: 'copy' | 'move' }
   | { readonly kind: 'import' | 'restore' | 'compare' | 'rehearse' | 'usage'; readonly path: string }
+  | { readonly kind: 'undo'; readonly id: string | null }
   | { readonly kind: 'download'; readonly paths: readonly string[] }
   | { readonly kind: 'search'; readonly path: string };
 
@@ -81,6 +83,8 @@ function TaskDialog({ task, onClose }: { readonly task: TreeTask; readonly onClo
       return <ImportDialog path={task.path} onClose={onClose} />;
     case 'restore':
       return <RestoreDialog path={task.path} onClose={onClose} />;
+    case 'undo':
+      return <UndoDialog id={task.id} onClose={onClose} />;
     case 'compare':
       return <CompareDialog path={task.path} onClose={onClose} />;
     case 'rehearse':

@@ -15,6 +15,7 @@ export const stepLabels = {
   reading: 'bulk.reading',
   backup: 'bulk.backup',
   looking: 'bulk.scanning',
+  saving: 'undo.saving',
   writing: 'bulk.writing',
   comparing: 'bulk.comparing',
   deleting: 'bulk.deleting',

@@ -63,3 +63,34 @@ it("proposes the parent's ACL for a new znode and its missing parents", async ()
   expect(created.length).toBeGreaterThan(0);
   for (const { input } of created) expect(input).toMatchObject({ acl });
 });
+
+it('names the losses of an undo on its button, and sends the chosen options', async () => {
+  const id = '20260301-140500-3f9c';
+  const write = { id, operation: 'restore', path: '/app', savedAtMs: 0, sizeBytes: 1, file: '/undo' };
+  const counts = {
+    created: 0,
+    deleted: 2,
+    moved: 0,
+    overwritten: 1,
+    aclsChanged: 0,
+    versionsLost: 1,
+    opened: 0,
+  };
+  scripted.server.responses.set('undo.list', { writes: [write], unreadable: [] });
+  scripted.server.responses.set('undo.plan', {
+    id: 'plan',
+    destroys: true,
+    difference: { added: 0, changed: 1, removed: 2, unchanged: 0, kept: 0, skipped: 0, listed: [] },
+    impact: { ...counts, source: 'the old znodes', undo: 'on' },
+  });
+  const dialog = await openDialog('off', 'Undo a bulk write…');
+  await scripted.advance(0);
+  dialog.getByText('Source: the old znodes.');
+  dialog.getByText('Losses: 2 znodes deleted, 1 value overwritten, 1 data version not kept.');
+  fireEvent.click(dialog.getByRole('checkbox', { name: /Keep data versions/ }));
+  await scripted.advance(0);
+  fireEvent.click(dialog.getByRole('button', { name: 'Write 1 znode and delete 2 znodes' }));
+  await scripted.advance(0);
+  const sent = scripted.server.commands.find(({ name }) => name === 'tree.begin');
+  expect(sent?.input).toEqual({ kind: 'undo', id, keepVersions: true, confirm: 'plan', undo: 'required' });
+});

@@ -6,18 +6,16 @@ import type { ExistingRule, NewAclRule } from '../../../../cluster/api/backups.t
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
-import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
-import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
 import { Field, TextInput } from '../../../ui/field.tsx';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
-import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { NewAclField } from './missing-acl-field.tsx';
-import { PlanPreview } from './plan-preview.tsx';
+import { PlanForm } from './plan-form.tsx';
 import { useFileValue } from './use-file-value.ts';
 
 const planDebounceMs = 400;
@@ -130,13 +128,13 @@ export function ImportPreview({ file, name, initialPath, subtree, onClose }: Pre
   const { startTreeJob } = useOperations();
   const { state, send, clear } = useCommand('tree.plan');
   const [input, setInput] = useState(initialPath ?? '');
-  const isRemote = useIsRemote();
+  const [keepVersions, setKeepVersions] = useState(false);
   const [existing, setExisting] = useState<ExistingRule>(subtree === undefined ? 'keep' : 'replace');
   const [newAcl, setNewAcl] = useState<NewAclRule>('parent');
   const path = input.trim() === '' ? null : normalizeZnodePath(input);
   const request = useMemo(
-    () => ({ file, path, subtree, existing, newAcl }),
-    [file, path, subtree, existing, newAcl],
+    () => ({ file, path, subtree, existing, newAcl, keepVersions }),
+    [file, path, subtree, existing, newAcl, keepVersions],
   );
   useEffect(() => {
     clear();
@@ -145,22 +143,17 @@ export function ImportPreview({ file, name, initialPath, subtree, onClose }: Pre
   }, [request, send, clear]);
   const plan = state.kind === 'done' ? state.value : null;
   const contentOf = useFileValue(file, plan);
-  const { added = 0, changed = 0, removed = 0 } = plan?.difference ?? {};
-  const writes = added + changed + removed;
-  const losesData = changed + removed > 0;
   return (
-    <form
-      className="flex flex-col gap-3"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (plan === null || writes === 0) return;
-        void startTreeJob({ kind: 'import', ...request, confirm: plan.id });
-        onClose();
-      }}
+    <PlanForm
+      state={state}
+      name={name}
+      contentOf={contentOf}
+      keepVersions={keepVersions}
+      onKeepVersions={setKeepVersions}
+      notes={<NewAclField state={state} value={newAcl} onChange={setNewAcl} />}
+      onSubmit={(confirmed) => void startTreeJob({ kind: 'import', ...request, ...confirmed })}
+      onClose={onClose}
     >
-      <p className="break-words text-ink-2">
-        {plan?.placement === undefined ? name : t('transfer.from', { name, path: plan.placement.from })}
-      </p>
       {subtree === undefined && (
         <Field
           label={t('transfer.into')}
@@ -178,17 +171,6 @@ export function ImportPreview({ file, name, initialPath, subtree, onClose }: Pre
         />
       )}
       <ExistingRuleField value={existing} onChange={setExisting} />
-      <PlanPreview state={state} contentOf={contentOf} />
-      <NewAclField state={state} value={newAcl} onChange={setNewAcl} />
-      {losesData && (
-        <p className="text-bad">{t(isRemote ? 'remoteTree.noBackup' : 'transfer.backupFirst')}</p>
-      )}
-      <DialogButtons>
-        <Button onClick={onClose}>{t('common.cancel')}</Button>
-        <Button changes type="submit" tone={losesData ? 'danger' : 'primary'} disabled={writes === 0}>
-          {writes === 0 ? t('transfer.nothingToDo') : t('transfer.write', { count: writes })}
-        </Button>
-      </DialogButtons>
-    </form>
+    </PlanForm>
   );
 }

@@ -75,8 +75,13 @@ export const scenarios: readonly Scenario[] = [
 ];
 
 /** `lost` and `unanswered` also fail every later request. After `reconnected`, they succeed. */
-const interruptions = ['cancelled', 'lost', 'unanswered', 'reconnected'] as const;
-type Interruption = { readonly kind: (typeof interruptions)[number]; readonly at: number };
+export const interruptions = ['cancelled', 'lost', 'unanswered', 'reconnected'] as const;
+/** `at` is the index of a request, or with `countsWrites` that of a write. */
+type Interruption = {
+  readonly kind: (typeof interruptions)[number];
+  readonly at: number;
+  readonly countsWrites?: boolean;
+};
 
 const writeMethods: ReadonlySet<unknown> = new Set(['writeLarge', 'setAcl', 'multi']);
 let nextRoot = 0;
@@ -135,16 +140,19 @@ export async function checkInterruptions(
 }
 
 /** `requests` records whether each request was a write. */
-function interrupted(session: ZkClient, interruption: Interruption | null) {
+export function interrupted(session: ZkClient, interruption: Interruption | null) {
   const cancellation = new AbortController();
   const requests: boolean[] = [];
-  const { kind, at } = interruption ?? { kind: null, at: Number.POSITIVE_INFINITY };
+  const kind = interruption?.kind;
+  let at = interruption === null || interruption.countsWrites ? Number.POSITIVE_INFINITY : interruption.at;
+  let writes = 0;
   const client = new Proxy(session, {
     get:
       (_session, method: 'sync') =>
       async (...args: Parameters<ZkClient['sync']>) => {
         const isWrite = writeMethods.has(method);
         const index = requests.push(isWrite) - 1;
+        if (isWrite && interruption?.countsWrites && writes++ === interruption.at) at = index;
         if (index === at && kind === 'cancelled') cancellation.abort();
         if (index < at || kind === 'cancelled' || (index > at && kind === 'reconnected'))
           return session[method](...args);

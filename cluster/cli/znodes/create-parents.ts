@@ -1,0 +1,61 @@
+/** `create --parents`: finds and creates the missing ancestors of a new znode. */
+import { grants, inheritanceOf } from '../../api/acl.ts';
+import type { ZnodeAcl } from '../../api/znode.ts';
+import { ancestorsOf, parentPath, rootPath } from '../../base/path.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { treeFileErrors } from '../../i18n/messages/tree-file.en.ts';
+import type { InstanceClient } from '../shared/instance-client.ts';
+import { type CliFailure, toCliFailure } from '../shared/outcome.ts';
+
+type Client = Pick<InstanceClient, 'send'>;
+type Outcome<Value> = Promise<Result<Value, CliFailure>>;
+
+/** From the top down. The root is never among them: a missing chroot is an error of the connection. */
+export async function findMissingParents({ send }: Client, path: string): Outcome<readonly string[]> {
+  const missing: string[] = [];
+  for (const ancestor of ancestorsOf(path).toReversed()) {
+    const stat = ancestor === rootPath ? ok(null) : await send('znode.stat', { path: ancestor });
+    if (stat.ok || stat.error.code === 'noAuth') break;
+    if (stat.error.code !== 'noNode') return stat;
+    missing.unshift(ancestor);
+  }
+  return ok(missing);
+}
+
+/** Creates them empty and persistent. Returns those that no other client created first. Null is the open ACL. */
+export async function createParents(
+  { send }: Client,
+  { missing, acl }: { readonly missing: readonly string[]; readonly acl: ZnodeAcl[] | null },
+): Outcome<readonly string[]> {
+  const [top] = missing;
+  const chosen = top === undefined || acl === null ? ok(null) : await aclOfParents({ send }, top, acl);
+  if (!chosen.ok) return chosen;
+  const created: string[] = [];
+  for (const path of missing) {
+    const data = { base64: '', length: 0 };
+    const response = await send('znode.create', { path, data, mode: 'persistent', acl: chosen.value });
+    if (response.ok) created.push(path);
+    else if (response.error.code !== 'nodeExists') return fail(afterParents(response.error, created));
+  }
+  return ok(created);
+}
+
+/** An ACL that denies this session CREATE would end the command, so the parents then get that of their ancestor. */
+async function aclOfParents({ send }: Client, top: string, acl: ZnodeAcl[]): Outcome<ZnodeAcl[]> {
+  const identity = await send('identity.read', {});
+  if (!identity.ok) return identity;
+  if (grants(acl, 'create', identity.value.identities)) return ok(acl);
+  const parent = parentPath(top);
+  const read = await send('znode.acl', { path: parent });
+  if (!read.ok && read.error.code !== 'noAuth') return read;
+  const inherited = inheritanceOf(read.ok ? read.value.acl : null).acl;
+  return inherited === null
+    ? fail(toCliFailure(treeFileErrors.parentAclHidden({ parent })))
+    : ok([...inherited]);
+}
+
+export function afterParents(failure: CliFailure, created: readonly string[]): CliFailure {
+  return created.length === 0
+    ? failure
+    : { ...failure, meaning: `These parents were created: ${created.join(', ')}.` };
+}

@@ -1,0 +1,53 @@
+/** English messages for the previews, results and undo files of bulk writes. */
+import { defineErrors } from '../define-errors.ts';
+import { defineMessages } from '../message.ts';
+import { serverMessages } from './server.en.ts';
+
+export const bulkWriteMessages = defineMessages('bulkWrite', {
+  source: 'Source: {source}.',
+  namedSource: 'Source: {source} ({name}).',
+  fromCluster: '{path} in this cluster',
+  fromBackup: '{path} in a backup of {ensemble}, taken at {time} with zxid {zxid}',
+  fromExport: '{path} in an export from {ensemble} at zxid {zxid}',
+  fromOtherExport: '{path} in an export of zkui or ZooNavigator, which has no versions',
+  fromDataFiles: "{path} in a server's data files at zxid {zxid}",
+  fromUndoFile: 'the znodes as they were before {write}, saved at {time}',
+  losses: 'Losses: {losses}.',
+  deleted: { one: '{count} znode deleted', other: '{count} znodes deleted' },
+  overwritten: { one: '{count} value overwritten', other: '{count} values overwritten' },
+  aclsChanged: { one: '{count} ACL replaced', other: '{count} ACLs replaced' },
+  versionsLost: { one: '{count} data version not kept', other: '{count} data versions not kept' },
+  opened: { one: '{count} znode opened to everyone', other: '{count} znodes opened to everyone' },
+  verified:
+    'Verified: the values and ACLs that were written match the source. Not compared: data versions, ACL versions, timestamps, sequence counters, and container or TTL types.',
+  verifiedWithVersions:
+    'Verified: the values, ACLs and data versions that were written match the source. Not compared: ACL versions, timestamps, sequence counters, and container or TTL types.',
+  importOf: 'the import into {path}',
+  restoreOf: 'the restore of {path}',
+  copyOf: 'the copy to {path}',
+  moveOf: 'the move to {path}',
+  deleteOf: 'the deletion of {path}',
+  aclOf: 'the ACL change of {path}',
+  undoOf: 'the undo of {id}',
+  savesUndo: 'An undo file is saved on this computer before the first write.',
+  undoOff: 'Undo files are switched off for this connection, so this write cannot be undone.',
+  undoTooLarge: 'it would be larger than {mebibytes} MiB',
+  notUndoLine: 'this is not a line of an undo file',
+});
+
+export const bulkWriteErrors = defineErrors('bulkWrite', {
+  undoNotSaved: {
+    code: 'refused',
+    reason: 'undoNotSaved',
+    what: 'The undo file cannot be saved: {problem}.',
+    meaning: serverMessages.nothingChanged,
+    todo: 'Correct the cause, choose a smaller subtree, or write without an undo file.',
+  },
+  unknownUndo: {
+    code: 'refused',
+    reason: 'unknownUndo',
+    what: 'This computer has no undo file {id} for these servers and this chroot.',
+    meaning: 'Only the newest {count} undo files of a cluster are kept.',
+    todo: 'List them with `muster undo --connection NAME`.',
+  },
+});

@@ -1,0 +1,50 @@
+/** The parts that the previews of all bulk writes share: the source, the losses and the undo file. */
+import { useState } from 'react';
+import type { UndoRule, WriteImpact } from '../../../../cluster/api/write-impact.ts';
+import { lossText, sourceText } from '../../../../cluster/api/write-preview.ts';
+import { bulkWriteMessages } from '../../../../cluster/i18n/messages/bulk-write.en.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import { Checkbox } from '../../../ui/checkbox.tsx';
+import { ServerText } from '../../server-text.tsx';
+
+type Impact = { readonly impact: WriteImpact | undefined };
+
+/** `name` is what the user calls the source file. */
+export function WriteSource({ impact, name }: Impact & { readonly name?: string | undefined }) {
+  const text = impact === undefined ? null : sourceText(impact, name);
+  if (text === null) return null;
+  return (
+    <p className="break-words text-ink-2">
+      <ServerText text={text} />
+    </p>
+  );
+}
+
+export function WriteLosses({ impact }: Impact) {
+  const text = impact === undefined ? null : lossText(impact);
+  if (text === null) return null;
+  return (
+    <p className="w-full break-words text-bad">
+      <ServerText text={text} />
+    </p>
+  );
+}
+
+/** `rule` goes into the request, and `field` into the preview. A warning says why an undo file is unavailable. */
+export function useUndoChoice(impact: WriteImpact | undefined) {
+  const t = useTranslate();
+  const [isChosen, setChosen] = useState(true);
+  const rule: { readonly undo?: UndoRule } =
+    impact?.undo === undefined ? {} : { undo: impact.undo === 'on' && isChosen ? 'required' : 'off' };
+  const field =
+    impact?.undo === 'on' ? (
+      <Checkbox label={t('undo.save')} checked={isChosen} onChange={setChosen} />
+    ) : (
+      impact?.undo === 'off' && (
+        <p className="text-warn">
+          <ServerText text={bulkWriteMessages.undoOff} />
+        </p>
+      )
+    );
+  return { rule, field };
+}
