@@ -66,7 +66,7 @@ const groups: ReadonlyMap<string, readonly Benchmark[]> = new Map([
   ['failover', [coldStartBenchmark, ...failoverBenchmarks]],
   ['idle-failover', idleFailoverBenchmarks],
   ['scale', scale],
-  ['export', exportBenchmarks],
+  ['export', exportBenchmarks.filter(({ name }) => name.startsWith('export'))],
   ['paced', cClientBenchmarks],
   ...all.map((benchmark) => [benchmark.name, withReferenceLoad(benchmark)] as const),
 ]);

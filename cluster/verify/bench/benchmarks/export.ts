@@ -1,4 +1,4 @@
-/** Runs `muster export --connection` with its default settings against one Apache ZooKeeper server. */
+/** Runs `muster export` and `muster rm -r` with their default settings against one Apache ZooKeeper server. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,6 +13,7 @@ import { cpuSeconds, reportUsage } from '../usage.ts';
 
 const childrenPerParent = 1_000;
 const data = Buffer.alloc(100, 'x');
+const largeData = Buffer.alloc(4_000, 'x');
 const root = '/tree';
 
 /** One `getData` and one `getChildren` per znode. Unlike the export, it reads no ACLs and writes no file. */
@@ -83,6 +84,44 @@ export const exportBenchmarks: readonly Benchmark[] = [
       };
     },
   },
+  {
+    name: 'undo',
+    text: subjects.undo,
+    warmUp: false,
+    runsMax: runsMax(3),
+    async run(context) {
+      const tree = await startServer(context, 100_000);
+      // The run with the undo file is first, so that the server's warm-up counts against it.
+      const saved = await deleteTree(tree, []);
+      await createTree(tree, data);
+      const unsaved = await deleteTree(tree, ['--no-undo']);
+      await createTree(tree, largeData);
+      const large = await deleteTree(tree, []);
+      const runs = [
+        [subjects.undo, saved],
+        [subjects.withoutUndo, unsaved],
+        [subjects.largeUndo, large],
+      ] as const;
+      return {
+        readings: [
+          ...runs.flatMap(([subject, { durationMs, peakMegabytes }]): Reading[] => [
+            { subject, metric: 'duration', value: durationMs },
+            { subject, metric: 'memory', value: peakMegabytes },
+          ]),
+          {
+            subject: subjects.undo,
+            metric: 'relativeToNoUndo',
+            value: saved.durationMs / unsaved.durationMs,
+          },
+          {
+            subject: subjects.largeUndo,
+            metric: 'relativeToSmallValues',
+            value: large.peakMegabytes / saved.peakMegabytes,
+          },
+        ],
+      };
+    },
+  },
 ];
 
 interface ServedTree {
@@ -107,34 +146,34 @@ async function startServer({ scope, scale }: BenchmarkContext, fullSize: number)
   scope.add(() => rmSync(folder, { recursive: true, force: true }));
   const abort = new AbortController();
   scope.add(() => abort.abort());
-  const client = createZkClient({
-    servers: apache.connect,
-    sessionTimeoutMs: 40_000,
-    requestTimeoutMs: 60_000,
-  });
-  const parents = Math.ceil((fullSize * scale) / childrenPerParent);
+  const pids = apache.servers.flatMap(({ pid }) => pid ?? []);
+  const znodes = Math.ceil((fullSize * scale) / childrenPerParent) * childrenPerParent + 1;
+  const tree = { connect: apache.connect, pids, znodes, folder, signal: abort.signal };
+  await createTree(tree, data);
+  return tree;
+}
+
+async function createTree({ connect, znodes }: ServedTree, value: Buffer): Promise<void> {
+  const client = createZkClient({ servers: connect, sessionTimeoutMs: 40_000, requestTimeoutMs: 60_000 });
+  const perRequest = Math.floor(500_000 / (value.length + 100));
   try {
-    for (let index = 0; index < parents; index += 1) {
+    for (let index = 0; index < (znodes - 1) / childrenPerParent; index += 1) {
       const parent = `${root}/parent-${index}`;
       const children = Array.from(
         { length: childrenPerParent - 1 },
         (_, child) => `${parent}/child-${child}`,
       );
       const paths = [...(index === 0 ? [root] : []), parent, ...children];
-      const created = await client.multi(paths.map((path) => createPart({ path, data })));
-      if (!created.ok) throw new Error(String(formatFailure(created.error)));
+      while (paths.length > 0) {
+        const created = await client.multi(
+          paths.splice(0, perRequest).map((path) => createPart({ path, data: value })),
+        );
+        if (!created.ok) throw new Error(String(formatFailure(created.error)));
+      }
     }
   } finally {
     await client.close();
   }
-  const pids = apache.servers.flatMap(({ pid }) => pid ?? []);
-  return {
-    connect: apache.connect,
-    pids,
-    znodes: parents * childrenPerParent + 1,
-    folder,
-    signal: abort.signal,
-  };
 }
 
 interface Times {
@@ -152,14 +191,29 @@ function readingsOf(subject: string, { durationMs, clientMs, serverMs }: Times):
   ];
 }
 
-async function exportTree(tree: ServedTree): Promise<Times & { readonly peakMegabytes: number }> {
-  const { connect, znodes, folder } = tree;
-  const command = ['export', root, join(folder, 'tree.jsonl'), '--connection', connect, '--json'];
+async function exportTree(tree: ServedTree) {
+  const { output, ...usage } = await runMuster(tree, ['export', root, join(tree.folder, 'tree.jsonl')]);
+  if (output.znodes !== tree.znodes) throw new Error(`the export is incomplete: ${JSON.stringify(output)}`);
+  return usage;
+}
+
+/** Measures the command that deletes, and not its preview. */
+async function deleteTree(tree: ServedTree, options: readonly string[]) {
+  const { id } = (await runMuster(tree, ['rm', '-r', root])).output;
+  const confirmed = ['rm', '-r', root, '--allow-writes', tree.connect, '--confirm', id];
+  const { output, ...usage } = await runMuster(tree, [...confirmed, ...options]);
+  if (output.deleted !== tree.znodes || 'undo' in output === options.includes('--no-undo'))
+    throw new Error(`the deletion or its undo file is incomplete: ${JSON.stringify(output)}`);
+  return usage;
+}
+
+async function runMuster(tree: ServedTree, words: readonly string[]) {
+  const command = [...words, '--connection', tree.connect, '--json'];
   const args = ['--import', reportUsage, join(import.meta.dirname, 'muster.js'), ...command];
   const { stdout, stderr, ...times } = await runClient(tree, process.execPath, args);
-  if (JSON.parse(stdout).znodes !== znodes) throw new Error(`the export is incomplete: ${stdout}`);
   const { maxRSS, userCPUTime, systemCPUTime }: NodeJS.ResourceUsage = JSON.parse(stderr);
-  return { ...times, clientMs: (userCPUTime + systemCPUTime) / 1e3, peakMegabytes: (maxRSS * 1_024) / 1e6 };
+  const usage = { clientMs: (userCPUTime + systemCPUTime) / 1e3, peakMegabytes: (maxRSS * 1_024) / 1e6 };
+  return { output: JSON.parse(stdout), ...times, ...usage };
 }
 
 async function walkWithJava(tree: ServedTree): Promise<Times> {
