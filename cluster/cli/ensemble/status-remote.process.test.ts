@@ -24,14 +24,14 @@ afterAll(async () => {
 
 it('prints the status of a remote ensemble without quorum', async () => {
   const { code, stdout } = await home.run(['status', '--connection', connection]);
-  expect(code).toBe(0);
+  expect(code).toBe(4);
   expect(String(stdout)).toMatch(/^No quorum: 1 of 3 voters running.*not serving.*session {2}none/s);
 });
 
-it('lists findings with ZooKeeper advice and exits with 1', async () => {
+it('lists findings with ZooKeeper advice and exits with 4', async () => {
   const { code, stdout } = await home.run(['doctor', '--connection', connection, '--json']);
   const { findings, ...summary } = JSON.parse(String(stdout));
-  expect({ code, ...summary }).toMatchObject({ code: 1, healthy: false, level: 'noQuorum' });
+  expect({ code, ...summary }).toMatchObject({ code: 4, healthy: false, level: 'noQuorum' });
   expect(findings.slice(0, 2)).toMatchObject([
     { kind: 'noQuorum', suffers: 'service', page: 'zookeeper-no-quorum' },
     { kind: 'memberUnreachable', members: [2], todo: expect.stringContaining('compare the data') },

@@ -113,7 +113,8 @@ async function verifyEach(
     return `${backup}: ${problem ?? successText}`;
   });
   printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
-  if (checked.some(({ problem }) => problem !== null)) process.exitCode = exitCodes.refused;
+  if (checked.length === 0 || checked.some(({ problem }) => problem !== null))
+    process.exitCode = exitCodes.refused;
   return ok(null);
 }
 

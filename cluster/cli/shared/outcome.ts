@@ -1,5 +1,7 @@
 /** Output and exit codes shared by all commands. */
-import type { ApiError, ApiErrorCode } from '../../api/errors.ts';
+
+import type { ApiError } from '../../api/errors.ts';
+import { isLoginProblem } from '../../api/session-problem.ts';
 import type { TreeWarning } from '../../api/tree-warnings.ts';
 import { escapeControls, withCommand } from '../../base/command-text.ts';
 import { musterCommand } from '../../control/console-server/invocation.ts';
@@ -158,11 +160,17 @@ export function usageFailure(what: DisplayText, todo: DisplayText): CliFailure {
 }
 
 export function toCliFailure(error: ApiError): CliFailure {
-  return { exit: exitCodeOf(error.code), ...error };
+  return { exit: exitCodeOf(error), ...error };
 }
 
-function exitCodeOf(code: ApiErrorCode): ExitCode {
+/** A server that refuses this user is available. */
+const lacksCredential = (reason: unknown): boolean =>
+  isLoginProblem(reason) || reason === 'authenticationRequired' || reason === 'noCertificate';
+
+function exitCodeOf({ code, facts }: ApiError): ExitCode {
   switch (code) {
+    case 'unreachable':
+      return lacksCredential(facts['reason']) ? exitCodes.refused : exitCodes.cannotServe;
     case 'noQuorum':
     case 'deadline':
     case 'outcomeUnknown':

@@ -1,5 +1,6 @@
 /** Lists the sessions and watches of a remote ensemble with the ZooKeeper driver's queries. */
 
+import { isOutage } from '../../../api/connection-rules.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { apiFailure } from '../../../control/console-server/failures.ts';
@@ -52,7 +53,7 @@ export class RemoteSessions {
         if (!list.ok || list.value.silent.length < source.members.length) return this.#withAge('wchc', list);
         // No server listed its watches, so report why.
         const failed = await source.query(null, { ...input, kind: 'listWatches' });
-        return failed.ok ? list : failed;
+        return failed.ok ? list : fail(this.#withOutageCode(failed.error));
       },
     };
   }
@@ -62,9 +63,15 @@ export class RemoteSessions {
     word: Word,
     result: Result<Value, ApiError>,
   ): Result<Value, ApiError> {
-    if (!result.ok) return result;
+    if (!result.ok) return fail(this.#withOutageCode(result.error));
     const times = [...this.#cache].flatMap(([key, { atMs }]) => (key.startsWith(word) ? [atMs] : []));
     return ok({ ...result.value, atMs: Math.min(result.value.atMs, ...times) });
+  }
+
+  /** In an outage, a failed query has the same code as a failed request for a znode. */
+  #withOutageCode(error: ApiError): ApiError {
+    const { level } = this.#monitor.health;
+    return isOutage(level) ? { ...error, code: level === 'unreachable' ? level : 'noQuorum' } : error;
   }
 
   async #source(): Promise<SessionSource> {
