@@ -104,8 +104,9 @@ public class KerberosClient {
       // Without a library, Java's own provider answers, and it looks only in a Subject.
       if (describe(missing).contains("Failed to find any Kerberos tgt")) return "noLibrary";
       if (missing.getMajor() == GSSException.CREDENTIALS_EXPIRED) throw missing;
-      // Java cannot read the name in an expired ticket. An attempt to use the default ticket gives the reason.
-      if (missing.getMajor() == GSSException.BAD_NAME && principal.isEmpty()) return tokenForHost(id, null, service, host);
+      // The library returns no name for an expired ticket, which Java reports as an invalid one.
+      if (missing.getMajor() == GSSException.BAD_NAME && principal.isEmpty())
+        throw new GSSException(GSSException.CREDENTIALS_EXPIRED);
       String actual = principal.isEmpty() ? null : defaultPrincipal();
       return actual == null ? "noTicket " + encode(describe(missing)) : "otherPrincipal " + encode(actual);
     }
