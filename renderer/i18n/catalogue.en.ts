@@ -21,7 +21,6 @@ import { en as practice } from './messages/practice.en.ts';
 import { en as processLogs } from './messages/process-logs.en.ts';
 import { en as recovery } from './messages/recovery.en.ts';
 import { en as recoverySteps } from './messages/recovery-steps.en.ts';
-import { en as remoteTree } from './messages/remote-tree.en.ts';
 import { en as replay } from './messages/replay.en.ts';
 import { en as restore } from './messages/restore.en.ts';
 import { en as runbook } from './messages/runbook.en.ts';
@@ -59,7 +58,6 @@ export const en = {
   ...recovery,
   ...runbook,
   ...recoverySteps,
-  ...remoteTree,
   ...replay,
   ...restore,
   ...sessions,

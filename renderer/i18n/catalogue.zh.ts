@@ -21,7 +21,6 @@ import { zh as practice } from './messages/practice.zh.ts';
 import { zh as processLogs } from './messages/process-logs.zh.ts';
 import { zh as recovery } from './messages/recovery.zh.ts';
 import { zh as recoverySteps } from './messages/recovery-steps.zh.ts';
-import { zh as remoteTree } from './messages/remote-tree.zh.ts';
 import { zh as replay } from './messages/replay.zh.ts';
 import { zh as restore } from './messages/restore.zh.ts';
 import { zh as runbook } from './messages/runbook.zh.ts';
@@ -59,7 +58,6 @@ export const zh = {
   ...recovery,
   ...runbook,
   ...recoverySteps,
-  ...remoteTree,
   ...replay,
   ...restore,
   ...sessions,

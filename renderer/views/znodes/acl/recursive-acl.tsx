@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { AclChange, AclOutcome } from '../../../../cluster/api/tree-operations.ts';
 import type { UndoRule } from '../../../../cluster/api/write-impact.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import type { Failure } from '../../../store/failure.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';
@@ -30,7 +30,7 @@ export function RecursiveAcl(props: {
   readonly onBack: () => void;
   readonly onDone: () => void;
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { path, acl } = props;
   const isRemote = useIsRemote();
   const { startTreeJob } = useOperations();
@@ -72,7 +72,7 @@ function AclPreview(props: {
   readonly onBack: () => void;
   readonly onApply: (rule: { readonly undo?: UndoRule }) => void;
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { paths, changed, unchanged, unreadable, warnings, impact } = props.plan;
   const undo = useUndoChoice(impact);
   const rest = changed - pathsShownMax;
@@ -107,7 +107,7 @@ function AclPreview(props: {
 }
 
 export function AclResult({ outcome }: { readonly outcome: AclOutcome }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { changed, failed, failedListed, unreadable, warnings } = outcome;
   return (
     <>

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { SubtreeSurvey } from '../../../../cluster/api/tree-operations.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { selectPath } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -30,7 +30,7 @@ interface Props {
 }
 
 export function DeleteSubtrees({ paths, onClose }: Props) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { state, send } = useCommand('tree.survey');
   const pathsKey = paths.join('\n');
   useEffect(() => {
@@ -44,7 +44,7 @@ export function DeleteSubtrees({ paths, onClose }: Props) {
 }
 
 function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeSurvey }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { count } = useFormats();
   const { startTreeJob, navigate, dispatch } = useOperations();
   const selected = useSelect(selectPath);
@@ -92,7 +92,7 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
 }
 
 function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { count } = useFormats();
   const isOne = survey.subtrees.length === 1;
   const more = survey.znodes - survey.paths.length;
@@ -121,7 +121,7 @@ function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
 }
 
 function Summary({ survey }: { readonly survey: SubtreeSurvey }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { bytes } = useFormats();
   const { ephemerals, guarded, owners, ownersTotal } = survey;
   const facts: Fact[] = [{ name: t('delete.size'), value: bytes(survey.dataBytes) }];

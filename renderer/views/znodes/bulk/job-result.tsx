@@ -6,7 +6,7 @@ import type {
   TreeWriteRequest,
 } from '../../../../cluster/api/tree-operations.ts';
 import { isVerified, verifiedText } from '../../../../cluster/api/write-preview.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CommandError } from '../../command-error.tsx';
@@ -26,7 +26,7 @@ export function JobResult({
   readonly job: TreeWriteRequest;
   readonly view: TreeOperationView;
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const canRestore = useCan('copies');
   const { startTask } = useTreeTasks();
   const { outcome, error, state } = view;
@@ -81,7 +81,7 @@ export function JobResult({
 }
 
 function SourceResult({ source }: { readonly source: Deletion | null }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   if (source === null) return <p className="text-warn">{t('bulk.sourceKept')}</p>;
   return source.left === 0 ? <p>{t('bulk.sourceDeleted')}</p> : <Deleted deletion={source} />;
 }
@@ -96,7 +96,7 @@ const reasons = {
 const leftShownMax = 20;
 
 function Deleted({ deletion }: { readonly deletion: Deletion }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { deleted, left, leftListed } = deletion;
   return (
     <>
@@ -121,7 +121,7 @@ function Deleted({ deletion }: { readonly deletion: Deletion }) {
 }
 
 function BackupLink({ name }: { readonly name: string }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   return (
     <a
       href={routeHash({ screen: 'backups', backup: name, restoring: null })}
@@ -137,7 +137,7 @@ function BackupLink({ name }: { readonly name: string }) {
  * are kept.
  */
 function RestoreButton({ job }: { readonly job: Extract<TreeWriteRequest, { readonly kind: 'delete' }> }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { state, send } = useCommand('backup.restore');
   const restore = async () => {
     for (const path of job.paths) {

@@ -1,12 +1,12 @@
 /** Lists the znodes that an ACL hid from an operation. */
 import type { UnreadableZnodes } from '../../../../cluster/api/tree-unreadable.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 
 const reasons = { noAuth: 'remoteTree.noRead', maskedAcl: 'remoteTree.maskedAcl' } as const;
 
 export function UnreadableList({ unreadable }: { readonly unreadable: UnreadableZnodes | undefined }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   if (unreadable === undefined) return null;
   return (
     <ProblemList
@@ -22,7 +22,7 @@ export function ProblemList(props: {
   readonly count: number;
   readonly listed: readonly { readonly path: string; readonly reason: string }[];
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { title, count, listed } = props;
   if (count === 0) return null;
   return (

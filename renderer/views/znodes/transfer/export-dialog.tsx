@@ -4,7 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { ExportOutcome } from '../../../../cluster/api/backups.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { exportName, saveExport } from '../../../bridge/transfer-operations.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import type { Failure } from '../../../store/failure.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
@@ -26,7 +26,7 @@ interface ExportResult {
 }
 
 export function ExportDialog(props: { readonly paths: readonly string[]; readonly onClose: () => void }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const isRemote = useIsRemote();
   const { download, view } = useDownload(isRemote);
   const [saved, setSaved] = useState<readonly ExportResult[]>([]);
@@ -95,7 +95,7 @@ function useDownload(isRemote: boolean) {
 }
 
 function Outcome({ saved }: { readonly saved: ExportResult | undefined }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { bytes, count } = useFormats();
   if (saved === undefined) return <p className="text-ink-3">{t('transfer.saving')}</p>;
   if (!saved.outcome.ok)

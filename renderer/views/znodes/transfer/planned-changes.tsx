@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { TreeDifference } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { lineDiff } from '../../../format/line-diff.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { DataTable } from '../../../ui/data-table.tsx';
 import { DiffView } from '../../../ui/diff-view.tsx';
 import { Tag, type Tone } from '../../../ui/tag.tsx';
@@ -41,7 +41,7 @@ export function PlannedChanges(props: {
   /** Describes differences instead of actions. */
   readonly isComparison?: boolean;
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const labelOf = (what: PlannedChange['what']) =>
     t(props.isComparison ? comparisonLabels[what] : changeStyles[what].label);
   const { count } = useFormats();
@@ -104,7 +104,7 @@ function PlannedDiff(props: {
   readonly listed: PlannedChange;
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
-  const t = useTranslate();
+  const t = useTreeTranslate();
   const { sendCommand } = useOperations();
   const { listed, contentOf } = props;
   const { path, what } = listed;
