@@ -35,6 +35,7 @@ const storage = [...engine, 'zookeeper-files', zookeeperFormat];
 const control = inGroup('control', ['supervisor', 'console-server', 'jobs']);
 const services = [faultInjection, memberProtocol, ...storeTypes, 'client', ...control];
 const subtree = 'features/znodes/subtree';
+const undoFiles = 'features/znodes/undo';
 const workers = [
   'tree-files',
   'backups',
@@ -163,8 +164,15 @@ export const layers = [
     'engine/store',
     zookeeperFormat,
     'features',
+    undoFiles,
     ...inGroup('features', ['tree-files/worker', 'backups/worker']),
   ]),
+  // Undo files use the encodings of an export.
+  nodeLayer(
+    undoFiles,
+    [...services, 'engine/store', 'engine/runtime/text-file.ts', 'features/tree-files/worker'],
+    ['zod'],
+  ),
   // Remote clusters reuse the ZooKeeper driver's parsers, the workers' export format and the subtree operations.
   nodeLayer(
     'features/remote',
@@ -176,6 +184,7 @@ export const layers = [
       'features',
       'features/tree-files/worker',
       subtree,
+      undoFiles,
     ],
     ['zod'],
   ),

@@ -65,7 +65,7 @@ describe.skipIf(!findApache().ok || !hasKdc)('Kerberos', { timeout: 400_000, tag
     writeFileSync(configuration, text.replace('\n', `\ndefault_ccache_name = DIR:${kdc.file('caches')}\n`));
     vi.stubEnv('KRB5_CONFIG', configuration);
     vi.stubEnv('KRB5CCNAME', undefined);
-    for (const user of ['bob', 'ann']) execFileSync('kinit', ['-k', '-t', kdc.keytabOf(user), user]);
+    for (const user of ['bob', 'ann']) execFileSync('/usr/bin/kinit', ['-k', '-t', kdc.keytabOf(user), user]);
     await save('pattern', apache, '--kerberos', 'bob', '--kerberos-service', `zookeeper/_HOST@${realm}`);
     expect(await muster('pattern', 'create', '/bob', '--acl', 'auth::cdrwa')).toMatchObject({ code: 0 });
     expect(await muster('pattern', 'getacl', '/bob')).toMatchObject({ acl: [{ id: `bob@${realm}` }] });
