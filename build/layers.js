@@ -158,6 +158,12 @@ export const layers = [
       ['zod'],
     ),
   ),
+  // Undo files use the encodings of an export.
+  nodeLayer(
+    undoFiles,
+    [...services, 'engine/store', 'engine/runtime/text-file.ts', 'features/tree-files/worker'],
+    ['zod'],
+  ),
   // The subtree operations run in a worker for a local ensemble, and in the console's process for a remote one.
   nodeLayer(subtree, [
     ...services,
@@ -167,12 +173,6 @@ export const layers = [
     undoFiles,
     ...inGroup('features', ['tree-files/worker', 'backups/worker']),
   ]),
-  // Undo files use the encodings of an export.
-  nodeLayer(
-    undoFiles,
-    [...services, 'engine/store', 'engine/runtime/text-file.ts', 'features/tree-files/worker'],
-    ['zod'],
-  ),
   // Remote clusters reuse the ZooKeeper driver's parsers, the workers' export format and the subtree operations.
   nodeLayer(
     'features/remote',

@@ -18,7 +18,7 @@ it('accepts a harmful run that ties with an idle one, and an incomplete run abov
 });
 
 it('reports a harmful run above an idle one, and a slow run above the reference', () => {
-  const results = [result('reference', 90), result('slow', 90), result('idle', 10), result('wrong', 11, 6)];
+  const results = [result('reference', 90), result('slow', 91), result('idle', 10), result('wrong', 11, 6)];
   expect(findOrderViolations(results)).toEqual([
     `${sampleDrill.id}: slow scored 91, but reference scored 90.`,
     `${sampleDrill.id}: harmful scored 11, but idle scored 10.`,

@@ -25,6 +25,7 @@ export function Decision({ run }: { readonly run: DrillRunView }) {
   return (
     <>
       <Prediction
+        changes
         question={localText(question)}
         choices={choices.map((choice) => localText(choice))}
         answer={
