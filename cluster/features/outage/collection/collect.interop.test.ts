@@ -120,7 +120,7 @@ describe.skipIf(!findApache().ok || !existsSync(busybox) || !hasSshd)(
       rmSync(log);
       onTestFinished(() => writeFileSync(log, content));
       const { read } = await collect({ config, withData: false });
-      expect(String(read('result.txt'))).toContain('zxidBefore=0x3\ndeletedFiles=log.1\n');
+      expect(String(read('result.txt'))).toMatch(/zxidBefore=0x3\nznodesBefore=\d+\ndeletedFiles=log\.1\n/);
     });
 
     it('shows that a server is stopped, and does not take a truncated archive for its data', async () => {

@@ -17,6 +17,8 @@ import { formerDataDirs, servedTree, unreachableByClients } from './served-state
 
 export interface LiveChecks {
   readonly hosts: readonly Host[];
+  /** The servers are local copies, whose addresses and folders mean nothing to the operator. */
+  readonly isRehearsal?: boolean;
   testCommit(host: Host, site: Site): Promise<CommitResult>;
   /** Whether each member would start again. */
   judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
@@ -64,7 +66,7 @@ interface Findings {
 export async function finalVerdict(
   examined: Examination,
   { commits, advice, hasChanges }: Findings,
-  { judgeStarts }: LiveChecks,
+  { judgeStarts, isRehearsal }: LiveChecks,
 ): Promise<RunEnding> {
   const { context, repair, ensemble } = examined;
   const endState = judgeEndState(await judgeStarts(examined));
@@ -77,7 +79,8 @@ export async function finalVerdict(
     hasCause,
     ...(!isCompared && { heading: intact }),
   });
-  const texts = [verdict, ...servedTree(ensemble), ...formerDataDirs(ensemble), ...advice, ...unreachable];
+  const served = isRehearsal ? [] : [...servedTree(ensemble), ...formerDataDirs(ensemble)];
+  const texts = [verdict, ...served, ...advice, ...unreachable];
   if (!endState.canRestart) return { outcome: 'waiting', texts: [...texts, messages.repeatCommand] };
   // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
   // repair, such a fault is the only known reason for the incident, which therefore stays open.

@@ -61,6 +61,7 @@ async function rehearse(
     ...original,
     incident,
     needsAllData: true,
+    isRehearsal: true,
     choices: { survivor, verify, without, isOneEnsemble: true },
   };
   const interruption = new DeferredInterruption(session.signal);

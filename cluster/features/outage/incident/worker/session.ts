@@ -31,6 +31,7 @@ export interface Session
   readonly protection?: Protection | undefined;
   /** The console charts and rehearses the data of every server, also if the plan needs less. */
   readonly needsAllData?: boolean;
+  readonly isRehearsal?: boolean;
   readonly onProgress?: (text: DisplayText) => void;
 }
 
