@@ -97,10 +97,13 @@ it('gives 4 in every command if no server accepts a connection', {
 /** Without any argument, these start servers, or print files of the built program. */
 const selfSufficient = ['up', 'rehearse', 'recover', 'drill run', 'collect', 'runbook'];
 
-it('does not give 0 to a command line that ignores an option', { timeout: 120_000 }, async () => {
+/** These select the ZooKeeper engine, on which every drill runs. */
+const selectingAll = ['drill list --zookeeper-home 1', 'drill list --fetch'];
+
+it('does not give 0 to a command line that ignores an option', async () => {
   vi.stubEnv('MUSTER_HOME', join(home.folder, 'empty'));
   const sampleValue = ({ required, optional, argChoices }: Option) =>
-    required || optional ? [argChoices?.at(-1) ?? '1'] : [];
+    required || optional ? [argChoices?.[0] ?? '1'] : [];
   const ignored: string[] = [];
   for (const { name, command } of commands.filter((it) => !selfSufficient.includes(it.name))) {
     const bare = await runSourceCli(name.split(' '));
@@ -112,5 +115,5 @@ it('does not give 0 to a command line that ignores an option', { timeout: 120_00
       if (code === exitCodes.ok && stdout === bare.stdout) ignored.push(words.join(' '));
     }
   }
-  expect(ignored).toEqual([]);
+  expect(ignored).toEqual(selectingAll);
 });
