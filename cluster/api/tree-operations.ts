@@ -149,8 +149,8 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     confirm,
     ...undoOption,
   }),
-  /** Only on a remote ensemble: puts back what an undo file has. */
-  undoRequest.extend({ kind: z.literal('undo'), confirm, ...undoOption }),
+  /** Only on a remote ensemble: puts back what the undo file with this id has. */
+  z.object({ kind: z.literal('undo'), file: undoId, keepVersions, confirm, ...undoOption }),
 ]);
 export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
 

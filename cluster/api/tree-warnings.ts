@@ -54,6 +54,10 @@ export const treeWarning = z.object({
     'undoOtherHistory',
     /** A tree that was read from files lacks writes. It has no `paths`. */
     'incompleteTree',
+    /** Released kinds that clients may test for. The help of the commands states these limits instead. */
+    'unknownTypes',
+    'typesNotExported',
+    'quotasUnknown',
   ]),
   count: z.number(),
   /** The first of the affected paths. */

@@ -76,7 +76,7 @@ function undo(id: string | undefined, options: Options, command: Command): Promi
       return plan.ok ? ok(null) : plan;
     });
   const apply = async (client: TargetClient) => {
-    const request = { kind: 'undo', id, keepVersions, confirm } as const;
+    const request = { kind: 'undo', file: id, keepVersions, confirm } as const;
     const written = await withUndo(options, async (rule) =>
       finishTreeJob(client, await client.send('tree.begin', { ...request, undo: rule }), 'written'),
     );

@@ -166,7 +166,7 @@ export class RemoteTree {
     if (request.kind === 'import') return this.#import(request, reporter);
     if (request.kind === 'copy') return runTransfer(this.#target, request, reporter);
     if (request.kind === 'undo') {
-      const transfer = await undoTransfer(this.#target, request.id, reporter);
+      const transfer = await undoTransfer(this.#target, request.file, reporter);
       return transfer.ok ? runTransfer(this.#target, { ...request, ...transfer.value }, reporter) : transfer;
     }
     const deleted = await deleteSubtrees(this.#target, request, reporter);

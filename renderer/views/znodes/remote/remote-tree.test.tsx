@@ -92,5 +92,11 @@ it('names the losses of an undo on its button, and sends the chosen options', as
   fireEvent.click(dialog.getByRole('button', { name: 'Write 1 znode and delete 2 znodes' }));
   await scripted.advance(0);
   const sent = scripted.server.commands.find(({ name }) => name === 'tree.begin');
-  expect(sent?.input).toEqual({ kind: 'undo', id, keepVersions: true, confirm: 'plan', undo: 'required' });
+  expect(sent?.input).toEqual({
+    kind: 'undo',
+    file: id,
+    keepVersions: true,
+    confirm: 'plan',
+    undo: 'required',
+  });
 });

@@ -103,7 +103,7 @@ function UndoPreview({ id, onClose }: { readonly id: string; readonly onClose: (
       contentOf={contentOf}
       keepVersions={keepVersions}
       onKeepVersions={setKeepVersions}
-      onSubmit={(confirmed) => void startTreeJob({ kind: 'undo', id, keepVersions, ...confirmed })}
+      onSubmit={(confirmed) => void startTreeJob({ kind: 'undo', file: id, keepVersions, ...confirmed })}
       onClose={onClose}
     />
   );
