@@ -25,10 +25,9 @@ it('keeps the new data directory of a replaced voter when the misconfiguration i
   });
   const reportOf = () => supervisor.view().members.find((member) => member.id === id)?.report;
   const incarnation = reportOf()?.incarnation;
-  expect(await supervisor.faults.heal(null)).toMatchObject({
-    ok: true,
-    value: { healed: ['f1'], stuck: [] },
-  });
+  // The replacement has the correct configuration, which resolves the fault.
+  await expect.poll(() => supervisor.faults.list()).toMatchObject([{ id: 'f1', state: 'healed' }]);
+  expect(await supervisor.faults.heal(null)).toMatchObject({ ok: true, value: { healed: [], stuck: [] } });
   await supervisor.operate(id, 'restart');
   expect(processOf(supervisor.view(), id).kind).toBe('up');
   await expect.poll(() => reportOf()?.incarnation).toBe(incarnation);
