@@ -95,10 +95,7 @@ it('gives 4 in every command if no server accepts a connection', {
 });
 
 /** Without any argument, these start servers, or print files of the built program. */
-const selfSufficient = ['up', 'rehearse', 'recover', 'drill run', 'collect', 'runbook'];
-
-/** These select the ZooKeeper engine, on which every drill runs. */
-const selectingAll = ['drill list --zookeeper-home 1', 'drill list --fetch'];
+const selfSufficient = ['up', 'rehearse', 'recover', 'drill run', 'drill list', 'collect', 'runbook'];
 
 it('does not give 0 to a command line that ignores an option', async () => {
   vi.stubEnv('MUSTER_HOME', join(home.folder, 'empty'));
@@ -115,5 +112,5 @@ it('does not give 0 to a command line that ignores an option', async () => {
       if (code === exitCodes.ok && stdout === bare.stdout) ignored.push(words.join(' '));
     }
   }
-  expect(ignored).toEqual(selectingAll);
+  expect(ignored).toEqual([]);
 });
