@@ -108,7 +108,12 @@ export function undoTransfer(
     if (synced.value < saved.zxid) warnings.add('undoOtherHistory', path);
     const time = new Date(savedAtMs).toISOString();
     const from = {
-      ...{ tree, path: rootPath, origin: rootPath, hasSystemZnodes: false, specified: null, unreadable: [] },
+      tree,
+      path: rootPath,
+      origin: rootPath,
+      hasSystemZnodes: false,
+      specified: null,
+      unreadable: [],
       description: bulkWriteMessages.fromUndoFile({ write: subjectText(found.value), time }),
       undoing: {
         id,
