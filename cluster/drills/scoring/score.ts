@@ -27,7 +27,7 @@ export interface ScoreInput {
   readonly needlessChanges: number;
   /** Why the time that the operator took costs nothing; null if it is scored. */
   readonly untimedBecause: DisplayText | null;
-  /** Muster's own check of the data failed after a recovery, which must cost nothing. */
+  /** Muster's own check of the data failed after a recovery, which does not lower the score. */
   readonly isCheckIncomplete: boolean;
   readonly isDecisionWrong: boolean;
   readonly needlessElections: number;

@@ -14,7 +14,7 @@ const enteredLinesMax = 100;
 /** A control sequence with its parameters and its letter, another escape sequence, or one character. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are a terminal's control sequences.
 const tokens = /\x1b\[([\d;?>]*)[ -/]*([@-~])|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)|\x1b[O()]?[^[\]]|[\s\S]/gu;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: the same.
+// biome-ignore lint/suspicious/noControlCharactersInRegex: this is the start of a control sequence.
 const unfinishedSequence = /\x1b(?:\[[\d;?>]*|\][^\x07\x1b]{0,500})?$/;
 /** The letters of the reports that the terminal itself sends. */
 const reportLetters = 'RcnIO';

@@ -4,7 +4,7 @@ import type { HostFacts } from './host-files.ts';
 import { type JavaCommand, splitCommand } from './java-command.ts';
 
 export interface RunningProcess {
-  /** What the collection has found out about it. */
+  /** The values that the collection has recorded for this process. */
   readonly collected: ReadonlyMap<string, string>;
   /** The program and its arguments. */
   readonly words: readonly string[];
