@@ -11,7 +11,7 @@ import { createServer } from 'node:net';
 /** ZooKeeper's default client port. */
 export const defaultClientPort = 2_181;
 
-const freeRange = { first: 20_000, last: 32_000 } as const;
+export const freeRange = { first: 20_000, last: 32_000 } as const;
 const portMax = 65_535;
 /** Longer than a drill, in which a stopped member must find its ports free again. */
 const reservedMs = 30 * 60_000;

@@ -3,6 +3,7 @@
  * folder, free loopback ports and a small heap. It gets no option that names a file or a port.
  */
 import { randomInt } from 'node:crypto';
+import { freeRange } from '../../../control/supervisor/ports.ts';
 import { propertyIn, securityName, sortFlags } from './flags.ts';
 import { HostFacts } from './host-files.ts';
 
@@ -57,9 +58,12 @@ const log4j = [
 const logback =
   '<configuration><appender name="C" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%p - %m%n</pattern></encoder></appender><root level="ERROR"><appender-ref ref="C"/></root></configuration>';
 
-/** The first of four free ports, below those that the system assigns. */
+/**
+ * The first of four free ports. They are below those that the system assigns, and below those of Muster's local
+ * ensembles, whose stopped members must find their ports free again.
+ */
 function freePorts(used: readonly number[]): number {
-  let port = randomInt(20_000, 32_000);
+  let port = randomInt(12_000, freeRange.first - 1_000);
   while (used.some((it) => it >= port && it < port + 4)) port += 4;
   return port;
 }
