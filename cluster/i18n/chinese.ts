@@ -15,7 +15,7 @@ import { capability } from './messages/capability.zh.ts';
 import { causes } from './messages/causes.zh.ts';
 import { check } from './messages/check.zh.ts';
 import { client } from './messages/client.zh.ts';
-import { collection } from './messages/collection.zh.ts';
+import { collection, leftover } from './messages/collection.zh.ts';
 import { condition } from './messages/condition.zh.ts';
 import { container } from './messages/container.zh.ts';
 import { copies } from './messages/copies.zh.ts';
@@ -93,6 +93,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   check,
   client,
   collection,
+  leftover,
   condition,
   container,
   copies,

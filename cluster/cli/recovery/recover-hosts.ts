@@ -22,6 +22,7 @@ import {
 import { runtime } from '../shared/runtime.ts';
 import type { ConnectionOptions } from '../shared/select-connection.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { type NextStep, nextStep } from './next-command.ts';
 import { selectTarget } from './select-target.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
@@ -57,6 +58,7 @@ export async function recoverHosts(named: readonly string[], options: HostsOptio
         options.sudo === true,
       );
     },
+    (ending) => nextStep(ending, named, options, runtime.stdin().isTTY === true),
   );
 }
 
@@ -65,6 +67,7 @@ export async function runInTerminal(
   options: HostsOptions,
   open: () => ReturnType<typeof Incident.open>,
   run: (session: Session) => Outcome<SessionEnd>,
+  stepAfter: (ending: SessionEnd) => NextStep | null = () => null,
 ): Promise<void> {
   const interruption = new AbortController();
   const signals = stopSignals();
@@ -100,7 +103,8 @@ export async function runInTerminal(
       rmSync(incident.value.folder, { recursive: true });
       return attempt();
     }
-    if (ended.ok) printEnding(ended.value, incident.value, operator, options);
+    if (ended.ok)
+      printEnding({ ...ended.value, step: stepAfter(ended.value) }, incident.value, operator, options);
     return ended;
   };
   const outcome = await catchFileErrors(attempt).finally(signals.release);
@@ -122,15 +126,19 @@ function describeForcedEnd({ state, progress }: Incident): readonly DisplayText[
 }
 
 function printEnding(
-  ending: SessionEnd,
+  ending: SessionEnd & { readonly step: NextStep | null },
   incident: Incident,
   operator: TerminalOperator,
   options: HostsOptions,
 ): void {
-  const { outcome, texts, paused, confirm: needed = null } = ending;
-  const { summary = [], phases = [] } = operator.proposal ?? {};
+  const { outcome, texts, paused, step, confirm: needed = null } = ending;
+  const { summary = [], phases = [], obstacles = [] } = operator.proposal ?? {};
+  if (outcome === 'planned') operator.listPhases();
+  const lines = [...texts, ...obstacles].filter(
+    (text) => step === null || text !== incidentMessages.repeatCommand,
+  );
   printResult(formatOf(options), {
-    human: texts.join('\n'),
+    human: [...lines, ...(step === null ? [] : [step.heading, `  ${step.command}`])].join('\n'),
     json: {
       outcome,
       messages: texts,
@@ -140,6 +148,7 @@ function printEnding(
       summary,
       phases: phases.map(({ name, text }) => ({ name, text })),
       paused,
+      next: step?.command ?? null,
       ...(ending.without && { without: ending.without }),
       ...('check' in ending && { check: ending.check }),
     },

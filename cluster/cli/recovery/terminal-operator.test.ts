@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { sampleDiagnosis } from '../../features/outage/diagnosis/report/testing/sample-diagnosis.ts';
 import { runtime } from '../shared/runtime.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
@@ -68,6 +69,21 @@ it('shows the phase, and its commands on request', async () => {
   const { operator, printed } = terminal(['c', 'n']);
   await questions.approve(operator);
   expect(printed.join('')).toMatch(/Stop zk-3.*Run it.*zkServer\.sh stop.*Run it/s);
+});
+
+it('lists a plan only once it can run, and repeats no sentence', async () => {
+  const { operator, printed } = terminal([], { yes: true });
+  const phase = { name: 'stop', text: 'Stop zk-3.' } as const;
+  const proposal = { diagnosis: sampleDiagnosis(), summary: ['The newest data.'], phases: [phase] };
+  operator.show(proposal);
+  operator.show(proposal);
+  expect(printed.join('')).not.toContain('Stop zk-3');
+  await operator.approve(phase, []);
+  expect(printed.join('').match(/The newest data|1\. Stop zk-3|Phase 1/g)).toEqual([
+    'The newest data',
+    '1. Stop zk-3',
+    'Phase 1',
+  ]);
 });
 
 it('prints each activity to a pipe when it begins, and then at intervals', () => {

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import type { PlanChoice } from '../../api/repair-plan.ts';
 import type { Proposal, RecoveryOperator } from '../../features/outage/incident/recovery-run.ts';
 import type { DisplayText } from '../../i18n/message.ts';
+import { planMessages } from '../../i18n/messages/plan.en.ts';
 import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
 import { runtime } from '../shared/runtime.ts';
@@ -15,6 +16,9 @@ export class TerminalOperator implements RecoveryOperator {
   readonly isAutomatic: boolean;
   readonly #print: (line: string) => void;
   readonly #interruption: AbortController;
+  /** A later plan does not repeat these lines. */
+  readonly #shown = new Set<string>();
+  #unlisted: Proposal['phases'] = [];
   /** When each activity was last printed, by its text without counters. */
   readonly showProgress = progressPrinter();
 
@@ -42,21 +46,25 @@ export class TerminalOperator implements RecoveryOperator {
       const [first, ...others] = causes.filter((it) => String(it.title) === title);
       return `Cause: ${first?.what}${others.length === 0 ? '' : ` The same applies to ${others.map(({ member }) => `server ${member}`).join(', ')}.`}`;
     });
-    const blocks = [
-      causeLines,
-      proposal.summary.map((text) => `  * ${text}`),
-      proposal.phases.map(({ text }, index) => `  ${index + 1}. ${text}`),
-    ];
-    this.report(
-      `\n${blocks
-        .filter(({ length }) => length > 0)
-        .map((lines) => lines.join('\n'))
-        .join('\n\n')}\n`,
-    );
+    const { summary, obstacles = [] } = proposal;
+    const facts = summary.filter((text) => !obstacles.includes(text)).map((text) => `  * ${text}`);
+    const blocks = [causeLines, facts].map((lines) => lines.filter((line) => !this.#shown.has(line)));
+    for (const line of blocks.flat()) this.#shown.add(line);
+    this.#unlisted = proposal.phases;
+    for (const lines of blocks) if (lines.length > 0) this.report(`\n${lines.join('\n')}`);
+    this.#print('');
+  }
+
+  /** The phases are listed only once it is known that they can run. */
+  listPhases(): void {
+    const lines = this.#unlisted.map(({ text }, index) => `  ${index + 1}. ${text}`);
+    this.#unlisted = [];
+    if (lines.length > 0) this.report(`${lines.join('\n')}\n`);
   }
 
   async approve({ name, text }: Proposal['phases'][number], commands: readonly string[]): Promise<boolean> {
     const phases = this.proposal?.phases ?? [];
+    this.listPhases();
     if (this.proposal === null) this.report(text);
     else if (this.isAutomatic || runtime.stdin().isTTY)
       this.report(`Phase ${phases.findIndex((it) => it.name === name) + 1} of ${phases.length}: ${text}`);
@@ -74,11 +82,16 @@ export class TerminalOperator implements RecoveryOperator {
   }
 
   async acceptLoss(id: string, choices: readonly PlanChoice[] = []): Promise<string | null> {
-    const lines = choices.map((choice) => fitTerminal(`${choice.id}: ${choice.text}`, process.stdout));
+    const lines = choices.map((choice, index) =>
+      fitTerminal(
+        `${choice.id}: ${index === 0 ? planMessages.recommended(choice) : choice.text}`,
+        process.stdout,
+      ),
+    );
     const question =
       choices.length === 0
         ? `To accept the above, type ${id}.`
-        : `Type an id. For the first choice, type ${id}.`;
+        : `Type an id. For the recommended choice, type ${id}.`;
     return this.#ask([...lines, `${question} Anything else stops: `].join('\n'));
   }
 

@@ -25,7 +25,23 @@ export const collectionMessages = defineMessages('collection', {
   notServed:
     'The server reports {served} znodes at zxid {zxid}, but its files give {stored}, so they do not show what it serves. Find out which of its files were added or replaced since its start, and move those out of the data folder.',
   notLoaded:
-    'The server reports {served} znodes at zxid {zxid}, but its files give {stored}, so they do not show what it serves. Releases before 3.6 do not load a renamed file. Move {files} out of the data folder, and keep it.',
+    'Releases before 3.6 do not load a renamed file, so its files do not show its tree. On its host, set the file aside where Muster can compare it: `{command}`',
   otherTree:
     'Its tree differs from that of another server at the same zxid, for example at {paths}, and the files do not show which is right. Read these znodes on each server, and write the right values again.',
+});
+
+/** What a copy that was left in a data folder holds. */
+export const leftoverMessages = defineMessages('leftover', {
+  obsolete: '{path} on {server} is obsolete: it has no committed write that the servers lack.',
+  foreign: '{path} on {server} is not data of this ensemble, so it is ignored.',
+  needed: {
+    one: '{path} on {server} has one write that no server has, so the repair includes its copy, {copy}.',
+    other:
+      '{path} on {server} has {count} writes that no server has, so the repair includes its copy, {copy}.',
+  },
+  abandoned: {
+    one: '{path} on {server} has one write that the servers have continued without. To restore it, add `--verify {copy}`.',
+    other:
+      '{path} on {server} has {count} writes that the servers have continued without. To restore them, add `--verify {copy}`.',
+  },
 });

@@ -1,6 +1,6 @@
 /** Chinese reasons why the evidence does not show all the data of a server. */
 import type { Translation } from '../template.ts';
-import type { collectionMessages } from './collection.en.ts';
+import type { collectionMessages, leftoverMessages } from './collection.en.ts';
 
 export const collection: Translation<typeof collectionMessages> = {
   truncated: '{archive} 不完整，收集或传输过程被中断。请重新收集。',
@@ -24,7 +24,15 @@ export const collection: Translation<typeof collectionMessages> = {
   notServed:
     '该服务器在 zxid {zxid} 报告有 {served} 个 znode，但其文件给出 {stored} 个，因此这些文件不能反映它正在提供的数据。请查明它启动后哪些文件被添加或替换，并将其移出数据目录。',
   notLoaded:
-    '该服务器在 zxid {zxid} 报告有 {served} 个 znode，但其文件给出 {stored} 个，因此这些文件不能反映它正在提供的数据。3.6 之前的版本不会加载改了名的文件。请将 {files} 移出数据目录并妥善保留。',
+    '3.6 之前的版本不会加载改了名的文件，因此这些文件不能反映它的树。请在其主机上将该文件移到 Muster 可以比较的位置：`{command}`',
   otherTree:
     '在相同的 zxid 上，它的树与另一台服务器不同，例如 {paths}，而文件无法表明哪一个正确。请在每台服务器上读取这些 znode，并重新写入正确的值。',
+};
+
+export const leftover: Translation<typeof leftoverMessages> = {
+  obsolete: '{server} 上的 {path} 已过时：其中没有各服务器缺少的已提交写入。',
+  foreign: '{server} 上的 {path} 不是此集群的数据，因此被忽略。',
+  needed: '{server} 上的 {path} 有 {count} 次任何服务器都没有的写入，因此修复会使用其副本 {copy}。',
+  abandoned:
+    '{server} 上的 {path} 有 {count} 次写入，各服务器已在没有它们的情况下继续运行。如要恢复，请加上 `--verify {copy}`。',
 };

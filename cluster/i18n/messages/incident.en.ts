@@ -80,6 +80,7 @@ export const incidentMessages = defineMessages('incident', {
   stepRefused: 'The ensemble was not as expected at the step “{step}” {detail}',
   stepFailed: 'A step has failed: “{step}” {detail}',
   planAgain: 'Muster now collects and plans again.',
+  evidenceUnchanged: 'Nothing has changed, so the same plan would fail again. Correct the following.',
   planFailed: 'The same plan has failed twice. Correct the following, and try again.',
   tooManyPlans: 'The ensemble is not repaired after {limit} plans. The journal shows what each one did.',
 });

@@ -77,6 +77,7 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   stepRefused: '执行步骤“{step}”时，集群状态与预期不符。{detail}',
   stepFailed: '步骤“{step}”失败。{detail}',
   planAgain: 'Muster 将重新收集并规划。',
+  evidenceUnchanged: '情况没有变化，同样的计划会再次失败。请先解决以下问题。',
   planFailed: '同一计划已失败两次。请纠正以下问题后重试。',
   tooManyPlans: '执行 {limit} 个计划后集群仍未修复。日志记录了每个计划的操作。',
   alreadyRunning: {

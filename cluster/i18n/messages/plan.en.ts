@@ -25,11 +25,13 @@ export const planMessages = defineMessages('plan', {
   notCollected:
     'The plan stops here, because the data of {servers} could not be collected. Restore access to the host or volume, and collect again.',
   giveUp:
-    'To go on without that data, diagnose with `--without {ids}`. This loses nothing if a majority of the voters have intact data that was not restored from an older copy.',
+    'To go on without that data, add `--without {ids}`. This loses nothing if a majority of the voters have intact data that was not restored from an older copy.',
+  replaceHosts:
+    'The other servers are too few for a quorum. If those hosts are lost for good, install ZooKeeper on replacement hosts with the same names and configuration, and do not start it. Writes that only the lost hosts had are then lost.',
   needsList:
     'The evidence does not show which servers belong to the ensemble. Add the configuration of each server.',
   needsState:
-    'The evidence does not show which servers are serving now, so their files may have changed. Collect again. If `srvr` needs TLS, diagnose with `--connection`; if every server was stopped before its files were copied, with `muster diagnose --stopped`.',
+    'The evidence does not show which servers are serving now, so their files may have changed. Collect again. If `srvr` needs TLS, add `--connection`. If every server was stopped before its files were copied, use `muster diagnose --stopped`.',
   needsFiles: 'The copies must be combined, which needs them as files and not on standard input.',
   leaderCopyOlder:
     'The leader’s files were copied before those of a follower, so they cannot show that the quorum has that follower’s transactions.',
@@ -54,6 +56,7 @@ export const planMessages = defineMessages('plan', {
     'The host of {server} cannot connect to the leader, {leader}, on these ports: {ports}. A restart would not help. Allow the quorum and election ports in the firewall, and check the route and the address. The server then joins by itself.',
   stopsService: 'This stops the service of {servers} until the repair ends.',
   choice: '{text} For this, add `--confirm {id}`.',
+  recommended: 'Recommended: {text}',
   chooseImport:
     'Import these changes into the serving tree. The znodes get new versions and zxids, and ephemeral ones are left out.',
   chooseDiscard:
@@ -73,15 +76,15 @@ export const planMessages = defineMessages('plan', {
   idsUnknown:
     'The plan stops here, because two servers have the same id and their host names do not show which is wrong. Collect each with `muster collect --name server-ID`, with the id that it should have.',
   notInList:
-    'The leader’s server list does not include {servers}. To remove a server, stop it and diagnose with `--without ID`. To add one, give every server its line, restart the serving ones in turn with the leader last, and collect again.',
+    'The leader’s server list does not include {servers}. To remove a server, stop it and add `--without ID`. To add one, give every server its line, restart the serving ones in turn with the leader last, and collect again.',
   tooFewServers:
     'The plan stops here, because a quorum needs {count} voters. Install ZooKeeper on replacement hosts with the same names and configuration, do not start it, and collect from them too.',
   noTransactions:
     'The plan stops here, because no server has a readable transaction. Look for volumes that are not mounted, or add a backup with `--verify BACKUP`. Start the servers only if this is a new installation.',
   noLogs:
-    'The plan stops here, because no server has a transaction log. Mount the volume of `dataLogDir` and collect again. To accept the loss of all writes after the newest snapshot, diagnose with `--survivor A`.',
+    'The plan stops here, because no server has a transaction log. Mount the volume of `dataLogDir` and collect again. To accept the loss of all writes after the newest snapshot, add `--survivor A`.',
   chooseHistory:
-    'The plan stops here, because both histories have changed the same znodes. Compare them with `muster diff / --dir COPY --dir COPY`, and diagnose with `--survivor {history}` or another letter to choose whose values stay. The others are exported.',
+    'The plan stops here, because both histories have changed the same znodes. Compare them with `muster diff / --dir COPY --dir COPY`, and add `--survivor {history}` or another letter to choose whose values stay. The others are exported.',
   unsafe:
     'The plan stops here, because the evidence does not show that the action `{action}` on {server} keeps every transaction. Collect all servers again, the leader last.',
   twoLeaders: 'These servers each accept writes: {servers}.',

@@ -24,7 +24,9 @@ export const plan: Translation<typeof planMessages> = {
     '启动可能覆盖某次写入的唯一副本，而角色、epoch 和日志时间都无法表明该副本的位置。修复需要{servers}的数据文件和配置，因此本计划以收集它们结束。',
   notCollected: '未能收集{servers}的数据，计划到此为止。请恢复对主机或卷的访问，然后重新收集。',
   giveUp:
-    '如要在没有这些数据的情况下继续，请使用 `--without {ids}` 诊断。只要多数投票者的数据完好且不是从旧副本恢复的，就不会丢失任何内容。',
+    '如要在没有这些数据的情况下继续，请加上 `--without {ids}`。只要多数投票者的数据完好且不是从旧副本恢复的，就不会丢失任何内容。',
+  replaceHosts:
+    '其余服务器不足以构成法定人数。如果这些主机已永久丢失，请在名称和配置相同的替换主机上安装 ZooKeeper，不要启动。只存在于丢失主机上的写入将因此丢失。',
   needsList: '证据无法表明集群包含哪些服务器。请加入每台服务器的配置。',
   needsState:
     '证据无法表明哪些服务器正在提供服务，它们的文件可能已经改变。请重新收集。如果 `srvr` 需要 TLS，请使用 `--connection` 诊断；如果复制文件前已停止所有服务器，请使用 `muster diagnose --stopped`。',
@@ -49,6 +51,7 @@ export const plan: Translation<typeof planMessages> = {
     '{server}的主机无法连接领导者{leader}的以下端口：{ports}。重启无济于事。请在防火墙中放行法定人数端口和选举端口，并检查路由和地址。之后该服务器会自行加入。',
   stopsService: '这会停止{servers}的服务，直到修复结束。',
   choice: '{text}如选此项，请加上 `--confirm {id}`。',
+  recommended: '推荐：{text}',
   chooseImport: '将这些更改导入正在提供服务的树。znode 会获得新的版本号和 zxid，临时 znode 不会导入。',
   chooseDiscard: '不要这些写入并继续。正在提供服务的树保持不变，这些写入仍保存在证据中。',
   chooseRestore: '停止服务，并连同版本号和 zxid 一起恢复这些写入。',

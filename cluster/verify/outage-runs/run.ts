@@ -10,7 +10,7 @@ import { integerParser } from '../../cli/shared/option-values.ts';
 import { hostContext, stateFolder } from '../../control/console-server/state-folder.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';
 import { classArchive, Ensemble } from './ensemble.ts';
-import { lifeSettings } from './lives/life.ts';
+import { lifeSettings, variedSettings } from './lives/life.ts';
 import { runLife } from './lives/run-life.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
 import { benchmarkCases } from './repair/benchmark.ts';
@@ -35,6 +35,7 @@ interface Arguments {
   readonly seeds?: number;
   readonly ordinary?: number;
   readonly lives?: number;
+  readonly varied?: number;
   readonly bench?: true;
   readonly from: number;
   readonly with: RepairMode;
@@ -96,12 +97,21 @@ function repairCase(name: string) {
     : (kind === 'seed' ? seededCase : ordinaryCase)(Number(seed));
 }
 
-const selectRepairs = ({ repair, bench, seeds = 0, ordinary = 0, lives = 0, from }: Arguments) => [
+const selectRepairs = ({
+  repair,
+  bench,
+  seeds = 0,
+  ordinary = 0,
+  lives = 0,
+  varied = 0,
+  from,
+}: Arguments) => [
   ...(repair ? [...fixedCases, ...leaderCrashes] : []),
   ...(bench ? benchmarkCases : []),
   ...Array.from({ length: seeds }, (_, index) => seededCase(from + index)),
   ...Array.from({ length: ordinary }, (_, index) => ordinaryCase(from + index)),
   ...Array.from({ length: lives }, (_, index) => lifeSettings(from + index)),
+  ...Array.from({ length: varied }, (_, index) => variedSettings(from + index)).flat(),
 ];
 
 async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
@@ -115,8 +125,9 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   }
   const scenario = scenarios.find(({ name }) => name === job.scenario);
   if (scenario !== undefined) return runScenario(scenario, release, job.output);
-  const life = /^life-(\d+)$/.exec(job.scenario ?? '')?.[1];
-  if (life !== undefined) return runLife(lifeSettings(Number(life)), release, job.output);
+  const seed = Number(/^(?:life|varied)-(\d+)/.exec(job.scenario ?? '')?.[1] ?? 0);
+  const life = [lifeSettings(seed), ...variedSettings(seed)].find(({ name }) => name === job.scenario);
+  if (life !== undefined) return runLife(life, release, job.output);
   const repair = repairCase(job.scenario ?? '');
   if (repair !== undefined) return runRepair(repair, release, job.output, job.mode ?? 'plan');
   const zk = new Ensemble(release, 3, 1);
@@ -164,6 +175,11 @@ const parseArguments = () =>
     .option(
       '--lives <count>',
       'run muster recover on seeded lives: resizing, upgrades and restarts, and then an outage',
+      integerParser({ min: 1 }),
+    )
+    .option(
+      '--varied <count>',
+      'run muster recover on seeded hosts and outages, each with and without text logs; needs sudo',
       integerParser({ min: 1 }),
     )
     .option('--bench', 'time muster recover, doctor and restart against the same work by hand')

@@ -279,10 +279,14 @@ find_renamed_file() {
       *version-2*/* | *log.[0-9a-f]* | *snapshot.[0-9a-f]*) ;;
       *) continue ;;
     esac
+    # The folder of the logs can be inside that of the snapshots, and is searched on its own.
+    case $data_log_dir in "$1"/*) case $file in "$data_log_dir"/*) continue ;; esac ;; esac
     case ${file##*/} in log.* | snapshot.* | *Epoch*) if is_in_data_folder "$file"; then continue; fi ;; esac
     [ -f "$file" ] || continue
     case $(head -c 4 "$file" 2>/dev/null | tr -cd A-Z):$file in
-      ZKLG:* | ZKSN:* | *snapshot.*.gz | *snapshot.*.snappy | *version-2*/log.*) renamed=$file && return ;;
+      ZKLG:* | ZKSN:* | *snapshot.*.gz | *snapshot.*.snappy | *version-2*/log.*)
+        note_leftover "$1" "$file" || { renamed=$file && return; }
+        ;;
     esac
   done
 }
@@ -305,7 +309,10 @@ check_folders() {
   check_folder dataDir --data-dir "$data_dir" "$configured_data"
   [ "$data_log_dir:$configured_logs" = "$data_dir:$configured_data" ] ||
     check_folder dataLogDir --data-log-dir "$data_log_dir" "$configured_logs"
-  for folder; do [ -z "$folder" ] || find_renamed_file "$folder"; done
+  # A check or a backup of a running server concerns only the files that it uses.
+  if [ -z "$pid" ] || [ -z "$start_snapshots$newest_snapshots" ]; then
+    for folder; do [ -z "$folder" ] || find_renamed_file "$folder"; done
+  fi
   [ -z "$pid" ] || find_open_files
   [ -z "$renamed" ] ||
     incomplete "$renamed is a data file that was renamed or moved. Move it back, or out of the data folder if it is obsolete."
@@ -442,6 +449,7 @@ add_entries() {
   if [ -n "$with_data" ]; then
     add_data /data "$data_dir"
     [ "$data_log_dir" = "$data_dir" ] || add_data /datalog "$data_log_dir"
+    add_leftovers
   fi
   if [ -z "$newest_snapshots" ] || [ -n "$log_seconds" ]; then add_logs; fi
   add_status
@@ -486,7 +494,7 @@ main() {
   [ -z "$has_source" ] || config_option='`?config=PATH`'
   mode=${1-} data_state=complete modified=$(printf %011o "$(date +%s)")
   pid= directory= choices= problems= status= possible_units= container= container_id= namespace=
-  first_log= deleted= removed= renamed= is_sample= unreadable= container_name=${MUSTER_CONTAINER-}
+  version_folder=version-2 leftovers= first_log= deleted= removed= renamed= is_sample= unreadable= container_name=${MUSTER_CONTAINER-}
   if [ -t 1 ]; then
     echo 'muster collect: Redirect the output to a file, and do not use the option -t of ssh, docker or kubectl.' >&2
     return 2

@@ -10,6 +10,7 @@ import body from './collect.sh?raw';
 import credentials from './credentials.sh?raw';
 import findServer from './find-server.sh?raw';
 import findSupervisor from './find-supervisor.sh?raw';
+import leftovers from './leftovers.sh?raw';
 import runningServer from './running-server.sh?raw';
 import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
@@ -30,6 +31,11 @@ export interface CollectSettings {
   readonly startSnapshots?: number | undefined;
   /** Only the ends of the text logs that were written in this many seconds. It applies also with `newestSnapshots`. */
   readonly logSeconds?: number | undefined;
+  /**
+   * Adds the copies that people have left in the data folders, except those with these ids. Without it, such a copy
+   * makes the collection incomplete.
+   */
+  readonly knownLeftovers?: readonly string[] | undefined;
   readonly name?: string;
   readonly config?: string | undefined;
   /** The content of `config`, for a second container that cannot see the file. */
@@ -108,6 +114,8 @@ export function collectScript(settings: CollectSettings): string {
     ['with_data', withData ? 'yes' : ''],
     ['newest_snapshots', settings.newestSnapshots?.toString()],
     ['start_snapshots', settings.startSnapshots?.toString()],
+    ['with_leftovers', settings.knownLeftovers && 'yes'],
+    ['known_leftovers', settings.knownLeftovers?.join(' ')],
     ['log_seconds', settings.logSeconds?.toString()],
     ['name', name],
     ['config', config],
@@ -133,6 +141,7 @@ export function collectScript(settings: CollectSettings): string {
     '',
     body,
     selectData,
+    leftovers,
     textLogs,
     findServer,
     findSupervisor,

@@ -2,7 +2,7 @@
 
 # newest_first PATH KIND prints the zxid and the name of each data file.
 newest_first() {
-  ls "$1/version-2" 2>/dev/null | sed -En "s/^$2\.([0-9a-f]{1,15})(\.gz|\.snappy)?\$/\1 &/p" |
+  ls "$1/$version_folder" 2>/dev/null | sed -En "s/^$2\.([0-9a-f]{1,15})(\.gz|\.snappy)?\$/\1 &/p" |
     while read -r zxid file; do echo "$((0x$zxid)) $file"; done | sort -rn
 }
 
@@ -19,7 +19,7 @@ is_finished() {
 select_newest() {
   remaining=${newest_snapshots:-$start_snapshots}
   selected=$(newest_first "$data_dir" snapshot | while [ "$remaining" -gt 0 ] && read -r zxid file; do
-    if is_finished "$data_dir/version-2/$file"; then echo "$zxid $file" && remaining=$((remaining - 1)); fi
+    if is_finished "$data_dir/$version_folder/$file"; then echo "$zxid $file" && remaining=$((remaining - 1)); fi
   done)
   oldest=${selected##*"$newline"}
   first_log=$(newest_first "$data_log_dir" log | while read -r zxid file; do

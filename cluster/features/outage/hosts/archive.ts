@@ -11,7 +11,8 @@ import { tarEntries } from '../../../zookeeper-files/input/tar-entries.ts';
 const entriesMax = 100_000;
 const zeros = Buffer.alloc(2 ** 18);
 /** The server chooses these names, so none may lead out of the folder. */
-const entryName = /^[^/]+\/(unchanged\/)?((?:(?:conf|logs|data|data(?:log)?\/version-2)\/)?(?!\.+$)[\w.-]+)$/;
+const entryName =
+  /^[^/]+\/(unchanged\/)?((?:(?:conf|logs|leftover-[\d-]+|data|data(?:log)?\/version-2)\/)?(?!\.+$)[\w.-]+)$/;
 
 /** Local data files by their names in an archive. `version` is what `version_of` prints while the original is unchanged. */
 export type KnownFiles = ReadonlyMap<string, { readonly path: string; readonly version: string }>;

@@ -58,6 +58,8 @@ export interface Host {
     readonly newestSnapshots?: number | undefined;
     readonly startSnapshots?: number | undefined;
     readonly logSeconds?: number | undefined;
+    /** Where the copies that people have left in the data folders are stored. The caller must judge them. */
+    readonly leftoverFolder?: string | undefined;
     /** Also inspects the next start. */
     readonly startCheck?: StartCheck | undefined;
     readonly peer?: ReadonlyMap<string, string> | undefined;

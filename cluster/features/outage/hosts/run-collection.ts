@@ -18,6 +18,7 @@ import { type KnownFiles, readKnownFiles, unpack } from './archive.ts';
 import { collectionsOf, linesOf, readEntry, valuesOf } from './collection-files.ts';
 import type { Host } from './host.ts';
 import { inspectNextStart } from './inspect-host.ts';
+import { storedLeftovers, storeLeftovers } from './leftovers.ts';
 import { afterMarker, withMarker } from './marker.ts';
 import type { Container, Platform } from './platform.ts';
 import { type ProgramRunner, problemOf } from './program-runner.ts';
@@ -78,9 +79,10 @@ class Collection {
   }
 
   async run(): Promise<ApiError | null> {
-    const { folder } = this.#request;
+    const { folder, leftoverFolder } = this.#request;
     const target = join(folder, this.#name);
     const error = await this.#receive().finally(() => this.#watch.end(null));
+    if (leftoverFolder !== undefined) storeLeftovers(this.#staging, leftoverFolder, this.#name);
     await this.#writeManifest(error);
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await rm(target, { recursive: true, force: true });
@@ -156,8 +158,9 @@ class Collection {
     const { runner, source } = this.#platform;
     const [name, known, folder] = [this.#name, this.#known, this.#staging];
     const knownFiles = [...known].map(([file, { version }]) => `/${file}:${version}`);
-    const { withData, newestSnapshots, startSnapshots, logSeconds } = this.#request;
-    const extent = { withData, newestSnapshots, startSnapshots, logSeconds };
+    const { withData, newestSnapshots, startSnapshots, logSeconds, leftoverFolder } = this.#request;
+    const knownLeftovers = leftoverFolder === undefined ? undefined : storedLeftovers(leftoverFolder, name);
+    const extent = { withData, newestSnapshots, startSnapshots, logSeconds, knownLeftovers };
     const script = collectScript({ ...settings, ...extent, name, knownFiles });
     const onOutput = () => this.#watch.restart(withData ? 'transferring' : 'reading');
     this.#watch.restart('connecting');

@@ -189,6 +189,20 @@ it('plans again if the quorum is not as expected, and then gives the reason', as
   expect([summary, text]).toEqual(['failed stop3 stop3', expect.stringContaining('It has changed.')]);
 });
 
+it('does not start a server again that has exited, while the causes are the same', async () => {
+  const { run, servers } = outage([...quorum, { zxid: 9 }]);
+  servers.intercept = (call) => {
+    if (call !== 'start3') return undefined;
+    servers.changes.push(call);
+    return { exitCode: 0, output: '' };
+  };
+  skipDelays();
+  expect(await run()).toEqual({
+    summary: 'failed start3',
+    text: expect.stringMatching(/remain stopped.*Nothing has changed/),
+  });
+});
+
 it('waits for a person, and continues in the next run', async () => {
   const fault = sampleFault({
     affects: 'server',

@@ -42,6 +42,8 @@ import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
 export interface Proposal {
   readonly diagnosis: OutageDiagnosis;
   readonly summary: readonly DisplayText[];
+  /** The sentences of the summary that say why the run ends here, and what a person can do. */
+  readonly obstacles?: readonly DisplayText[];
   /** The last one is the collection that follows the others. */
   readonly phases: readonly Pick<Phase, 'name' | 'text'>[];
 }
@@ -74,6 +76,13 @@ export interface RecoveryEnd extends RunEnding {
   /** The id that `--confirm` needs. */
   readonly confirm?: string;
   readonly choices?: readonly PlanChoice[];
+  /** How the next command differs from this one. Null if only a person can tell. */
+  readonly next?: NextCommand | null;
+}
+
+export interface NextCommand {
+  readonly sudo?: boolean;
+  readonly survivor?: string | undefined;
 }
 
 const roundsMax = 12;
@@ -87,12 +96,19 @@ const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]):
 
 /** An ending that needs the operator closes with the next step, so the state of the servers comes before it. */
 const withState = ({ outcome, texts }: RecoveryEnd, state: readonly DisplayText[]) =>
-  outcome === 'waiting' || outcome === 'blocked' ? [...state, ...texts] : [...texts, ...state];
+  outcome === 'verified' ? [...texts, ...state] : [...state, ...texts];
+
+/** Equal for two plans with the same actions and the same causes. */
+const evidenceKey = (repair: ChosenRepair, { faults }: PlanContext) =>
+  [planId(repair), ...faults.map(({ what }) => String(what)).sort()].join('\n');
 
 export class RecoveryRun {
   readonly #environment: RecoveryEnvironment;
   /** The ids of the plans so far. */
   readonly #attempts: string[] = [];
+  /** The keys of the plans that changed no file, and after which a server did not serve. */
+  readonly #fruitless = new Set<string>();
+  #needsSudo = false;
   /** The last plan, if all its steps have succeeded. */
   #previous: string | undefined;
   #lastFailure: DisplayText | null = null;
@@ -114,6 +130,7 @@ export class RecoveryRun {
     if (signal.aborted) result = end('interrupted', messages.interrupted);
     result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
     result = {
+      ...(this.#needsSudo && { next: { sudo: true } }),
       ...result,
       texts: withState(result, [...this.#servers.describeStopped(), ...temporaryTexts(incident)]),
     };
@@ -132,6 +149,7 @@ export class RecoveryRun {
     if (start !== null) return this.#follow(collection.folder, start);
     const failures = await collect(collection);
     if (signal.aborted) return null;
+    this.#needsSudo = failures.some(({ facts }) => facts['reason'] === 'needsSudo');
     for (const { what, meaning, todo } of failures) this.#report(concatText`${what} ${meaning} ${todo}`);
     if (this.#environment.hosts.every(({ name }) => valuesOf(join(collection.folder, name)).has('failed')))
       return end('blocked', messages.noneReached);
@@ -217,6 +235,8 @@ export class RecoveryRun {
     const outline = { summary, phases: hasSteps ? [...phases, last] : [] };
     saveExamination(incident, folder, examined, outline);
     const attempts = this.#attempts.filter((it) => it === planId(repair)).length;
+    if (this.#fruitless.has(evidenceKey(repair, context)))
+      return this.#giveUp(messages.evidenceUnchanged, actions, context);
     if (attempts >= attemptsMax) return this.#giveUp(messages.planFailed, actions, context);
     const repeated = this.#servers.repeatedStarts(actions);
     if (repeated.length > 0 && requestsOf(actions, hosts, true).length === 0)
@@ -229,7 +249,8 @@ export class RecoveryRun {
       operator.show({ diagnosis, summary: repair.loss?.texts ?? [], phases: [] });
       return end('waiting', ...login);
     }
-    operator.show({ diagnosis, ...outline });
+    const obstacles = repair.kind === 'blocked' && repair.confirm === null ? repair.reasons : [];
+    operator.show({ diagnosis, ...outline, obstacles });
     if (repair.confirm !== null)
       return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
     return repair.kind === 'advice' && this.#unnamed(context).length === 0
@@ -249,7 +270,10 @@ export class RecoveryRun {
     if (typed !== id && choice === undefined) {
       const howToAccept = (isAboutList ? membershipPlanMessages.confirm : messages.lossNotAccepted)({ id });
       // The recommended choice is printed last, next to the prompt of the shell.
-      const texts = choices.length > 0 ? choices.toReversed().map(planMessages.choice) : [howToAccept];
+      const offers = choices
+        .map((it, index) => (index === 0 ? { ...it, text: planMessages.recommended(it) } : it))
+        .toReversed();
+      const texts = choices.length > 0 ? offers.map(planMessages.choice) : [howToAccept];
       return { ...end('blocked', ...texts), confirm: id, choices };
     }
     incident.update({ confirmed: [...incident.state.confirmed, choice?.id ?? id] });
@@ -267,7 +291,7 @@ export class RecoveryRun {
     context: PlanContext,
   ): Promise<RecoveryEnd | null> {
     const { incident, hosts, isDryRun } = this.#environment;
-    if (context.foreign.length > 0) return end('blocked');
+    if (context.foreign.length > 0) return { ...end('blocked'), next: null };
     const actions = allActions(repair, context);
     const hasSteps = phases.length > 0;
     const missing = this.#unnamed(context);
@@ -275,8 +299,13 @@ export class RecoveryRun {
     const needsUnnamed =
       !hasSteps ||
       phases.some((phase) => phase.actions.some(({ member }) => member && !hostOf(member, hosts)));
-    if (repair.kind === 'blocked' || (needsUnnamed && missing.length > 0) || refusals.length > 0)
-      return end('blocked', ...missing, ...refusals);
+    if ((needsUnnamed && missing.length > 0) || refusals.length > 0)
+      return { ...end('blocked', ...missing, ...refusals), next: null };
+    if (repair.kind === 'blocked')
+      return {
+        ...end('blocked'),
+        ...(repair.survivor !== undefined && { next: { survivor: repair.survivor } }),
+      };
     if (isDryRun) return end('planned', ...requestsOf(actions, hosts, true), messages.dryRun);
     this.#attempts.push(planId(repair));
     // The choice to do without a backup needs no step, and is kept for the next round.
@@ -350,9 +379,12 @@ export class RecoveryRun {
     const result = await this.#runPhases(phases, context);
     if (result.outcome === 'failed') {
       this.#lastFailure = result.failure;
-      // A second wait with unchanged evidence would end like the first.
-      if (repair.actions.every(({ kind }) => kind === 'wait' || kind === 'advice'))
-        this.#attempts.push(planId(repair));
+      const isOnly = (...kinds: readonly Action['kind'][]) =>
+        repair.actions.every(({ kind }) => kinds.includes(kind));
+      // A second wait would end like the first, and so would a second start with the same causes.
+      if (isOnly('wait', 'advice')) this.#attempts.push(planId(repair));
+      if (result.isWait && isOnly('stop', 'start', 'wait', 'advice'))
+        this.#fruitless.add(evidenceKey(repair, context));
       this.#report(concatText`${result.failure} ${messages.planAgain}`);
       incident.update({ requested: [] });
       return null;

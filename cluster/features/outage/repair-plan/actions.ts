@@ -52,6 +52,8 @@ export interface Repair {
   readonly choices?: readonly PlanChoice[];
   /** The actions stop every server. */
   readonly stopsAll?: true;
+  /** The history that Muster recommends, if a person must name one. */
+  readonly survivor?: string;
 }
 
 export const act = (kind: MemberAction, members: readonly Member[]): readonly Action[] =>

@@ -275,11 +275,11 @@ export const decisionTable = {
     repair(facts) {
       const { recovery } = facts;
       assert(recovery !== null, 'a choice of histories has a preview');
-      return blocked(
-        facts,
-        ...historyNotes(recovery),
-        messages.chooseHistory({ history: recovery.plan.history }),
-      );
+      const { history } = recovery.plan;
+      return {
+        ...blocked(facts, ...historyNotes(recovery), messages.chooseHistory({ history })),
+        survivor: history,
+      };
     },
   },
   recoverAll: {

@@ -16,11 +16,12 @@ import { actionText, hostOf, isAutomatic, StepRunner } from './step-runner.ts';
 
 export type RunResult =
   | { readonly outcome: 'done' }
-  | { readonly outcome: 'failed'; readonly failure: DisplayText }
+  | { readonly outcome: 'failed'; readonly failure: DisplayText; readonly isWait?: boolean }
   | { readonly outcome: 'declined' | 'waiting' | 'interrupted'; readonly texts: readonly DisplayText[] };
 
 interface Step {
   readonly text: DisplayText;
+  readonly isWait?: boolean;
   run(): Attempt;
 }
 
@@ -60,7 +61,9 @@ export async function runPhases(
     incident.keepEvidence();
     incident.progress.setPhase(phase.name, 'running');
     if (isTicked) for (const action of phase.actions) environment.onDone?.(action);
-    const steps = isTicked ? [] : own.map((it) => ({ text: titleOf(it), run: () => runner.run(it) }));
+    const steps = isTicked
+      ? []
+      : own.map((it) => ({ text: titleOf(it), isWait: it.kind === 'wait', run: () => runner.run(it) }));
     for (const step of [...steps, { text: messages.observe, run: () => runner.observe(phase.expected) }]) {
       incident.progress.beginStep(step.text);
       incident.record('step', { phase: phase.name, text: step.text });
@@ -81,7 +84,8 @@ async function runStep(step: Step, environment: RunnerEnvironment): Promise<RunR
   const { kind, text } = problem;
   if (kind === 'refused' || kind === 'failed') {
     const describe = kind === 'refused' ? messages.stepRefused : messages.stepFailed;
-    return { outcome: 'failed', failure: describe({ step: step.text, detail: text }) };
+    const isWait = kind === 'failed' && step.isWait === true;
+    return { outcome: 'failed', failure: describe({ step: step.text, detail: text }), isWait };
   }
   if (!(await environment.operator.request([text])))
     return { outcome: 'waiting', texts: [text, messages.repeatCommand] };

@@ -3,6 +3,13 @@ import { createSeededRandom, type SeededRandom } from '../../../base/seeded-rand
 import type { Hosts } from '../repair/hosts.ts';
 import type { Membership } from './membership.ts';
 
+export interface Remedy {
+  readonly name: string;
+  /** The last lines must match it. */
+  readonly request: RegExp;
+  apply(lastLines: string): unknown;
+}
+
 export interface Life {
   readonly hosts: Hosts;
   readonly members: Membership;
@@ -11,6 +18,12 @@ export interface Life {
   upgrade: string | null;
   /** The znodes that were given `protectedAcl`. */
   readonly protectedPaths: Set<string>;
+  /** How the operator reaches a host: the variables before the command, and the source. */
+  login: { readonly variables: string; sourceOf(host: number): string };
+  /** What a person must do, if an ending of the command asks for it. */
+  readonly remedies: Remedy[];
+  /** The outage leaves a choice that only a person can make. */
+  needsDecision: boolean;
 }
 
 export function pick<const Item>(random: SeededRandom, items: readonly Item[]): Item {
@@ -34,6 +47,18 @@ export function lifeSettings(seed: number) {
     hasLogVolume: random.below(3) === 0,
     events: 3 + random.below(2),
     namesRetired: random.below(3) > 0,
+    variesHosts: false,
+    hasTextLogs: true,
   };
 }
+
+/** A short life on hosts that differ. It is run twice, the second time without any text log. */
+export function variedSettings(seed: number): readonly LifeSettings[] {
+  const settings = { ...lifeSettings(seed), events: seed % 4 === 0 ? 1 : 0, variesHosts: true };
+  return [
+    { ...settings, name: `varied-${seed}` },
+    { ...settings, name: `varied-${seed}-without-logs`, hasTextLogs: false },
+  ];
+}
+
 export type LifeSettings = ReturnType<typeof lifeSettings>;

@@ -6,7 +6,7 @@ import { type Life, pick } from './life.ts';
 import type { Server } from './membership.ts';
 
 /** `firstList` is the membership with which the life began. */
-type Outage = {
+export type Outage = {
   readonly weight: (life: Life) => number;
   /** Returns what it has chosen. */
   readonly run: (life: Life, firstList: readonly Server[]) => Promise<string>;

@@ -1,39 +1,32 @@
 /** Takes an ensemble through a seeded life and one outage, and judges `muster recover`. Runs inside the sandbox. */
-import { appendFileSync, cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { assert } from '../../../base/assert.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { debianClassPath } from '../ensemble.ts';
 import { isAtLeast, type Release } from '../releases.ts';
-import { printedEnding, sourcesOf } from '../repair/command-operator.ts';
-import { Hosts, runLocally, workFolder } from '../repair/hosts.ts';
+import { printedEnding } from '../repair/command-operator.ts';
+import { Hosts, workFolder } from '../repair/hosts.ts';
 import { readBack } from '../repair/run-repair.ts';
 import { address, hostFolder, hostName, serverHosts } from '../sandbox.ts';
 import { chooseWeighted, events, type LifeEvent, protectedAcl, setClassPath } from './events.ts';
+import { Failure } from './failure.ts';
+import { hostOutages } from './host-outages.ts';
+import { variations } from './host-variations.ts';
 import type { Life, LifeSettings } from './life.ts';
 import { Membership, withoutObservers } from './membership.ts';
-import { outages } from './outages.ts';
-
-/**
- * `alarm`: Muster did not verify a healthy ensemble. `harm`: it changed the membership or started a retired server.
- * `stuck`: it did not restore the service. `untrue`: it said "Verified" of a wrong state.
- */
-class Failure extends Error {
-  readonly outcome: 'alarm' | 'harm' | 'stuck' | 'untrue';
-
-  constructor(outcome: Failure['outcome'], detail: string) {
-    super(detail);
-    this.outcome = outcome;
-  }
-}
-
-const commandsMax = 4;
-const transcript = join(workFolder, 'transcript.txt');
+import { recoverCommand, repair, runMuster, transcript } from './operator.ts';
+import { type Outage, outages } from './outages.ts';
 
 async function beginLife(settings: LifeSettings, release: Release): Promise<Life> {
   const hosts = new Hosts(release, { ...settings, voters: serverHosts.length });
   const members = new Membership(hosts);
+  // `zkServer.sh` sends all output to one of these files.
+  for (const host of settings.hasTextLogs ? [] : serverHosts)
+    for (const name of ['zookeeper.out', `zookeeper-zookeeper-server-${hostName(host)}.out`])
+      symlinkSync('/dev/null', `${hostFolder(host)}/logs/${name}`);
   const startsOnDebian = settings.hasUpgrade && isAtLeast(release, '3.9');
   if (startsOnDebian) setClassPath(debianClassPath);
   members.runsRelease34 = !isAtLeast(release, '3.5');
@@ -50,59 +43,24 @@ async function beginLife(settings: LifeSettings, release: Release): Promise<Life
     random: createSeededRandom(`events ${settings.seed}`),
     upgrade: settings.hasUpgrade ? target : null,
     protectedPaths: new Set(),
+    login: { variables: '', sourceOf: (host) => `ssh://${hostName(host)}` },
+    remedies: [],
+    needsDecision: false,
   };
 }
 
-async function recover({ members }: Life, { namesRetired }: LifeSettings, options: string) {
-  const named = [...members.memberHosts, ...(namesRetired ? members.retired : [])].sort();
-  // A real sshd would take a quarter of the time, and the other proofs use one.
-  const command = `MUSTER_HOME=${workFolder}/home muster recover ${sourcesOf(named)} --json ${options}`;
-  const { isSuccess, stdout, stderr } = await runLocally(command);
-  appendFileSync(transcript, `\n## ${command}\n${stderr}${stdout}`);
+/** Returns the text of an alarm, or null. */
+async function findAlarm(life: Life, settings: LifeSettings): Promise<string | null> {
+  const { isSuccess, stdout } = await runMuster(
+    life,
+    `${recoverCommand(life, settings)} --json --dry-run --new`,
+  );
   const ending = printedEnding.safeParse(JSON.parse(stdout || 'null'));
-  if (!ending.success) throw new Failure('stuck', `The command printed ${stdout}`);
-  const { outcome, summary, messages } = ending.data;
-  const text = `${outcome}: ${[...(outcome === 'verified' ? [] : summary), ...messages].join(' ')}`;
-  return { ...ending.data, isVerified: isSuccess && outcome === 'verified', text };
-}
-
-const listsOf = ({ members }: Life) => members.memberHosts.map((host) => members.listOn(host));
-
-/** The operator confirms only an edit of a list that is outdated, and writes a `myid` only where Muster asks for it. */
-async function repair(life: Life, settings: LifeSettings): Promise<readonly string[]> {
-  const { hosts, members } = life;
-  const retiredProcesses = () => members.retired.flatMap((host) => hosts.processes(host));
-  const runningBefore = retiredProcesses();
-  const listsBefore = listsOf(life);
-  const byHand: string[] = [];
-  let confirmed = '';
-  for (let command = 0; command < commandsMax; command += 1) {
-    const { isVerified, confirm, text } = await recover(
-      life,
-      settings,
-      `--yes ${command === 0 ? '--new' : confirmed}`,
-    );
-    if (retiredProcesses().some((pid) => !runningBefore.includes(pid)))
-      throw new Failure('harm', `A retired server was started. ${text}`);
-    // With dynamic reconfiguration, ZooKeeper itself brings an outdated list up to date.
-    const isAllowed = (list: string, index: number) =>
-      list === listsBefore[index] ||
-      (list === members.description && (members.usesReconfig || confirmed !== ''));
-    if (!listsOf(life).every(isAllowed))
-      throw new Failure('harm', `The lists have become ${listsOf(life).join(' | ')}. ${text}`);
-    if (isVerified) return byHand;
-    const lacksMyid = members.servers.filter(
-      ({ host }) => !existsSync(`${hostFolder(host)}/data/myid`) && text.includes(hostName(host)),
-    );
-    if (confirm !== null && listsOf(life).some((list) => list !== members.description)) {
-      confirmed = `--confirm ${confirm}`;
-      byHand.push('confirmed a list');
-    } else if (text.includes('In service, but not safe to restart') && lacksMyid.length > 0) {
-      for (const { host, id } of lacksMyid) hosts.zk.inData(host, `echo ${id} > myid`);
-      byHand.push('wrote myid');
-    } else throw new Failure('stuck', text);
-  }
-  throw new Failure('stuck', `The ensemble is not verified after ${commandsMax} commands.`);
+  if (!ending.success) return `The command printed ${stdout}`;
+  const { outcome, summary, messages, phases } = ending.data;
+  return isSuccess && outcome === 'verified' && phases.length === 0
+    ? null
+    : `${outcome}: ${[...summary, ...messages].join(' ')}`;
 }
 
 /** Returns what differs from what the clients have seen, or from the last committed membership. */
@@ -159,15 +117,23 @@ async function live(
     await event.run(life);
     // Otherwise, the epoch may end without a change of any znode.
     if (random.below(2) === 0) await hosts.write(hosts.zk.leader, 10);
-    const { isVerified, phases, text } = await recover(life, settings, '--dry-run --new');
-    if (!isVerified || phases.length > 0) failures.push(new Failure('alarm', `After ${name}: ${text}`));
+    const alarm = await findAlarm(life, settings);
+    if (alarm !== null) failures.push(new Failure('alarm', `After ${name}: ${alarm}`));
   }
-  const [name, outage] = chooseWeighted(outages, life);
+  for (const [name, vary] of Object.entries(settings.variesHosts ? variations : {}))
+    if (random.below(3) === 0) {
+      record(name);
+      await vary(life);
+    }
+  const [name, outage] = chooseWeighted<Outage>(
+    { ...outages, ...(settings.variesHosts && hostOutages) },
+    life,
+  );
   record(name);
   const choices = await outage.run(life, firstList);
   if (choices !== '') record(`(${choices})`);
   try {
-    for (const step of await repair(life, settings)) record(step);
+    await repair(life, settings, { record, flaws: failures });
     await checkEndState(life);
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
@@ -191,6 +157,7 @@ export async function runLife(settings: LifeSettings, release: Release, output: 
     const failures = await live(life, settings, record).catch((cause) => {
       throw new Error(`${settings.name} could not be carried out: ${steps.join(', ')}`, { cause });
     });
+    assert(settings.hasTextLogs || serverHosts.every((host) => hosts.log(host) === ''), 'no text log exists');
     const detail = [steps.join(', '), ...failures.map(({ message }) => message)].join('\n    ');
     const result = { outcome: failures[0]?.outcome ?? 'service', detail, settings };
     writeFileSync(join(workFolder, 'result.json'), `${JSON.stringify(result)}\n`);

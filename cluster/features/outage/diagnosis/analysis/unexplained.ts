@@ -5,9 +5,11 @@ import type { Entry } from '../input/evidence.ts';
 import { clientCode, dataCode, serverCode } from '../input/writers.ts';
 import type { Finding, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
+import { step } from '../rules/steps.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
-import { dataOf, evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';
+import { dataOf, evidenceOf, hasResponded, servingVoters, signsOf, versionOf } from '../servers/queries.ts';
+import { isAtLeast } from '../servers/running-state.ts';
 import { concernsData, stopsServer } from './ranking.ts';
 import { followsRequestedStop } from './requested-stop.ts';
 
@@ -30,7 +32,7 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
       {
         cause: 'unexplainedError',
         scope: 'process',
-        variant: variantOf(server, entries, findings),
+        variant: variantOf(server, entries, findings, ensemble),
         isActive: true,
         server,
         member: server.id,
@@ -43,12 +45,34 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
 }
 
 /** A return to the previous release, which ends many unknown errors, can make a server start with part of its data. */
-function variantOf(server: Participant, errors: readonly Entry[], findings: readonly Finding[]): Variant {
+function variantOf(
+  server: Participant,
+  errors: readonly Entry[],
+  findings: readonly Finding[],
+  ensemble: Ensemble,
+): Variant {
   const isInDataCode = errors.some(({ text }) => dataCode.test(text));
   const hasDataFault = findings.some((it) => it.isActive && it.server === server && concernsData(it));
   if (!isInDataCode && !hasDataFault) return {};
   // The plan asks for the server's data files only if the evidence does not already include them.
-  return { what: messages.unreadableData, ...(dataOf(server) === null ? { needsData: true } : {}) };
+  return {
+    what: messages.unreadableData,
+    ...(dataOf(server) === null && { needsData: true }),
+    ...olderRelease(server, ensemble),
+  };
+}
+
+const seriesOf = (release: string) => release.split('.', 2).join('.');
+
+/** The transactions of a newer series can have types that an older one does not know. */
+function olderRelease(server: Participant, { servers }: Ensemble): Variant {
+  const own = versionOf(server);
+  const newer = servers
+    .flatMap((it) => versionOf(it) ?? [])
+    .find((release) => own !== undefined && !isAtLeast(seriesOf(own), seriesOf(release)));
+  if (own === undefined || newer === undefined) return {};
+  const fix = messages.installNewerRelease({ own, newer });
+  return { fix, steps: () => [step(fix)] };
 }
 
 /** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */

@@ -180,9 +180,9 @@ const earlierRules: readonly Rule<EarlierFact, 'own' | 'unproven' | 'foreign'>[]
       'Servers that were started empty have a history of their own, which the same incident has collected.',
   },
   {
-    when: { isBackup: true, listsServers: true, overlaps: false },
+    when: { listsServers: true, overlaps: false },
     verdict: 'unproven',
-    reason: 'The same servers may have lost their data after the backup, and begun another history.',
+    reason: 'The same servers may have lost their data after the copy was made, and begun another history.',
   },
   { when: {}, verdict: 'foreign', reason: 'Nothing connects it with the servers.' },
 ];

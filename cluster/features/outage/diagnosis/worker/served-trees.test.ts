@@ -43,6 +43,19 @@ describe('a server whose files give 33 znodes', () => {
   });
 });
 
+it.each([
+  ['3.5.9', /^blocked.*mv -n \/data\/version-2\/log.100000002.bak \/data\/aside\/log.100000002`/],
+  ['3.6.0', /^repair/],
+])('counts a renamed log as data only if release %s loads it', async (release, expected) => {
+  const files = { ...snapshot(0), ...log(oldest), ...epochs('1', '1') };
+  const [renamed = new Uint8Array()] = Object.values(log(create(first + 2, 2)));
+  const diagnosis = await diagnoseFiles({
+    ...collected([{ files: { ...files, 'log.100000002.bak': renamed } }, { files }, { files }]),
+    'zk-1/logs/zookeeper.log': `2026-03-01 10:00:00,000 [myid:1] - INFO  [main:Environment@109] - Server environment:zookeeper.version=${release}-abc, built on 01/06/2021\n`,
+  });
+  expect(`${outline(diagnosis)} ${diagnosis.plan?.summary}`).toMatch(expected);
+});
+
 describe('servers without digests, whose logs begin after an update', () => {
   const update = (id: number, data: string) =>
     txn(first + id, opcodes.setData, dataSet(`/n${first + 1}`, { data, version: 1 }), { timeMs: first + id });

@@ -1,6 +1,6 @@
 /** Checks that a server's files give the tree that it serves, and that all copies give one tree. */
 import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
-import { escapeControls } from '../../../../base/command-text.ts';
+import { escapeControls, shellQuote } from '../../../../base/command-text.ts';
 import { hex } from '../../../../base/ids.ts';
 import { rootPath } from '../../../../base/path.ts';
 import { compareTrees } from '../../../../engine/store/merge/compare-trees.ts';
@@ -11,8 +11,8 @@ import type { Comparison } from '../../copies/compare-copies.ts';
 import { differingPaths, usableBases } from '../../copies/rebuild-tree.ts';
 import { type Replay, replayHistory } from '../../copies/replay-history.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { hasResponded, statusOf } from '../servers/queries.ts';
-import { collected } from '../servers/running-state.ts';
+import { hasResponded, statusOf, versionOf } from '../servers/queries.ts';
+import { collected, runsAtLeast } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 
 interface CountReport {
@@ -53,12 +53,25 @@ function unservedFiles(
   servers: readonly Participant[],
 ): DisplayText | undefined {
   const report = contradictingReport(data, countReportsOf(server), servers.flatMap(countReportsOf));
-  if (report === undefined) return undefined;
-  const counts = { served: report.znodes, zxid: hex(report.zxid), stored: data.znodes };
+  const isOldRelease = versionOf(server) !== undefined && !runsAtLeast(server, '3.6');
   const renamed = data.listing.names.filter((name) => !/^\w+\.[\da-f]+(?:\.gz|\.snappy)?$/.test(name));
-  return renamed.length === 0
-    ? messages.notServed(counts)
-    : messages.notLoaded({ ...counts, files: escapeControls(renamed.join(', ')) });
+  // A renamed copy of a file that is still present changes nothing.
+  const unloaded = renamed.filter((name) => !data.listing.names.includes(regularName(name)));
+  if (unloaded.length > 0 && (isOldRelease || report !== undefined))
+    return messages.notLoaded({
+      command: unloaded.map((name) => setAsideCommand(name, server)).join(' && '),
+    });
+  return report && messages.notServed({ served: report.znodes, zxid: hex(report.zxid), stored: data.znodes });
+}
+
+const regularName = (name: string) => /^\w+\.[\da-f]+(?:\.gz|\.snappy)?/.exec(name)?.[0] ?? name;
+
+/** A recovery judges the new folder like any other copy that was left in the data folder. */
+function setAsideCommand(name: string, server: Participant): string {
+  const setting = name.startsWith('log.') ? 'dataLogDir' : 'dataDir';
+  const folder = collected(server, setting) ?? setting;
+  const [from, aside] = [`${folder}/version-2/${name}`, `${folder}/aside`].map(shellQuote);
+  return escapeControls(`mkdir -p ${aside} && mv -n ${from} ${aside}/${regularName(name)}`);
 }
 
 interface Divergence {

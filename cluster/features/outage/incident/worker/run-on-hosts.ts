@@ -12,13 +12,14 @@ import { collectHosts } from '../../hosts/collect-hosts.ts';
 import type { CommandResult } from '../../hosts/host.ts';
 import { testCommit } from '../../runner/commit-test.ts';
 import { collectForStart } from '../collect-for-start.ts';
+import { leftoverFolderOf, withLeftovers } from '../judge-leftovers.ts';
 import { withBackupOffer, withdrawBackupOffer } from '../offer-backup.ts';
 import { type RecoveryEnd, type RecoveryEnvironment, RecoveryRun } from '../recovery-run.ts';
 import { withConnection } from '../use-connection.ts';
 import { type EnteredHosts, enterHosts } from './enter-hosts.ts';
 import { judgeStarts } from './judge-starts.ts';
 import { withRunningLists } from './running-lists.ts';
-import { type Session, type SessionEnd, showActivity } from './session.ts';
+import { type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
 
 const commandTimeoutMs = 6 * 3_600_000;
 const progressPeriodMs = 1_000;
@@ -84,6 +85,7 @@ export function runOnHosts(
         await collectHosts(hosts, {
           ...request,
           withData: true,
+          leftoverFolder: leftoverFolderOf(incident),
           without: session.choices.without ?? incident.state.choices.without,
         })
       ).map(({ error }) => error),
@@ -93,7 +95,7 @@ export function runOnHosts(
       return testCommit({ ...session, host, site });
     },
     judgeStarts: (examined) => judgeStarts(session, hosts, examined),
-    examine,
+    examine: withLeftovers(examine, { incident, notify: (text) => showNotice(session, text) }),
     examineCollections,
     runMuster: (words, added) =>
       runMuster(words, { ...session, variables: { ...session.variables, ...added } }),

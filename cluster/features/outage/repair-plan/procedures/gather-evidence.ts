@@ -7,7 +7,7 @@ import { act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
 import { confirmationId } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
-import { hasUnusableFiles, isServing, leaderLast } from '../predicates.ts';
+import { formsQuorum, hasUnusableFiles, isServing, leaderLast } from '../predicates.ts';
 import type { Member, Situation } from '../situation.ts';
 import { abandonIdOf, describeRepair, openRepairs } from '../unfinished-repairs.ts';
 import { adviceFor, copyIfNeeded } from './prepare-member.ts';
@@ -39,15 +39,16 @@ export function askForData(unknown: readonly Member[], situation: Situation): Re
   if (unknown.length === 0 || !unknown.every(({ wasCollected }) => wasCollected))
     return withoutRepair('evidence', situation, ...reasons, messages.needsData({ servers }));
   const ids = unknown.flatMap(({ id }) => id ?? []).join(',');
-  // No plan can do without a server while it leads.
-  const canOmit =
-    ids !== '' && unknown.length < situation.members.length && !unknown.some(({ isLeader }) => isLeader);
+  const others = situation.members.filter((member) => !unknown.includes(member));
+  // A server that is serving cannot be given up, because it goes on accepting writes.
+  const canOmit = ids !== '' && others.length > 0 && !unknown.some(isServing);
+  const otherWay = formsQuorum(others, situation) ? messages.giveUp({ ids }) : messages.replaceHosts;
   return withoutRepair(
     'blocked',
     situation,
     ...reasons,
     ...(unknown.every(hasUnusableFiles) ? [] : [messages.notCollected({ servers })]),
-    ...(canOmit ? [messages.giveUp({ ids })] : []),
+    ...(canOmit ? [otherWay] : []),
   );
 }
 

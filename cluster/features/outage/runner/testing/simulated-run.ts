@@ -79,7 +79,10 @@ export function simulatedRun(...plan: Parameters<typeof sketchPlan>) {
       examineCollections,
       ...rest,
     });
-    return Object.values(result).flat().join(' ');
+    return Object.values(result)
+      .flat()
+      .filter((value) => typeof value !== 'boolean')
+      .join(' ');
   }
   /** Gives this result to each call with that name. */
   function answer(name: string, exitCode: number | null, output = ''): void {

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import type { RecoveryEnd } from '../../features/outage/incident/recovery-run.ts';
+import { nextStep } from './next-command.ts';
+import type { HostsOptions } from './recover-hosts.ts';
+
+const choices = [{ kind: 'import', id: 'b2', text: 'Import.' }] as const;
+
+it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
+  [{ outcome: 'verified' }, {}, undefined],
+  [{ outcome: 'blocked', next: null }, {}, undefined],
+  [{ outcome: 'waiting' }, { new: true, yes: true }, 'Then run: --yes'],
+  [{ outcome: 'planned' }, { dryRun: true, without: [2, 3] }, 'To carry out this plan, run: --without 2,3'],
+  [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
+  [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
+  [{ outcome: 'blocked', confirm: 'b2' }, { confirm: 'a1' }, 'To accept this, run: --confirm a1,b2'],
+  [{ outcome: 'blocked', confirm: 'b2', choices }, {}, 'To take the recommended choice, run: --confirm b2'],
+  [{ outcome: 'blocked', next: { survivor: 'B' } }, {}, 'To take the recommended choice, run: --survivor B'],
+  [
+    { outcome: 'failed' },
+    { connection: 'prod', allowWrites: 'prod' },
+    'Then run: --connection prod --allow-writes prod',
+  ],
+])('continues after %j with the options %j', (ending, options, expected) => {
+  const step = nextStep({ outcome: 'failed', texts: [], ...ending }, ['ssh://zk-1'], options, false);
+  expect(step ? `${step.heading}${step.command.replace('muster recover ssh://zk-1', '')}` : undefined).toBe(
+    expected,
+  );
+});
+
+it('lets a person at a terminal approve each phase, and quotes the sources', { tags: ['posix'] }, () => {
+  expect(nextStep({ outcome: 'declined', texts: [] }, ['ssh://zk-1?runAs=zk'], {}, true)?.command).toBe(
+    "muster recover 'ssh://zk-1?runAs=zk'",
+  );
+});

@@ -1,0 +1,51 @@
+/** The whole command with which a person continues after an ending of `recover SOURCES`. */
+import { quoteArgument } from '../../control/console-server/invocation.ts';
+import type { RecoveryEnd } from '../../features/outage/incident/recovery-run.ts';
+import type { HostsOptions } from './recover-hosts.ts';
+
+export interface NextStep {
+  readonly heading: string;
+  readonly command: string;
+}
+
+function headingOf({ outcome, confirm, choices = [], next }: RecoveryEnd): string {
+  if (choices.length > 0 || next?.survivor !== undefined) return 'To take the recommended choice, run:';
+  if (confirm !== undefined) return 'To accept this, run:';
+  if (outcome === 'planned') return 'To carry out this plan, run:';
+  return outcome === 'declined' || outcome === 'interrupted' ? 'To continue, run:' : 'Then run:';
+}
+
+/** It continues the incident, so it has neither `--new` nor `--dry-run`. Without a terminal, only `--yes` runs a phase. */
+export function nextStep(
+  ending: RecoveryEnd,
+  sources: readonly string[],
+  options: HostsOptions,
+  hasTerminal: boolean,
+): NextStep | null {
+  const { outcome, confirm, next } = ending;
+  if (outcome === 'verified' || next === null) return null;
+  const confirmed = new Set([options.confirm?.split(',') ?? [], confirm ?? []].flat());
+  const flags = {
+    yes: options.yes || (outcome === 'declined' && !hasTerminal),
+    sudo: options.sudo || next?.sudo,
+    'ignore-backups': options.ignoreBackups,
+    json: options.json,
+  };
+  const values = {
+    connection: options.connection,
+    'allow-writes': options.allowWrites,
+    verify: options.verify,
+    without: options.without?.join(','),
+    survivor: next?.survivor ?? options.survivor,
+    confirm: [...confirmed].join(','),
+  };
+  const words = [
+    ...sources,
+    ...Object.entries(flags).flatMap(([name, isSet]) => (isSet ? `--${name}` : [])),
+    ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}`, value].flat() : [])),
+  ];
+  return {
+    heading: headingOf(ending),
+    command: ['muster recover', ...words.map((word) => quoteArgument(word))].join(' '),
+  };
+}
