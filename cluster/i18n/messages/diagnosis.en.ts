@@ -143,7 +143,7 @@ export const diagnosisMessages = defineMessages('diagnosis', {
     one: 'The quorum lacks one write that {server} has. A server discards such writes when it joins.',
     other: 'The quorum lacks {count} writes that {server} has. A server discards such writes when it joins.',
   },
-  serverDown: 'The process of {server} is not running, and its log shows no error that explains it.',
+  serverDown: 'The process of {server} is not running, and the evidence has no error that explains it.',
   deletedFiles:
     'The files of {server} cannot produce the tree in its memory. Do not restart it: that would lose writes.',
   noDataTitle: 'Data directory is empty',

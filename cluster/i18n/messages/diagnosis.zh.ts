@@ -133,7 +133,7 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   divergedHistories: '各服务器提交了不同的写入，启动会丢弃其中一方的写入。',
   quorumLacksTransactions: '法定人数缺少{server}拥有的写入。',
   quorumLacksWrites: '法定人数缺少{server}拥有的 {count} 次写入。服务器加入时会丢弃这些写入。',
-  serverDown: '{server}的进程未在运行，其日志中也没有可以解释的错误。',
+  serverDown: '{server}的进程未在运行，证据中也没有可以解释的错误。',
   deletedFiles: '{server}的文件无法还原其内存中的树。不要重启它，否则会丢失写入。',
   noDataTitle: '数据目录为空',
   noData: '{server}上没有数据，而其他服务器有数据。',

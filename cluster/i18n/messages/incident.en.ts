@@ -12,6 +12,8 @@ export const incidentMessages = defineMessages('incident', {
   readBack: 'Read the imported znodes back from the quorum.',
   freeSpace:
     'Enlarge the data volume of {server}, or remove files outside `version-2`, until {mebibytes} MiB are free. Do not run `zkCleanup.sh`.',
+  enlargeVolumes:
+    'Enlarge the data volume of {servers}, or remove files outside `version-2`. Do not run `zkCleanup.sh`.',
   stopByHand: 'Stop {server} with whatever started it, and keep any supervisor from restarting it.',
   orUseSudo: 'With `--sudo`, Muster does this itself.',
   unnamedServers:

@@ -18,6 +18,7 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   readBack: '从法定人数读回已导入的 znode。',
   freeSpace:
     '请扩大{server}的数据卷，或删除 `version-2` 之外的文件，直到有 {mebibytes} MiB 可用空间。不要运行 `zkCleanup.sh`。',
+  enlargeVolumes: '请扩大{servers}的数据卷，或删除 `version-2` 之外的文件。不要运行 `zkCleanup.sh`。',
   stopByHand: '请用启动{server}的方式将其停止，并阻止任何守护程序重启它。',
   orUseSudo: '使用 `--sudo` 时，Muster 会自行完成。',
   unnamedServers: '配置中还列出了{servers}。请为每台添加来源，或用 `--without ID` 放弃它。',

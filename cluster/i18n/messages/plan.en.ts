@@ -15,6 +15,7 @@ export const planMessages = defineMessages('plan', {
   newestSoFar: 'Of the data in the evidence, the newest, up to zxid {zxid}, is on {servers}.',
   newestSplit: 'No server has all the data, because the servers have accepted different writes.',
   newestUnknown: 'The evidence does not show where the newest data is.',
+  newestInCopy: 'No server has any data, so the newest is in an earlier copy.',
   isDamaged: 'The files of {server} are damaged or incomplete.',
   isEmpty:
     'There is no data on {server}. If its volume is only not mounted, mount it and collect again before you continue.',

@@ -16,6 +16,7 @@ export const plan: Translation<typeof planMessages> = {
   newestSoFar: '在证据包含的数据中，最新的（截至 zxid {zxid}）位于{servers}。',
   newestSplit: '各服务器接受了不同的写入，因此没有一台拥有全部数据。',
   newestUnknown: '证据无法表明最新的数据在哪里。',
+  newestInCopy: '没有任何服务器有数据，因此最新的数据在较早的副本中。',
   isDamaged: '{server}的文件已损坏或不完整。',
   isEmpty: '{server}上没有数据。如果只是卷未挂载，请先挂载并重新收集，然后再继续。',
   isStale: '{server}缺少 {count} 次写入。',

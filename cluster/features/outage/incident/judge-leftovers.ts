@@ -60,9 +60,11 @@ async function judgeAll(
 
 function describe(verdict: Verdict, { path, copy, server }: Leftover): DisplayText {
   const place = { server, path: escapeControls(path) };
-  return 'count' in verdict
-    ? messages[verdict.kind]({ ...place, count: verdict.count, copy: shellQuote(copy) })
-    : messages[verdict.kind](place);
+  if (!('count' in verdict)) return messages[verdict.kind](place);
+  const counted = { ...place, count: verdict.count };
+  return verdict.kind === 'needed'
+    ? messages.needed(counted)
+    : messages.abandoned({ ...counted, copy: shellQuote(copy) });
 }
 
 /** No plan changes such a copy, so one that is left out cannot be lost. Each is judged once in a run. */

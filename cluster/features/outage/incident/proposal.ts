@@ -1,8 +1,10 @@
 /** Divides a plan into what Muster does and what only a person can do. */
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
+import { incidentMessages } from '../../../i18n/messages/incident.en.ts';
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Action } from '../repair-plan/actions.ts';
+import { memberNames } from '../repair-plan/names.ts';
 import { hostOf, isAutomatic } from '../runner/step-runner.ts';
 
 /** The actions that Muster carries out. */
@@ -39,8 +41,22 @@ export function requestsOf(
       )
       .map(({ text, isForAll }) => ({ text, name: isForAll ? undefined : member?.site.name }));
   });
-  return [...new Map(steps.map(({ text }) => [String(text), text]))].map(([key, text]) => {
+  const requests = [...new Map(steps.map(({ text }) => [String(text), text]))].map(([key, text]) => {
     const names = [...new Set(steps.flatMap((it) => (String(it.text) === key ? (it.name ?? []) : [])))];
     return concatText`${planMessages.onServer({ server: names.join(', ') || planMessages.eachServer })}: ${text}`;
   });
+  return [...requests, ...spaceRequests(actions)];
+}
+
+/** Asks for space at once if the first start needs it, and the plan frees none. Otherwise the quorum comes first. */
+function spaceRequests(actions: readonly Action[]): readonly DisplayText[] {
+  const frees = ({ kind }: Action) => ['purge', 'setAside', 'clear'].includes(kind);
+  const checks = actions.filter(
+    ({ kind, member }) =>
+      kind === 'checkSpace' && member?.hasNoSpace && !actions.some((it) => it.member === member && frees(it)),
+  );
+  const beforeQuorum = actions.slice(0, actions.findIndex(({ kind }) => kind === 'wait') + 1);
+  return checks.some((check) => beforeQuorum.includes(check))
+    ? [incidentMessages.enlargeVolumes({ servers: memberNames(checks.flatMap(({ member }) => member ?? [])) })]
+    : [];
 }

@@ -203,6 +203,15 @@ it('does not start a server again that has exited, while the causes are the same
   });
 });
 
+it('asks for space before it changes anything, if the first start needs it', async () => {
+  const full = { zxid: 9, isDiskFull: true, hasNoSpace: true };
+  expect(await outage([{ zxid: 9 }, full, full]).run()).toEqual({
+    summary: 'waiting',
+    text: expect.stringMatching(/Enlarge the data volume of server 2.*server 3/),
+  });
+  expect((await outage([{ zxid: 9 }, { zxid: 9 }, full]).run()).summary).toMatch(/^verified .*start1 start2/);
+});
+
 it('waits for a person, and continues in the next run', async () => {
   const fault = sampleFault({
     affects: 'server',

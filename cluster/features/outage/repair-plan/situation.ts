@@ -145,6 +145,8 @@ export interface Member {
   /** The operator has tried to collect its data. */
   readonly wasCollected: boolean;
   readonly isDiskFull: boolean;
+  /** `df` has just shown that one of its data volumes has less than 1 MiB free. */
+  readonly hasNoSpace?: boolean;
   /** `generated`: the file is absent or was not seen, and the plan need not write it. */
   readonly myid: 'correct' | 'wrong' | 'generated';
   readonly storedId?: number | null | undefined;

@@ -57,9 +57,10 @@ function dataTexts({ kind }: ChosenRepair, situation: Situation): readonly Displ
   const found = { servers: memberNames(newest), zxid: hex(best === undefined ? 0 : reachedZxid(best)) };
   const where =
     copies.length === situation.members.length ? messages.newest(found) : messages.newestSoFar(found);
-  const nowhere = copies.some(({ files }) => files.lastZxid > 0)
-    ? messages.newestSplit
-    : messages.newestUnknown;
+  const isInCopy =
+    copies.length === situation.members.length && situation.earlier?.copies.some((it) => it.lastZxid > 0);
+  const withoutData = isInCopy ? messages.newestInCopy : messages.newestUnknown;
+  const nowhere = copies.some(({ files }) => files.lastZxid > 0) ? messages.newestSplit : withoutData;
   const others = copies.flatMap(({ member, files }) => {
     const [server, missing] = [memberName(member), best && missingFrom(files, best)];
     if (member.hasUnsavedTree) return messages.isUnsaved({ server });

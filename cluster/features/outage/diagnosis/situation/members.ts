@@ -192,6 +192,7 @@ function observe(slot: Slot, list: KnownList, evidence: Evidence) {
     isDiskFull:
       findings.some(({ cause }) => cause === 'diskFull') ||
       (server !== undefined && dataVolumes(server).some(({ isFull }) => isFull)),
+    hasNoSpace: Number(server?.manifest?.values['freeKiB'] ?? Number.NaN) < 1_024,
     myid: myidOf(slot, list),
     storedId: server && documentsOf(server, 'myid')[0]?.id,
     isConfiguredStandalone: server?.listed?.all.length === 0,

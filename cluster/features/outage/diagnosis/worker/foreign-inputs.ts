@@ -203,6 +203,7 @@ export async function findProvenance(
   if (foreign.length > 0) return { foreign, unproven };
   const disks = servers.map(({ copy }) => copy).filter(history.hasWrites);
   const related = history.relatedTo(servers.map(({ copy }) => copy));
+  const named: Copy[] = [];
   for (const copy of earlier.filter(history.hasWrites)) {
     const isBackup = copy.kind !== 'directory';
     // A related copy matters only if a recovery would take transactions from it that no server has.
@@ -222,7 +223,11 @@ export async function findProvenance(
         servers.length < current.length || earlier.some((it) => it.kind === 'directory' && related.has(it)),
       overlaps: () => disks.some((disk) => history.overlap(disk, copy)),
     } satisfies Facts<EarlierFact>);
-    if (verdict === 'unproven') unproven.push(await originOf(copy, lines));
+    // One confirmation covers the data directories of one history.
+    if (verdict === 'unproven' && (isBackup || !history.relatedTo(named).has(copy))) {
+      named.push(copy);
+      unproven.push(await originOf(copy, lines));
+    }
     if (verdict === 'foreign')
       foreign.push((isBackup ? messages.foreignBackup : messages.foreignCopy)({ file: pathOf(copy) }));
   }
