@@ -21,6 +21,31 @@
  * @property {readonly { readonly file: string, readonly tests: readonly string[] }[]} skipped
  */
 
+/** @param {{ status: string }} test */
+const hasRun = ({ status }) => status === 'passed' || status === 'failed';
+
+/** A second run adds the tests that the first has left out. @param {Report} first @param {Report} second @returns {Report} */
+export function mergeReports(first, second) {
+  const testsOf = (/** @type {Report} */ { testResults }, /** @type {string} */ file) =>
+    testResults.find(({ name }) => name === file)?.assertionResults ?? [];
+  const without = (/** @type {Report} */ report, /** @type {Report} */ other) =>
+    report.testResults.map((file) => {
+      const isReplaced = (/** @type {{ fullName: string, status: string }} */ test) =>
+        testsOf(other, file.name).some(
+          (it) => it.fullName === test.fullName && (hasRun(it) || report === second),
+        );
+      return {
+        ...file,
+        assertionResults: file.assertionResults.filter((it) => hasRun(it) || !isReplaced(it)),
+      };
+    });
+  return {
+    numPassedTests: first.numPassedTests + second.numPassedTests,
+    numFailedTests: first.numFailedTests + second.numFailedTests,
+    testResults: [...without(first, second), ...without(second, first)],
+  };
+}
+
 /** @param {Report} report @param {{ omittedTags: readonly string[] }} run @returns {TestSummary} */
 export function summarizeReport(report, { omittedTags }) {
   const omittedTagOf = (/** @type {TestFile['assertionResults'][number]} */ { tags = [], meta }) =>
@@ -29,7 +54,7 @@ export function summarizeReport(report, { omittedTags }) {
   const omitted = {};
   for (const test of report.testResults.flatMap(({ assertionResults }) => assertionResults)) {
     const tag = omittedTagOf(test);
-    if (tag !== undefined) omitted[tag] = (omitted[tag] ?? 0) + 1;
+    if (tag !== undefined && !hasRun(test)) omitted[tag] = (omitted[tag] ?? 0) + 1;
   }
   const failedFiles = report.testResults.filter(
     ({ status, assertionResults }) =>
@@ -39,9 +64,7 @@ export function summarizeReport(report, { omittedTags }) {
     .map(({ name, assertionResults }) => ({
       file: name,
       tests: assertionResults
-        .filter(
-          (test) => test.status !== 'passed' && test.status !== 'failed' && omittedTagOf(test) === undefined,
-        )
+        .filter((test) => !hasRun(test) && omittedTagOf(test) === undefined)
         .map(({ fullName }) => fullName.trim()),
     }))
     .filter(({ tests }) => tests.length > 0);

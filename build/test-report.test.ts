@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatSummary, summarizeReport } from './test-report.js';
+import { formatSummary, mergeReports, summarizeReport } from './test-report.js';
 
 const file = (name: string, status: string, ...tests: readonly string[]) => ({
   name,
@@ -57,5 +57,30 @@ describe('test report summary', () => {
   it('omits a skip count of zero from the summary line', () => {
     expect(formatSummary({ passed: 12, failed: 0, skipped: 0 })).toBe('12 passed, 0 failed');
     expect(formatSummary({ passed: 12, failed: 1, skipped: 3 })).toBe('12 passed, 1 failed, 3 skipped');
+  });
+});
+
+it('counts a test as omitted only if neither of two runs has run it', () => {
+  const run = (slow: string, quick: string) => ({
+    numPassedTests: 1,
+    numFailedTests: 0,
+    testResults: [
+      {
+        name: 'a.test.ts',
+        status: 'passed',
+        assertionResults: [
+          { fullName: 'slow', status: slow, tags: ['slow'] },
+          { fullName: 'quick', status: quick },
+          { fullName: 'further', status: 'skipped', tags: ['exhaustive'] },
+        ],
+      },
+    ],
+  });
+  const merged = mergeReports(run('skipped', 'passed'), run('passed', 'skipped'));
+  expect(summarizeReport(merged, { omittedTags: ['slow', 'exhaustive'] })).toEqual({
+    passed: 2,
+    failed: 0,
+    skipped: [],
+    omitted: { exhaustive: 1 },
   });
 });

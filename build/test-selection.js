@@ -1,6 +1,7 @@
 // Divides the unit, DOM and smoke tests between `npm test` and the slow run. Any other run has all of them.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { repositoryRoot } from './make.js';
 
 /** `npm test` does not load these. Tests of the planner, of recovery and of access checks do not belong here. */
@@ -59,20 +60,24 @@ const slowFiles = [
   'renderer/views/zookeeper-engine.test.tsx',
 ];
 
+/** @param {string} file */
+const isListed = (file) => slowFiles.some((entry) => file.startsWith(entry.replace('**', '')));
+
 /**
  * Which of the file's tests the slow run needs, because `npm test` leaves out them or some of their seeds.
  * @param {string} file @returns {'all' | 'tagged' | 'none'}
  */
 function slowPartOf(file) {
   const source = readFileSync(join(repositoryRoot, file), 'utf8');
-  const isListed = slowFiles.some((entry) => file.startsWith(entry.replace('**', '')));
-  if (isListed || /sampleSize\(|'fast-check'/.test(source)) return 'all';
+  if (isListed(file) || /sampleSize\(|'fast-check'/.test(source)) return 'all';
   return source.includes("'slow'") ? 'tagged' : 'none';
 }
 
 /** The files that this run leaves out. `build/test.js` sets the variables. @param {NodeJS.ProcessEnv} env */
 export function omittedFiles(env) {
-  return env['TEST_SAMPLE'] === 'true' ? slowFiles : filesWithSlowPart('none', env);
+  return env['TEST_SAMPLE'] === 'true' && env['TEST_SLOW'] !== 'true'
+    ? slowFiles
+    : filesWithSlowPart('none', env);
 }
 
 /** Empty outside the slow run. @param {ReturnType<typeof slowPartOf>} part @param {NodeJS.ProcessEnv} env */
@@ -85,4 +90,26 @@ export function filesWithSlowPart(part, env) {
       ),
     )
     .filter((file) => /\.test\.tsx?$/.test(file) && slowPartOf(file) === part);
+}
+
+/** The folders with files that are uncommitted or not yet on the upstream branch. Without Git, there are none. */
+export function changedFolders(cwd = repositoryRoot) {
+  const names = (/** @type {string[]} */ ...args) =>
+    spawnSync('git', [...args, '-z'], { cwd, encoding: 'utf8' }).stdout?.split('\0') ?? [];
+  const files = [
+    ...names('diff', '--name-only', 'HEAD'),
+    ...names('diff', '--name-only', '@{upstream}...HEAD'),
+    ...names('ls-files', '--others', '--exclude-standard'),
+  ];
+  return [...new Set(files.filter(Boolean).map(posix.dirname))].filter((it) => existsSync(join(cwd, it)));
+}
+
+/** The unit and DOM test files in these folders, of which `npm test` leaves out some or all tests. @param {readonly string[]} folders */
+export function omittedTestsIn(folders) {
+  return folders
+    .flatMap((folder) => readdirSync(join(repositoryRoot, folder)).map((name) => posix.join(folder, name)))
+    .filter(
+      (file) => /\.test\.tsx?$/.test(file) && !/\.(?:process|interop|browser|bench|deployment)\./.test(file),
+    )
+    .filter((file) => isListed(file) || readFileSync(join(repositoryRoot, file), 'utf8').includes("'slow'"));
 }

@@ -1,12 +1,14 @@
-// `npm test`: the quick tests. `--slow` runs the slow tests instead, and `--all` runs both with the tests tagged
-// `exhaustive`. Other arguments select among all tests: `npm test -- cluster/engine/raft`. With CI=true or --ci a
-// skipped test fails the run.
+// `npm test`: the quick tests, and the other unit tests of the folders with changed files. `--slow` runs the slow tests
+// instead, and `--all` runs both with the tests tagged `exhaustive`. A file filter selects among all tests:
+// `npm test -- cluster/engine/raft`. Other arguments go to Vitest. With CI=true or --ci a skipped test fails the run.
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { parseCLI } from 'vitest/node';
 import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { bin, runNode } from './run-node.js';
-import { formatSummary, slowestFiles, summarizeReport } from './test-report.js';
+import { formatSummary, mergeReports, slowestFiles, summarizeReport } from './test-report.js';
+import { changedFolders, omittedTestsIn } from './test-selection.js';
 
 const testsTimeoutMs = 180 * 60_000;
 /** Why a run leaves out the tests with a tag. @type {Readonly<Record<string, string>>} */
@@ -88,19 +90,38 @@ function printSkipped(skipped) {
   }
 }
 
+/** The slow part of the folders with changed files. In CI, the slow run follows and has it. @param {readonly string[]} filters */
+async function runChangedFolders(filters) {
+  const files = omittedTestsIn(changedFolders());
+  if (files.length === 0) return null;
+  console.log(`Running the other unit tests of ${[...new Set(files.map(dirname))].join(', ')}.`);
+  return runTests({
+    options: ['--reporter=minimal', '--project=unit', '--project=dom'],
+    filters: [...filters, ...files],
+    omittedTags: [...unsupportedTags, 'exhaustive'],
+    env: { TEST_SAMPLE: 'true', TEST_SLOW: 'true' },
+  });
+}
+
 async function main() {
   const args = process.argv.slice(2);
   const strict = args.includes('--ci') || process.env['CI'] === 'true';
   const filters = args.filter((arg) => !['--ci', '--all', '--slow'].includes(arg));
-  const isQuick = args.every((arg) => arg === '--ci');
+  const fileFilters = parseCLI(['vitest', 'run', ...filters]).filter;
   const isSlow = args.includes('--slow');
+  const isQuick = !isSlow && !args.includes('--all') && fileFilters.length === 0;
   const omittedTags = [
     ...unsupportedTags,
     ...(isQuick || isSlow ? ['exhaustive'] : []),
     ...(isQuick ? ['slow'] : []),
   ];
-  if (isQuick) console.log('Running the quick tests. Only failures and the summary are printed.');
-  const report = await runTests({
+  const kind = isSlow ? 'the slow tests' : 'all tests, including the exhaustive ones,';
+  console.log(
+    isQuick
+      ? 'Running the quick tests. Only failures and the summary are printed.'
+      : `Running ${kind} of ${fileFilters.length === 0 ? 'all files' : `the files that match ${fileFilters.join(', ')}`}.`,
+  );
+  const first = await runTests({
     options: isQuick
       ? ['--reporter=minimal', ...quickProjects.map((name) => `--project=${name}`)]
       : ['--reporter=default'],
@@ -108,6 +129,8 @@ async function main() {
     omittedTags,
     env: { TEST_SAMPLE: String(isQuick), TEST_SLOW: String(isSlow) },
   });
+  const changed = isQuick && !strict ? await runChangedFolders(filters) : null;
+  const report = changed === null ? first : mergeReports(first, changed);
   const tests = summarizeReport(report, { omittedTags });
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
   if (strict || isSlow) {
