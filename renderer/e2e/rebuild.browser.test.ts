@@ -36,4 +36,15 @@ describe.skipIf(!hasChromium)('rebuild from a backup', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
     expect(await live.muster('get', '/config')).toContain('backed-up value');
   });
+
+  it('starts again with a new ensemble, even if every member is down', async () => {
+    const page = await live.page('#/recovery');
+    const { ensemble } = JSON.parse(await live.muster('status', '--json'));
+    for (const { id } of ensemble.members) await live.muster('kill', String(id));
+    await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Start again…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
+    await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
+    expect(await live.muster('ls', '/')).not.toContain('config');
+  });
 });
