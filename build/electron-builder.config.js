@@ -76,8 +76,12 @@ export default {
     icon: 'build/icon.icns',
     category: 'public.app-category.developer-tools',
     hardenedRuntime: true,
-    // App Nap would delay the supervisor's timers while the window is covered.
-    extendInfo: { NSAppSleepDisabled: true },
+    extendInfo: {
+      // App Nap would delay the supervisor's timers while the window is covered.
+      NSAppSleepDisabled: true,
+      // Without this key, macOS 15 can refuse connections without asking the user.
+      NSLocalNetworkUsageDescription: 'Muster connects to the ZooKeeper servers and hosts that you name.',
+    },
   },
   win: {
     target: ['nsis'],

@@ -41,7 +41,17 @@ export function describeSocketError(
   const [, problem = 'other', message = errorText(error)] =
     socketErrors.find(([pattern]) => pattern.test(code)) ?? [];
   const isRejected = hasCertificate && message === clientMessages.certificateRequired;
-  return { problem, message: isRejected ? clientMessages.certificateRejected : message };
+  return {
+    problem,
+    message: isRejected ? clientMessages.certificateRejected : withLocalNetworkAdvice(message),
+  };
+}
+
+/** macOS reports a missing permission for the local network as a missing route, also to programs that Muster starts. */
+export function withLocalNetworkAdvice(problem: DisplayText, platform = process.platform): DisplayText {
+  return platform === 'darwin' && /EHOSTUNREACH|No route to host/i.test(String(problem))
+    ? clientMessages.localNetwork({ problem })
+    : problem;
 }
 
 /** Recognizes another protocol by a server's first bytes. A handshake response starts with a small length. */

@@ -70,6 +70,8 @@ export const clientMessages = defineMessages('client', {
   droppedAdvice: "Read the server's log for the reason that it closed the session's connection, then retry.",
   closedAdvice:
     "Check that this is a client port and that this machine has not reached `maxClientCnxns`. The server's log gives the reason.",
+  localNetwork:
+    '{problem} (on macOS, allow Muster or your terminal in System Settings > Privacy & Security > Local Network)',
   silentAdvice: 'Check the network and firewalls, and whether the servers are overloaded or paused.',
   noHostAdvice: 'Check the host names and the DNS settings of this machine.',
   refusedAdvice: 'Check the addresses and ports, and that the servers are running.',

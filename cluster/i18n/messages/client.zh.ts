@@ -58,6 +58,7 @@ export const client: Translation<typeof clientMessages> & ErrorTranslation<typeo
   notZooKeeperAdvice: '请使用服务器 `zoo.cfg` 中的 `clientPort`，而不是 AdminServer、仲裁或选举端口。',
   droppedAdvice: '请在服务器日志中查看它关闭会话连接的原因，然后重试。',
   closedAdvice: '请确认这是客户端端口，且本机未达到 `maxClientCnxns`。服务器日志会给出原因。',
+  localNetwork: '{problem}（在 macOS 上，请在“系统设置 > 隐私与安全性 > 本地网络”中允许 Muster 或你的终端）',
   silentAdvice: '请检查网络和防火墙，以及服务器是否过载或已暂停。',
   noHostAdvice: '请检查主机名和本机的 DNS 设置。',
   refusedAdvice: '请检查地址和端口，并确认服务器正在运行。',

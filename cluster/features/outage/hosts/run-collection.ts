@@ -7,6 +7,7 @@ import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { sizeText } from '../../../base/size-text.ts';
+import { withLocalNetworkAdvice } from '../../../client/connection-failure.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { renameDurably } from '../../../engine/runtime/durable-file.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
@@ -177,7 +178,8 @@ class Collection {
     });
     if (result.exitCode !== null && existsSync(join(folder, 'result.txt'))) return null;
     const [, configs] = /has several servers\..*?: (.*)/.exec(problemOf(result)) ?? [];
-    if (configs === undefined) return hostsErrors.notCollected({ name, problem: problemOf(result) });
+    if (configs === undefined)
+      return hostsErrors.notCollected({ name, problem: withLocalNetworkAdvice(problemOf(result)) });
     return hostsErrors.severalServers({
       name,
       sources: configs
