@@ -113,10 +113,13 @@ export class HostFiles {
     if (last === undefined) return undefined;
     // The change time also shows a new owner, or an older file that was moved into place. A new entry sets both times
     // of its folder, and a rename of the folder only the change time. So does a container's first write below a folder.
-    const isEdited = existing.some(
-      ({ changed, modified, mode }) =>
-        changed > startedAt && (kinds[mode >> 12] !== 'folder' || (!isContainer && changed > modified)),
-    );
+    // The root folder cannot be renamed.
+    const isEdited = existing
+      .slice(1)
+      .some(
+        ({ changed, modified, mode }) =>
+          changed > startedAt && (kinds[mode >> 12] !== 'folder' || (!isContainer && changed > modified)),
+      );
     return {
       kind: gap < 0 ? (kinds[last.mode >> 12] ?? 'other') : 'absent',
       realPath,
