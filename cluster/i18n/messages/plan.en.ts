@@ -55,6 +55,9 @@ export const planMessages = defineMessages('plan', {
     'The host of {server} cannot resolve the name of the leader, {leader}. A restart alone would not help. Correct that name in DNS, in `/etc/hosts` or in the server list.',
   portBlocked:
     'The host of {server} cannot connect to the leader, {leader}, on these ports: {ports}. A restart would not help. Allow the quorum and election ports in the firewall, and check the route and the address. The server then joins by itself.',
+  electionPortBlocked: 'The host of {server} cannot connect to the election port of {other}, {port}.',
+  openElectionPorts:
+    'No leader can be elected, so waiting would not help. Allow the quorum and election ports in the firewall, and check the routes and the host names.',
   stopsService: 'This stops the service of {servers} until the repair ends.',
   choice: '{text} For this, add `--confirm {id}`.',
   recommended: 'Recommended: {text}',

@@ -50,6 +50,9 @@ export const plan: Translation<typeof planMessages> = {
     '{server}的主机无法解析领导者{leader}的主机名。仅重启无济于事。请在 DNS、`/etc/hosts` 或服务器列表中更正该名称。',
   portBlocked:
     '{server}的主机无法连接领导者{leader}的以下端口：{ports}。重启无济于事。请在防火墙中放行法定人数端口和选举端口，并检查路由和地址。之后该服务器会自行加入。',
+  electionPortBlocked: '{server}的主机无法连接{other}的选举端口 {port}。',
+  openElectionPorts:
+    '无法选出领导者，等待无济于事。请在防火墙中放行法定人数端口和选举端口，并检查路由和主机名。',
   stopsService: '这会停止{servers}的服务，直到修复结束。',
   choice: '{text}如选此项，请加上 `--confirm {id}`。',
   recommended: '推荐：{text}',

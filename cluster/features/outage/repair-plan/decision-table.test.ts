@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ComparedCopy } from '../../../api/data-copies.ts';
 import { ok } from '../../../base/result.ts';
 import type { Repair } from './actions.ts';
@@ -141,6 +141,39 @@ it.each([
   const blockedPorts = [{ id: 1, isQuorumPort: true, port: 2888, isUnresolved }];
   const situation = situationOf(['', [leader, follower, { ...stopped, state: 'running', blockedPorts }]]);
   expect(String((await chooseRepair(situation)).reasons)).toMatch(reason);
+});
+
+describe('a majority that runs without a quorum', () => {
+  const looking = { ...stopped, state: 'running', isLooking: true } as const;
+  const cutFrom = (isRefused: boolean, ...ids: number[]) => ({
+    ...looking,
+    blockedPorts: ids.map((id) => ({ id, isQuorumPort: false, port: 3888, isRefused })),
+  });
+
+  it.each<[string, readonly Sketch[], RegExp]>([
+    ['gets a stopped voter first', [looking, looking, stopped], /^repair: start3 wait/],
+    ['gets one that is behind, if it cannot win', [looking, looking, { zxid: 5 }], /^repair: start3 wait/],
+    [
+      'is not outvoted by two that are behind',
+      [looking, { ...looking, zxid: 5 }, { zxid: 5 }],
+      /^repair: wait/,
+    ],
+    [
+      'restarts one without a listener',
+      [looking, { ...looking, lacksElectionListener: true }],
+      /^repair: stop2/,
+    ],
+    ['is not awaited behind a firewall', [looking, cutFrom(false, 1), cutFrom(false, 1, 2)], /^blocked: $/],
+    ['is awaited if one link works', [looking, cutFrom(false, 1), cutFrom(false, 1)], /^repair: wait/],
+    [
+      'is awaited if its servers may be starting',
+      [looking, cutFrom(true, 1), cutFrom(true, 1, 2)],
+      /^repair: wait/,
+    ],
+  ])('%s', async (_name, servers, expected) => {
+    const { kind, actions } = await chooseRepair(situationOf(['', servers]));
+    expect(`${kind}: ${actions.map((it) => `${it.kind}${it.member?.id}`).join(' ')}`).toMatch(expected);
+  });
 });
 
 function outline({ kind, actions }: Repair): string {

@@ -130,6 +130,8 @@ export interface Member {
     readonly port: number;
     /** The host name of the other server did not resolve. */
     readonly isUnresolved?: boolean;
+    /** The host answered, and its server may only have been starting. */
+    readonly isRefused?: boolean;
   }[];
   /** The name of the site whose log has its last transaction, if that was shown without a copy of the files. */
   readonly behind?: string | undefined;

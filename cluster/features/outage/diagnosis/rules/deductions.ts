@@ -21,7 +21,7 @@ import {
   signsOf,
   versionOf,
 } from '../servers/queries.ts';
-import { collectedWords } from '../servers/running-state.ts';
+import { collected, collectedWords } from '../servers/running-state.ts';
 import { signOf } from '../servers/signs.ts';
 import type { Deduction } from './cause-rule.ts';
 import { findRefusals } from './refused-configuration.ts';
@@ -279,7 +279,7 @@ export const refusingPeers: Deduce = (ensemble) =>
     }),
   );
 
-/** The election sockets of the process, if all have a loopback address although a listed peer has another host. */
+/** The election sockets of the process, if all have a loopback address although a listed peer has another host or was refused. */
 function hiddenElectionSockets(server: Participant, servers: readonly Participant[]): readonly Listener[] {
   const port = Number(server.settings.get(`server.${server.id}`)?.server?.ports[1]);
   const sockets = listenersOf(server).filter((it) => it.port === port);
@@ -287,7 +287,9 @@ function hiddenElectionSockets(server: Participant, servers: readonly Participan
     collectedWords(it, 'addresses').filter((word) => !isLoopback(word));
   const isRemote = (peer: Participant) =>
     server.settings.has(`server.${peer.id}`) &&
-    addressesOf(peer).some((address) => !addressesOf(server).includes(address));
+    (addressesOf(peer).some((address) => !addressesOf(server).includes(address)) ||
+      (collected(peer, 'machine') !== collected(server, 'machine') &&
+        collectedWords(peer, 'peerPorts').includes(`${server.id}:election:${port}:refused`)));
   return sockets.every(({ address }) => isLoopback(address)) && servers.some(isRemote) ? sockets : [];
 }
 

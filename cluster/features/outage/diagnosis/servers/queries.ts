@@ -26,7 +26,10 @@ export function dataOf(server: Participant): ServerData | null {
 
 /** The log of a server that has run for long no longer shows its start. */
 export const versionOf = (server: Participant): string | undefined =>
-  statusOf(server)?.version ?? factOf(server, 'version') ?? documentsOf(server, 'configuration')[0]?.version;
+  statusOf(server)?.version ??
+  server.manifest?.values['libraryVersion'] ??
+  factOf(server, 'version') ??
+  documentsOf(server, 'configuration')[0]?.version;
 
 export const needsSnapshot = (server: Participant): boolean =>
   !versionOf(server)?.startsWith('3.4') &&

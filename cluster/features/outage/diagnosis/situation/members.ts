@@ -135,6 +135,7 @@ function blockedPortsOf(server: Participant | undefined): Member['blockedPorts']
       isQuorumPort: kind === 'quorum',
       port: Number(port),
       isUnresolved: state === 'unresolved',
+      isRefused: state === 'refused',
     }),
   );
 }

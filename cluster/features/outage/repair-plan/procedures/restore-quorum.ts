@@ -1,11 +1,12 @@
 /** Forms a quorum when none is serving: around a server that has everything, or from the files of all. */
 import { assert } from '../../../../base/assert.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import { type Action, act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
 import { emptyMajorityLoss, recoveryLoss } from '../losses.ts';
 import { memberName } from '../names.ts';
-import { isComplete, isListed, isVoter, losesElection, smallestQuorum } from '../predicates.ts';
+import { formsQuorum, isComplete, isListed, isVoter, losesElection, smallestQuorum } from '../predicates.ts';
 import type { Member } from '../situation.ts';
 import { withoutRepair } from './gather-evidence.ts';
 import {
@@ -26,6 +27,38 @@ const hasUnappliedLog = ({ memoryZxid, data }: Member) =>
 const outdatedListEffort = ({ otherVoters, correctedList }: Member) =>
   (otherVoters ?? correctedList) ? 4 : 0;
 
+/**
+ * A majority that runs has already failed to form a quorum, so one more voter is started before the wait. The servers
+ * that lack transactions must still be too few to elect a leader among themselves.
+ */
+function furtherVoter(facts: Facts, isRunning: (member: Member) => boolean): readonly Member[] {
+  const { voters, complete } = facts;
+  const withoutAll = (added: Member) =>
+    voters.filter((it) => (isRunning(it) || it === added) && !complete.includes(it));
+  return voters
+    .filter((it) => it.state === 'stopped' && it.isIntact && !formsQuorum(withoutAll(it), facts))
+    .slice(0, 1);
+}
+
+/** Empty unless the measured ports leave no quorum. Of two servers, the one with the higher id makes the connection. */
+function cutElectionLinks(running: readonly Member[], facts: Facts): readonly DisplayText[] {
+  const portOf = (from: Member, to: Member) =>
+    (from.id ?? 0) > (to.id ?? 0)
+      ? from.blockedPorts.find((it) => it.id === to.id && !it.isQuorumPort && !it.isRefused)?.port
+      : undefined;
+  const peersOf = (member: Member) => running.filter((it) => !portOf(it, member) && !portOf(member, it));
+  if (running.some((member) => formsQuorum(peersOf(member), facts))) return [];
+  const links = running.flatMap((from) =>
+    running.flatMap((to) => {
+      const port = portOf(from, to);
+      return port
+        ? messages.electionPortBlocked({ server: memberName(from), other: memberName(to), port })
+        : [];
+    }),
+  );
+  return [...links.slice(0, 3), messages.openElectionPorts];
+}
+
 /** Forms the smallest majority around the complete servers, and then lets the others join one at a time. */
 export function startComplete(facts: Facts): Repair {
   const { members, complete } = facts;
@@ -39,6 +72,7 @@ export function startComplete(facts: Facts): Repair {
   const isRunning = (member: Member) =>
     member.state === 'running' &&
     member.isLooking &&
+    !member.lacksElectionListener &&
     handlingOf(member) === 'keep' &&
     isReady(member) &&
     !hasUnappliedLog(member);
@@ -55,8 +89,11 @@ export function startComplete(facts: Facts): Repair {
     .sort((a, b) => effort(a) - effort(b) || Number(complete.includes(b)) - Number(complete.includes(a)));
   const observers = members.filter((member) => isListed(member) && !isVoter(member));
   const ordered = [source, ...voters, ...observers];
-  const first = smallestQuorum(ordered, facts);
+  const smallest = smallestQuorum(ordered, facts);
+  const first = smallest.every(isRunning) ? [...smallest, ...furtherVoter(facts, isRunning)] : smallest;
   const rest = ordered.filter((member) => !first.includes(member));
+  const cut = first.every(isRunning) ? cutElectionLinks(voters.concat(source).filter(isRunning), facts) : [];
+  if (cut.length > 0) return withoutRepair('blocked', facts, ...cut);
   // With weights, the servers that lack transactions can be the only quorum.
   if (!first.some((member) => complete.includes(member)))
     return withoutRepair('blocked', facts, messages.hierarchical);
