@@ -6,6 +6,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import type { IncidentProgress } from '../../api/incidents.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';
 import { unfinishedRestart } from '../../features/outage/incident/restart/restart-incident.ts';
+import { SeenInputs } from '../../features/outage/incident/restart/seen-inputs.ts';
 import { consoleAddress, openConsole } from './testing/instance-console.ts';
 import type { StartedInstance } from './testing/muster-process.ts';
 import { jsonFields, programFlags, publicSurface } from './testing/public-surface.ts';
@@ -72,6 +73,14 @@ const releases = [
     formula: 4,
     score: /100 \/ 100/,
   },
+  {
+    release: '6eb4712a',
+    backup: '2027-01-01T182806.493Z-200000004.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'D01-c31or9',
+    formula: 5,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -82,6 +91,7 @@ const homes = {
   '995096af': createHome(),
   '55281a1b': createHome(),
   '943dcd8e': createHome(),
+  '6eb4712a': createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -257,6 +267,39 @@ describe('the interrupted rolling restart of version 943dcd8e', () => {
   });
 });
 
+describe('the files of version 6eb4712a', () => {
+  const home = homes['6eb4712a'];
+  const read = async (name: 'incident.read' | 'incident.readRestart', input: object) => {
+    const client = await openConsole(instances['6eb4712a']);
+    return JSON.parse(JSON.stringify(await client.command(name, input as never)));
+  };
+
+  it('include a Kerberos login and a compressed export', async () => {
+    const login = { scheme: 'kerberos', user: 'operator@EXAMPLE.COM', service: 'zk' };
+    expect(await home.json('connect')).toMatchObject({ connections: [{ login }, {}, { hosts }] });
+    await home.json('import', join(home.folder, 'export.jsonl.gz'), '/unpacked');
+    expect(await readText(home, '/unpacked/job-0000000000')).toBe('群');
+  });
+
+  it('include a restart check with its inputs', async () => {
+    const { i18n: _keys, ...check } = readJson(home.folder, 'checks/d84ac8289e04.json');
+    expect(await read('incident.readRestart', { sources: hosts })).toMatchObject({ value: { check } });
+    const { fingerprints, settings } = new SeenInputs(home.folder, hosts);
+    expect([fingerprints.length, settings.get('local-2')?.get('clientPort')]).toEqual([9, '22812']);
+  });
+
+  it('include an incident, which the next recovery continues', async () => {
+    const id = '20270101T182842.729Z-3bVPdn';
+    const { revision, plan } = afterKill(readJson(home.folder, 'incidents', id, 'progress.json'));
+    expect(await read('incident.read', { id })).toMatchObject({
+      value: { state: 'open', origin: 'own', sources: hosts, progress: { revision, plan } },
+    });
+    expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
+      value: { state: readJson(home.folder, 'incidents', id, 'incident.json') },
+    });
+  });
+});
+
 it.each<[Release, string, string[]]>([
   ['1cc8c8a0', 'du', []],
   ['1cc8c8a0', 'doctor', ['--from', pathIn('1cc8c8a0', 'outage.tar.gz')]],
@@ -321,7 +364,8 @@ describe.each(releases)('version $release', ({ release, backup, drillFile, run, 
   it('opens the saved connections and the drill file', async () => {
     const { connections } = readJson(folder, 'connections.json');
     expect(connections[0]).toMatchObject({ name: 'saved', servers: '127.0.0.1:1/app' });
-    expect(await home.json('connect')).toMatchObject({ connections });
+    const byName = (a: { name: string }, b: { name: string }) => a.name.localeCompare(b.name);
+    expect(await home.json('connect')).toMatchObject({ connections: connections.toSorted(byName) });
     const shown = await home.json('drill', 'show', join(folder, drillFile));
     expect(JSON.stringify(shown)).toContain('"id":"my-drill"');
   });

@@ -8,13 +8,15 @@
  * server. `output` has the JSON of `du`, of `backup list` for it, and of `diagnose` for the incident's evidence.
  * 943dcd8e has the same, with the incident interrupted after it had moved a server's data aside. It also has a
  * restart check, and a rolling restart that was killed while its second server was stopped.
+ * 6eb4712a has a Kerberos connection, a compressed export, a restart check with its inputs, and an incident whose first
+ * phase was declined.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b' | '943dcd8e';
+export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b' | '943dcd8e' | '6eb4712a';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
