@@ -34,10 +34,11 @@ export const collectionMessages = defineMessages('collection', {
 export const leftoverMessages = defineMessages('leftover', {
   obsolete: '{path} on {server} is obsolete: it has no committed write that the servers lack.',
   foreign: '{path} on {server} is not data of this ensemble, so it is ignored.',
+  witness:
+    '{path} on {server} shows that the last writes of a server were committed, so the repair includes it.',
   needed: {
     one: '{path} on {server} has one write that no server has, so the repair includes it.',
-    other:
-      '{path} on {server} has {count} writes that no server has, so the repair includes it.',
+    other: '{path} on {server} has {count} writes that no server has, so the repair includes it.',
   },
   abandoned: {
     one: '{path} on {server} has one write that the servers have continued without. To restore it, add `--verify {copy}`.',

@@ -32,6 +32,7 @@ export const collection: Translation<typeof collectionMessages> = {
 export const leftover: Translation<typeof leftoverMessages> = {
   obsolete: '{server} 上的 {path} 已过时：其中没有各服务器缺少的已提交写入。',
   foreign: '{server} 上的 {path} 不是此集群的数据，因此被忽略。',
+  witness: '{server} 上的 {path} 表明某台服务器的最后几次写入已提交，因此修复会将其包含在内。',
   needed: '{server} 上的 {path} 有 {count} 次任何服务器都没有的写入，因此修复会将其包含在内。',
   abandoned:
     '{server} 上的 {path} 有 {count} 次写入，各服务器已在没有它们的情况下继续运行。如要恢复，请加上 `--verify {copy}`。',

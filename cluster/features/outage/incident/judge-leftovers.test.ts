@@ -28,10 +28,10 @@ const inFolder = (folder: string, files: Files) =>
   Object.fromEntries(Object.entries(files).map(([name, bytes]) => [`${folder}/${name}`, bytes]));
 
 describe('a copy that was left in a data folder', () => {
-  async function judge(servers: Files, leftover: Files) {
+  async function judge(servers: Files, leftover: Files, third = servers) {
     const incident = Incident.create(temporaryFolder(), {});
     const folder = writeEvidence({
-      ...collected([{ files: servers }, { files: servers }, { files: servers }]),
+      ...collected([{ files: servers }, { files: servers }, { files: third }]),
       ...inFolder('zk-1/leftover-1', { ...leftover, 'path.txt': Buffer.from('/data/version-2.bak') }),
       ...inFolder('zk-2/leftover-1', { ...leftover, 'path.txt': Buffer.from('/data/version-2.bak') }),
       ...inFolder('zk-3/leftover-1', { ...disk(4, 50), 'path.txt': Buffer.from('/data/staging') }),
@@ -71,6 +71,11 @@ describe('a copy that was left in a data folder', () => {
     ['was given up a moment ago', continued(1), disk(7), /^recoverAll: .*has 4 writes that no server has/],
   ])('is judged once, by its content, if it %s', async (_name, servers, leftover, expected) => {
     expect(await judge(servers, leftover)).toMatch(expected);
+  });
+
+  it('shows that the last write of a server was committed', async () => {
+    expect(await judge(continued(6), disk(3), disk(4))).toMatch(/^startComplete: .*is obsolete/);
+    expect(await judge(continued(6), disk(4), disk(4))).toMatch(/^recoverAll: .*were committed/);
   });
 });
 

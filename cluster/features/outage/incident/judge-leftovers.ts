@@ -6,22 +6,30 @@ import { ok } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { leftoverMessages as messages } from '../../../i18n/messages/collection.en.ts';
 import { type Leftover, leftoversOf } from '../hosts/leftovers.ts';
-import { missingFrom } from '../repair-plan/predicates.ts';
+import { hasProposals, missingFrom } from '../repair-plan/predicates.ts';
 import type { DataFiles, Situation } from '../repair-plan/situation.ts';
 import type { Incident } from './incident-folder.ts';
 import type { RecoveryEnvironment } from './recovery-run.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 
-/** `abandoned`: it has writes of its own, but the servers have since accepted more than those. */
+/**
+ * `abandoned`: it has writes of its own, but the servers have since accepted more than those. `witness`: it has the
+ * last transactions of a server, which would otherwise count as uncommitted.
+ */
 type Verdict =
-  | { readonly kind: 'obsolete' | 'foreign' }
+  | { readonly kind: 'obsolete' | 'foreign' | 'witness' }
   | { readonly kind: 'needed' | 'abandoned'; readonly count: number };
 
 export const leftoverFolderOf = ({ folder }: Incident): string => join(folder, 'leftovers');
 
-/** `situation` has this copy among its earlier ones, unless it holds no transaction. */
-function judge(copy: string, { earlier, members }: Situation): Verdict {
+/** The servers whose last transactions may be uncommitted. */
+const withProposals = ({ members }: Situation) =>
+  members.flatMap((member) => (members.some((other) => hasProposals(member, other)) ? member.site.name : []));
+
+/** `situation` has this copy among its earlier ones, unless it holds no transaction. `before` has no such copy. */
+function judge(copy: string, situation: Situation, before: Situation): Verdict {
+  const { earlier, members } = situation;
   const own = earlier?.copies.find(({ paths }) => paths.some((path) => join(path).startsWith(copy)));
   if (own === undefined) return { kind: 'obsolete' };
   const writesOf = (holder: DataFiles, other: DataFiles) => {
@@ -30,7 +38,10 @@ function judge(copy: string, { earlier, members }: Situation): Verdict {
   };
   const servers = members.flatMap(({ data }) => data.files ?? []);
   const count = Math.min(...servers.map((files) => writesOf(own, files)));
-  if (count === 0) return { kind: 'obsolete' };
+  const isWitness =
+    withProposals(before).some((name) => !withProposals(situation).includes(name)) &&
+    servers.some((files) => writesOf(own, files) > 0);
+  if (count === 0) return { kind: isWitness ? 'witness' : 'obsolete' };
   return { kind: servers.some((files) => writesOf(files, own) >= count) ? 'abandoned' : 'needed', count };
 }
 
@@ -38,23 +49,24 @@ function judge(copy: string, { earlier, members }: Situation): Verdict {
 async function judgeAll(
   copies: readonly string[],
   compare: (copies: readonly string[]) => ReturnType<Examine>,
+  before: Situation,
 ): Outcome<readonly (readonly [string, Verdict])[]> {
   const all = (verdictOf: (copy: string) => Verdict) => ok(copies.map((it) => [it, verdictOf(it)] as const));
   const compared = await compare(copies);
   if (!compared.ok)
     return compared.error.facts['reason'] === 'noEarlierData' ? all(() => ({ kind: 'obsolete' })) : compared;
   const { context } = compared.value;
-  if (context.foreign.length === 0) return all((copy) => judge(copy, context));
+  if (context.foreign.length === 0) return all((copy) => judge(copy, context, before));
   if (copies.length === 1) return all(() => ({ kind: 'foreign' }));
   const verdicts: (readonly [string, Verdict])[] = [];
   for (const copy of copies) {
-    const alone = await judgeAll([copy], compare);
+    const alone = await judgeAll([copy], compare, before);
     if (!alone.ok) return alone;
     verdicts.push(...alone.value);
   }
   const own = verdicts.flatMap(([copy, { kind }]) => (kind === 'foreign' ? [] : copy));
   if (own.length < 2 || own.length === copies.length) return ok(verdicts);
-  const together = await judgeAll(own, compare);
+  const together = await judgeAll(own, compare, before);
   return together.ok ? ok([...verdicts, ...together.value]) : together;
 }
 
@@ -87,6 +99,7 @@ export function withLeftovers(
       const judged = await judgeAll(
         unjudged.map(({ copy }) => copy),
         (copies) => examine(folder, { ...choices, verify: copies, isCheck: true }),
+        examined.value.context,
       );
       if (!judged.ok) return judged;
       for (const [copy, verdict] of judged.value) verdicts.set(copy, verdict);
@@ -95,7 +108,9 @@ export function withLeftovers(
         if (verdict !== undefined) notify(describe(verdict, leftover));
       }
     }
-    const needed = leftovers.flatMap(({ copy }) => (verdicts.get(copy)?.kind === 'needed' ? copy : []));
+    const needed = leftovers
+      .map(({ copy }) => copy)
+      .filter((copy) => ['needed', 'witness'].includes(verdicts.get(copy)?.kind ?? ''));
     return needed.length === 0 ? examined : examine(folder, { ...choices, verify: [...verify, ...needed] });
   };
 }

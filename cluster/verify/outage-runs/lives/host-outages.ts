@@ -66,7 +66,11 @@ export const hostOutages = {
       await hosts.kill(...members.memberHosts);
       await hosts.launch(...members.memberHosts);
       await members.untilServing();
+      // Without a whole session in the removed logs, no file shows that their writes were committed.
+      const newestLogs = () => members.memberHosts.map((host) => hosts.files(host, 'log').at(-1)).join();
       await hosts.write(hosts.zk.leader, 25);
+      for (let before = ''; before !== newestLogs(); await hosts.write(hosts.zk.leader, 2))
+        before = newestLogs();
       await hosts.kill(...members.memberHosts);
       const started = majority(life);
       const ways = started.map((host) => {
