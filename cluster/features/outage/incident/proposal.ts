@@ -48,7 +48,10 @@ export function requestsOf(
   return [...requests, ...spaceRequests(actions)];
 }
 
-/** Asks for space at once if the first start needs it, and the plan frees none. Otherwise the quorum comes first. */
+/**
+ * Asks for space at once if the first start needs it, and the plan frees none. Otherwise the quorum comes first. A
+ * running server is stopped before: it may have failed to write an epoch file, and would go on without it.
+ */
 function spaceRequests(actions: readonly Action[]): readonly DisplayText[] {
   const frees = ({ kind }: Action) => ['purge', 'setAside', 'clear'].includes(kind);
   const checks = actions.filter(
@@ -56,7 +59,12 @@ function spaceRequests(actions: readonly Action[]): readonly DisplayText[] {
       kind === 'checkSpace' && member?.hasNoSpace && !actions.some((it) => it.member === member && frees(it)),
   );
   const beforeQuorum = actions.slice(0, actions.findIndex(({ kind }) => kind === 'wait') + 1);
-  return checks.some((check) => beforeQuorum.includes(check))
-    ? [incidentMessages.enlargeVolumes({ servers: memberNames(checks.flatMap(({ member }) => member ?? [])) })]
+  return checks.some((check) => beforeQuorum.includes(check)) &&
+    checks.every(({ member }) => member?.state === 'stopped')
+    ? [
+        incidentMessages.enlargeVolumes({
+          servers: memberNames(checks.flatMap(({ member }) => member ?? [])),
+        }),
+      ]
     : [];
 }

@@ -209,6 +209,9 @@ it('asks for space before it changes anything, if the first start needs it', asy
     summary: 'waiting',
     text: expect.stringMatching(/Enlarge the data volume of server 2.*server 3/),
   });
+  const running = { ...full, state: 'running' } as const;
+  const approve = async () => false;
+  expect((await outage([{ zxid: 9 }, running, running]).run({ approve })).summary).toBe('declined');
   expect((await outage([{ zxid: 9 }, { zxid: 9 }, full]).run()).summary).toMatch(/^verified .*start1 start2/);
 });
 
