@@ -1,7 +1,19 @@
 /** The whole command with which a person continues after an ending of `recover SOURCES`. */
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import type { RecoveryEnd } from '../../features/outage/incident/recovery-run.ts';
-import type { HostsOptions } from './recover-hosts.ts';
+import type { FormatOptions } from '../shared/outcome.ts';
+import type { ConnectionOptions } from '../shared/select-connection.ts';
+
+/** The options that the next command keeps. */
+export interface KeptOptions extends FormatOptions, ConnectionOptions {
+  readonly yes?: boolean;
+  readonly sudo?: boolean;
+  readonly ignoreBackups?: boolean;
+  readonly confirm?: string;
+  readonly survivor?: string;
+  readonly without?: readonly number[];
+  readonly verify?: readonly string[];
+}
 
 export interface NextStep {
   readonly heading: string;
@@ -19,7 +31,7 @@ function headingOf({ outcome, confirm, choices = [], next }: RecoveryEnd): strin
 export function nextStep(
   ending: RecoveryEnd,
   sources: readonly string[],
-  options: HostsOptions,
+  options: KeptOptions,
   hasTerminal: boolean,
 ): NextStep | null {
   const { outcome, confirm, next } = ending;

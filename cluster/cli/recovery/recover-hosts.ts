@@ -11,36 +11,21 @@ import type { Session, SessionEnd } from '../../features/outage/incident/worker/
 import type { DisplayText } from '../../i18n/message.ts';
 import { incidentMessages } from '../../i18n/messages/incident.en.ts';
 import { restartMessages } from '../../i18n/messages/restart.en.ts';
-import {
-  exitCodes,
-  type FormatOptions,
-  formatOf,
-  printResult,
-  reportFailure,
-  toCliFailure,
-} from '../shared/outcome.ts';
+import { exitCodes, formatOf, printResult, reportFailure, toCliFailure } from '../shared/outcome.ts';
 import { runtime } from '../shared/runtime.ts';
-import type { ConnectionOptions } from '../shared/select-connection.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
-import { type NextStep, nextStep } from './next-command.ts';
+import { type KeptOptions, type NextStep, nextStep } from './next-command.ts';
 import { selectTarget } from './select-target.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
-export interface HostsOptions extends FormatOptions, ConnectionOptions {
-  readonly yes?: boolean;
-  readonly sudo?: boolean;
+export interface HostsOptions extends KeptOptions {
   readonly sample?: boolean;
-  readonly ignoreBackups?: boolean;
   readonly new?: boolean;
   readonly dryRun?: boolean;
-  readonly confirm?: string;
-  readonly survivor?: string;
-  readonly without?: readonly number[];
   readonly only?: readonly string[];
   readonly pending?: boolean;
   readonly trial?: boolean;
   readonly acceptLosses?: boolean;
-  readonly verify?: readonly string[];
 }
 
 export async function recoverHosts(named: readonly string[], options: HostsOptions): Promise<void> {

@@ -2,7 +2,15 @@
  * Stores the copies that people have left in a server's data folders, such as `version-2.bak`. They are kept outside
  * the evidence, so that no plan uses one before it has been judged.
  */
-import { appendFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { linesOf, readEntry } from './collection-files.ts';
 

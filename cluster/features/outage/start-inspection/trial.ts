@@ -121,7 +121,10 @@ function judgeTrial(answer: string, exitCode: string, output: string): TrialResu
   const lines = output
     .split('\n')
     .filter(
-      (line) => !/^(?:\s|SLF4J|Picked up|.* VM warning: |$|\w+ version "|.*(?:Runtime Environment|VM) .*\(build )/.test(line),
+      (line) =>
+        !/^(?:\s|SLF4J|Picked up|.* VM warning: |$|\w+ version "|.*(?:Runtime Environment|VM) .*\(build )/.test(
+          line,
+        ),
     );
   return {
     kind: 'failed',

@@ -48,7 +48,7 @@ it.each([
   ['3.6.0', /^repair/],
 ])('counts a renamed log as data only if release %s loads it', async (release, expected) => {
   const files = { ...snapshot(0), ...log(oldest), ...epochs('1', '1') };
-  const [renamed = new Uint8Array()] = Object.values(log(create(first + 2, 2)));
+  const [renamed = Buffer.alloc(0)] = Object.values(log(create(first + 2, 2)));
   const diagnosis = await diagnoseFiles({
     ...collected([{ files: { ...files, 'log.100000002.bak': renamed } }, { files }, { files }]),
     'zk-1/logs/zookeeper.log': `2026-03-01 10:00:00,000 [myid:1] - INFO  [main:Environment@109] - Server environment:zookeeper.version=${release}-abc, built on 01/06/2021\n`,
