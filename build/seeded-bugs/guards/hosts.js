@@ -197,7 +197,7 @@ const rows = [
     'incident/incident-folder.ts',
     'recursive: true, mode: 0o700',
     'recursive: true',
-    'incident/restart/rolling-restart',
+    'incident/recovery-run',
   ],
   [
     'answer-in-journal',

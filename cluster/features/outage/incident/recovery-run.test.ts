@@ -648,9 +648,9 @@ describe('an incident', () => {
   });
 
   it('is private, and is not replaced if its state is unreadable', { tags: ['posix'] }, () => {
-    const parent = temporaryFolder();
+    const parent = join(temporaryFolder(), 'incidents');
     const { folder } = open(parent);
-    expect(statSync(folder).mode & 0o777).toBe(0o700);
+    expect([parent, folder].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o700]);
     writeFileSync(join(folder, 'incident.json'), '{');
     expect(() => open(parent)).toThrow('Cannot read the incident');
   });

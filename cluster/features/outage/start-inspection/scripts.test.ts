@@ -27,7 +27,7 @@ describe('on a host', { tags: ['linux'] }, () => {
       files.status(`${root}/absent/../real`)?.kind,
       files.matching(`${root}/*/*.sh`, '*'),
     ];
-    for (read(); facts.open.length > 0; read())
+    for (let round = 0; round < 10 && read() && facts.open.length > 0; round += 1)
       facts.add(
         run(`cd ${root}; HOME=${root}\n${factsScript({ pid, process: null, questions: facts.open })}`),
       );
