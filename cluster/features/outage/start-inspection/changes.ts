@@ -13,7 +13,7 @@ import {
   shellWith,
   topFrame,
 } from './follow-start.ts';
-import type { HostFiles } from './host-files.ts';
+import { contentBytesMax, type HostFiles } from './host-files.ts';
 import { type JavaCommand, optionVariables } from './java-command.ts';
 import type { RunningProcess } from './running-process.ts';
 import { addNamedFiles } from './shell/programs.ts';
@@ -180,8 +180,11 @@ function ownInputs(
 
 function isUnreadable(path: string, { inputs, surroundings: { files } }: Reading): boolean {
   const status = files.status(path);
-  const answer = status?.kind === 'file' ? files.facts.record(`content ${path}`) : undefined;
-  return status === undefined || (inputs.get(path) === 'named' && answer === '');
+  // A large file, such as an agent, is never read. Its change time stands for it.
+  const isSmallFile = status?.kind === 'file' && status.bytes <= contentBytesMax;
+  return (
+    status === undefined || (inputs.get(path) === 'named' && isSmallFile && files.content(path) === undefined)
+  );
 }
 
 /** Whether the change of an input shows in the steps and the Java command. */

@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These strings are shell scripts.
 import { describe, expect, it } from 'vitest';
+import { StartInspector } from './inspect-start.ts';
 import { installedHost, mainClass, release } from './testing/model-host.ts';
 
 const env = '/opt/zk-1/conf/java.env';
@@ -218,6 +219,15 @@ case "$1" in start) launch ;; esac`,
     host.records = { unit: `FragmentPath=${generated}` };
     expect(await host.write(generated, text).write('/etc/default/zk', line).outcome()).toBe(expected);
   });
+});
+
+it('gives the same answer for a large agent in each check of a rolling restart', async () => {
+  const host = installedHost({ '/agent.jar': 'x'.repeat(2 ** 19), [env]: 'FLAGS=-javaagent:/agent.jar' });
+  host.words.splice(2, 0, '-javaagent:/agent.jar');
+  const inspector = new StartInspector();
+  const first = await host.inspect({ inspector });
+  const second = await host.inspect({ inspector });
+  expect([first['unreadFiles'], second['unreadFiles']]).toEqual(['', '']);
 });
 
 describe('the trial', () => {

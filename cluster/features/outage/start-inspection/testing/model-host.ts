@@ -103,7 +103,7 @@ export class ModelHost {
   }
 
   /** The lines for the manifest. A later call knows what this one has seen. */
-  async inspect({ withTrial = true } = {}) {
+  async inspect({ withTrial = true, inspector = new StartInspector() } = {}) {
     const host: InspectedHost = {
       supervisor: this.supervisor,
       readFacts: async ({ questions }) => this.#facts(questions),
@@ -131,10 +131,7 @@ export class ModelHost {
       ),
       settings: new Map(Object.entries(this.settings)),
     };
-    const [inspector, check] = [
-      new StartInspector(),
-      { fingerprints: this.#fingerprints, settings: new Map(), withTrial },
-    ];
+    const check = { fingerprints: this.#fingerprints, settings: new Map(), withTrial };
     const next = await inspector.read(host, server, check);
     assert(next !== null, 'the inspection ends');
     const lines = await inspector.describe(host, server, next, check);
