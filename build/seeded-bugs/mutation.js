@@ -24,7 +24,7 @@ import { repositoryRoot } from '../make.js';
  */
 
 /**
- * A bug in code that guards data or access. `tests`: the files of `npm test` in which a test must fail.
+ * A bug in code that guards data or access. `tests`: the unit test files in which a test must fail.
  * @typedef {Pick<SeededBug, 'name' | 'breaks' | 'edits'> & { readonly tests: readonly string[] }} GuardBug
  */
 
