@@ -48,7 +48,10 @@ export class TerminalOperator implements RecoveryOperator {
     });
     const { summary, obstacles = [] } = proposal;
     const facts = summary.filter((text) => !obstacles.includes(text)).map((text) => `  * ${text}`);
-    const blocks = [causeLines, facts].map((lines) => lines.filter((line) => !this.#shown.has(line)));
+    const corrected = 'Muster assumes that you have corrected the cause. A start will show it.';
+    const blocks = [proposal.isCauseCorrected ? [corrected] : causeLines, facts].map((lines) =>
+      lines.filter((line) => !this.#shown.has(line)),
+    );
     for (const line of blocks.flat()) this.#shown.add(line);
     this.#unlisted = proposal.phases;
     for (const lines of blocks) if (lines.length > 0) this.report(`\n${lines.join('\n')}`);

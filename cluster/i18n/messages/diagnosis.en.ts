@@ -119,8 +119,8 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   commandNotAllowed:
     'A probe uses a four-letter word that is not on the server’s whitelist. The server itself may be working.',
   unexplainedError: 'The process of {server} ended with an error that Muster has no rule for.',
-  installNewerRelease:
-    'This server runs {own}, an older release than the {newer} of another server, and may be unable to read what that release has written. Install {newer} on it.',
+  compareRelease:
+    'Another server runs {release}. If this one was given an older release, which may be unable to read the data, install {release} again.',
   unreadableData:
     'The process of {server} could not load or apply its data, with an error that Muster has no rule for.',
   noQuorum: 'Fewer than a majority of the voters are running or in contact.',

@@ -117,8 +117,8 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   sessionExpired: '{server}的会话失联时间超过了超时时间，且日志中没有新会话。',
   commandNotAllowed: '探测使用的四字命令不在服务器的白名单中。服务器本身可能工作正常。',
   unexplainedError: '{server}的进程因错误而结束，Muster 没有对应的规则。',
-  installNewerRelease:
-    '该服务器运行的 {own} 比另一台服务器的 {newer} 更旧，可能无法读取较新版本写入的数据。请在其上安装 {newer}。',
+  compareRelease:
+    '另一台服务器运行的是 {release}。如果此服务器被换成了更旧的版本，它可能无法读取这些数据，请重新安装 {release}。',
   unreadableData: '{server}的进程无法加载或应用其数据，Muster 没有对应此错误的规则。',
   noQuorum: '正在运行且能相互联系的投票成员不足半数。',
 

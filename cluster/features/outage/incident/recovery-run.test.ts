@@ -225,7 +225,9 @@ it('waits for a person, and continues in the next run', async () => {
     summary: 'waiting',
     text: expect.stringContaining('On zk-3: Raise the heap.'),
   });
-  expect((await run()).summary).toBe('verified start3');
+  const show = vi.fn();
+  expect((await run({ show })).summary).toBe('verified start3');
+  expect(show).toHaveBeenCalledWith(expect.objectContaining({ isCauseCorrected: true }));
 });
 
 it.each([

@@ -44,6 +44,8 @@ export interface Proposal {
   readonly summary: readonly DisplayText[];
   /** The sentences of the summary that say why the run ends here, and what a person can do. */
   readonly obstacles?: readonly DisplayText[];
+  /** A person was asked to correct the cause, and only a start can show the result. */
+  readonly isCauseCorrected?: boolean;
   /** The last one is the collection that follows the others. */
   readonly phases: readonly Pick<Phase, 'name' | 'text'>[];
 }
@@ -250,7 +252,9 @@ export class RecoveryRun {
       return end('waiting', ...login);
     }
     const obstacles = repair.kind === 'blocked' && repair.confirm === null ? repair.reasons : [];
-    operator.show({ diagnosis, ...outline, obstacles });
+    const requests = requestsOf(actions, hosts, true);
+    const isCauseCorrected = requests.length > 0 && this.#wereRequested(requests);
+    operator.show({ diagnosis, ...outline, obstacles, isCauseCorrected });
     if (repair.confirm !== null)
       return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
     return repair.kind === 'advice' && this.#unnamed(context).length === 0
@@ -332,11 +336,15 @@ export class RecoveryRun {
     );
   }
 
+  #wereRequested(requests: readonly DisplayText[]): boolean {
+    return requests.every((text) => this.#environment.incident.state.requested.includes(String(text)));
+  }
+
   /** A log still shows the error after a person has corrected it, so only a start can tell. */
   async #requestPreparation(actions: readonly Action[]): Promise<RecoveryEnd | null> {
     const { incident, operator, hosts } = this.#environment;
     const requests = requestsOf(actions, hosts, true);
-    if (requests.every((text) => incident.state.requested.includes(String(text)))) return null;
+    if (this.#wereRequested(requests)) return null;
     incident.update({ requested: requests.map(String) });
     return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
   }

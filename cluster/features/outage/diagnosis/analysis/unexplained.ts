@@ -1,6 +1,6 @@
 /** Reports the last error of each server that ended for a reason that no rule knows. */
 
-import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
+import { diagnosisSteps, diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Entry } from '../input/evidence.ts';
 import { clientCode, dataCode, serverCode } from '../input/writers.ts';
 import type { Finding, Variant } from '../rules/cause-rule.ts';
@@ -9,7 +9,7 @@ import { step } from '../rules/steps.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { dataOf, evidenceOf, hasResponded, servingVoters, signsOf, versionOf } from '../servers/queries.ts';
-import { isAtLeast } from '../servers/running-state.ts';
+import { collected } from '../servers/running-state.ts';
 import { concernsData, stopsServer } from './ranking.ts';
 import { followsRequestedStop } from './requested-stop.ts';
 
@@ -58,21 +58,18 @@ function variantOf(
   return {
     what: messages.unreadableData,
     ...(dataOf(server) === null && { needsData: true }),
-    ...olderRelease(server, ensemble),
+    ...releaseAdvice(ensemble),
   };
 }
 
-const seriesOf = (release: string) => release.split('.', 2).join('.');
-
-/** The transactions of a newer series can have types that an older one does not know. */
-function olderRelease(server: Participant, { servers }: Ensemble): Variant {
-  const own = versionOf(server);
-  const newer = servers
-    .flatMap((it) => versionOf(it) ?? [])
-    .find((release) => own !== undefined && !isAtLeast(seriesOf(own), seriesOf(release)));
-  if (own === undefined || newer === undefined) return {};
-  const fix = messages.installNewerRelease({ own, newer });
-  return { fix, steps: () => [step(fix)] };
+/**
+ * An older release cannot replay the newer types of transactions. It fails before it has logged its own number, so
+ * only that of a running peer is known.
+ */
+function releaseAdvice({ servers }: Ensemble): Variant {
+  const [release] = servers.flatMap((it) => (collected(it, 'pid') && versionOf(it)) || []);
+  if (release === undefined) return {};
+  return { steps: () => [step(diagnosisSteps.readLastError), step(messages.compareRelease({ release }))] };
 }
 
 /** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */
