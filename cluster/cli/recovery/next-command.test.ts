@@ -10,6 +10,7 @@ it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
   [{ outcome: 'blocked', next: null }, {}, undefined],
   [{ outcome: 'waiting' }, { new: true, yes: true }, 'Then run: --yes'],
   [{ outcome: 'planned' }, { dryRun: true, without: [2, 3] }, 'To carry out this plan, run: --without 2,3'],
+  [{ outcome: 'blocked' }, { dryRun: true, yes: true }, 'Then run: --yes --dry-run'],
   [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
   [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
   [{ outcome: 'blocked', confirm: 'b2' }, { confirm: 'a1' }, 'To accept this, run: --confirm a1,b2'],

@@ -8,6 +8,7 @@ import type { ConnectionOptions } from '../shared/select-connection.ts';
 export interface KeptOptions extends FormatOptions, ConnectionOptions {
   readonly yes?: boolean;
   readonly sudo?: boolean;
+  readonly dryRun?: boolean;
   readonly ignoreBackups?: boolean;
   readonly confirm?: string;
   readonly survivor?: string;
@@ -27,7 +28,10 @@ function headingOf({ outcome, confirm, choices = [], next }: RecoveryEnd): strin
   return outcome === 'declined' || outcome === 'interrupted' ? 'To continue, run:' : 'Then run:';
 }
 
-/** It continues the incident, so it has neither `--new` nor `--dry-run`. Without a terminal, only `--yes` runs a phase. */
+/**
+ * The command continues the incident, so it omits `--new`. It keeps `--dry-run` until a plan has been shown. Without a
+ * terminal, only `--yes` runs a phase.
+ */
 export function nextStep(
   ending: RecoveryEnd,
   sources: readonly string[],
@@ -39,6 +43,7 @@ export function nextStep(
   const confirmed = new Set([options.confirm?.split(',') ?? [], confirm ?? []].flat());
   const flags = {
     yes: options.yes || (outcome === 'declined' && !hasTerminal),
+    'dry-run': options.dryRun && outcome !== 'planned',
     sudo: options.sudo || next?.sudo,
     'ignore-backups': options.ignoreBackups,
     json: options.json,

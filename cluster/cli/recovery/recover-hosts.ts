@@ -21,7 +21,6 @@ import { TerminalOperator } from './terminal-operator.ts';
 export interface HostsOptions extends KeptOptions {
   readonly sample?: boolean;
   readonly new?: boolean;
-  readonly dryRun?: boolean;
   readonly only?: readonly string[];
   readonly pending?: boolean;
   readonly trial?: boolean;
