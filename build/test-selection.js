@@ -116,7 +116,7 @@ function slowPartOf(file) {
 
 /** The files that this run leaves out. `build/test.js` sets the variables. @param {NodeJS.ProcessEnv} env */
 export function omittedFiles(env) {
-  // A seeded bug stands for a change, and names the tests of its code.
+  // A seeded bug names its own test files, which may be slow ones.
   if (env['SEEDED_EDITS'] !== undefined) return [];
   return env['TEST_SAMPLE'] === 'true' && env['TEST_SLOW'] !== 'true'
     ? slowFiles

@@ -30,7 +30,7 @@ export const collectionMessages = defineMessages('collection', {
     'Its tree differs from that of another server at the same zxid, for example at {paths}, and the files do not show which is right. Read these znodes on each server, and write the right values again.',
 });
 
-/** What a copy that was left in a data folder holds. */
+/** English messages about copies that were left in a data folder, such as `version-2.bak`. */
 export const leftoverMessages = defineMessages('leftover', {
   obsolete: '{path} on {server} is obsolete: it has no committed write that the servers lack.',
   foreign: '{path} on {server} is not data of this ensemble, so it is ignored.',

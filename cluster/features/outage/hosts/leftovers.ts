@@ -18,7 +18,7 @@ const prefix = 'leftover-';
 
 export interface Leftover {
   readonly server: string;
-  /** On the server. */
+  /** The path of the copy on the server. */
   readonly path: string;
   /** The local data directory with its files. */
   readonly copy: string;
@@ -28,7 +28,7 @@ export interface Leftover {
 export const storedLeftovers = (store: string, name: string): readonly string[] =>
   existsSync(join(store, name)) ? readdirSync(join(store, name)).map((id) => `${name}/${id}`) : [];
 
-/** Moves them out of a whole collection, whose result then lists them. */
+/** Moves the received copies from a finished collection to the store, and lists them in its `result.txt`. */
 export function storeLeftovers(collection: string, store: string, name: string): void {
   for (const entry of readdirSync(collection).filter((it) => it.startsWith(prefix))) {
     const [received, id] = [join(collection, entry), entry.slice(prefix.length)];

@@ -45,7 +45,7 @@ function judge(copy: string, situation: Situation, before: Situation): Verdict {
   return { kind: servers.some((files) => writesOf(files, own) >= count) ? 'abandoned' : 'needed', count };
 }
 
-/** They are compared together, because a write that several servers had was committed. */
+/** The copies are compared together, because a write that a majority of the servers had was committed. */
 async function judgeAll(
   copies: readonly string[],
   compare: (copies: readonly string[]) => ReturnType<Examine>,

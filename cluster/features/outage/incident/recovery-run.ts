@@ -78,7 +78,7 @@ export interface RecoveryEnd extends RunEnding {
   /** The id that `--confirm` needs. */
   readonly confirm?: string;
   readonly choices?: readonly PlanChoice[];
-  /** How the next command differs from this one. Null if only a person can tell. */
+  /** The options that the next command adds. Null if the operator must change the sources or the deployment. */
   readonly next?: NextCommand | null;
 }
 

@@ -130,7 +130,7 @@ export interface Member {
     readonly port: number;
     /** The host name of the other server did not resolve. */
     readonly isUnresolved?: boolean;
-    /** The host answered, and its server may only have been starting. */
+    /** The connection was refused, which also happens while the other server is starting. */
     readonly isRefused?: boolean;
   }[];
   /** The name of the site whose log has its last transaction, if that was shown without a copy of the files. */

@@ -7,14 +7,14 @@ import { moveAside } from './host-variations.ts';
 import { type Life, pick } from './life.ts';
 import type { Outage } from './outages.ts';
 
-/** The smallest majority of the voters, beginning with any of them. */
+/** Returns the hosts of a random smallest majority of the voters. */
 function majority({ members, random }: Life): readonly number[] {
   const voters = members.voters.map(({ host }) => host);
   const first = random.below(voters.length);
   return [...voters.slice(first), ...voters.slice(0, first)].slice(0, (voters.length >> 1) + 1);
 }
 
-/** By then, servers that can form a quorum have done so. */
+/** Restarts the servers, and waits long enough for an election. */
 async function reboot({ hosts }: Life, ids: readonly number[]): Promise<void> {
   await hosts.kill(...ids);
   await hosts.launch(...ids);

@@ -5,7 +5,7 @@ import type { Membership } from './membership.ts';
 
 export interface Remedy {
   readonly name: string;
-  /** The last lines must match it. */
+  /** Matches the request in the last lines of the command's output. */
   readonly request: RegExp;
   apply(lastLines: string): unknown;
 }

@@ -16,7 +16,7 @@ export function recoverCommand({ members, login }: Life, { namesRetired }: LifeS
   return `muster recover ${named.map((host) => shellQuote(login.sourceOf(host))).join(' ')}`;
 }
 
-/** A real sshd would take a quarter of the time, and the other proofs use one. */
+/** Uses the imitated `ssh`, which is faster. The other repair runs use a real sshd. */
 export async function runMuster({ login }: Life, command: string): Promise<Outcome> {
   const variables = `MUSTER_COMMAND=muster MUSTER_HOME=${workFolder}/home ${login.variables}`;
   const outcome = await runLocally(`${variables} ${command}`);

@@ -279,7 +279,7 @@ export const refusingPeers: Deduce = (ensemble) =>
     }),
   );
 
-/** The election sockets of the process, if all have a loopback address although a listed peer has another host or was refused. */
+/** Returns the election sockets of the process if all are on loopback and a listed peer runs on another host. */
 function hiddenElectionSockets(server: Participant, servers: readonly Participant[]): readonly Listener[] {
   const port = Number(server.settings.get(`server.${server.id}`)?.server?.ports[1]);
   const sockets = listenersOf(server).filter((it) => it.port === port);
