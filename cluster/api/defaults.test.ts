@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type AutopilotView, autopilotView } from './autopilot.ts';
-import {
-  type BackupSchedule,
-  type BackupView,
-  backupSchedule,
-  backupView,
-  type RestoreRequest,
-  restoreRequest,
-  type TreeDifference,
-  treeDifference,
-} from './backups.ts';
+import { causesByLayer, incidentCause } from './drills/incident-causes.ts';
+import { type AutopilotView, autopilotView } from './ensemble/autopilot.ts';
 import {
   type DirectoryAction,
   directoryAction,
@@ -23,9 +14,23 @@ import {
   type SiteRepair,
   safeguards,
   siteRepair,
-} from './faults.ts';
-import { causesByLayer, incidentCause } from './incident-causes.ts';
-import { type WorkloadRequest, type WorkloadView, workloadRequest, workloadView } from './workload.ts';
+} from './faults/faults.ts';
+import {
+  type BackupSchedule,
+  type BackupView,
+  backupSchedule,
+  backupView,
+  type RestoreRequest,
+  restoreRequest,
+  type TreeDifference,
+  treeDifference,
+} from './recovery/backups.ts';
+import {
+  type WorkloadRequest,
+  type WorkloadView,
+  workloadRequest,
+  workloadView,
+} from './workload/workload.ts';
 
 describe('faults', () => {
   it('has one kind for each of the 25 primitives', () => {

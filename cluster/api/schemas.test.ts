@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { base64ByteLength, decimalId, encodedBytes } from './bytes.ts';
 import { type CommandName, commands, isCommandName, parseInput, parseOutput } from './commands.ts';
-import { copiesMax } from './data-copies.ts';
 import { parseClientMessage, parseServerMessage } from './messages.ts';
+import { copiesMax } from './outage/data-copies.ts';
+import { type ZnodeStat, znodeKindOf } from './tree/znode.ts';
 import { view } from './views.ts';
-import { type ZnodeStat, znodeKindOf } from './znode.ts';
 
 describe('bytes', () => {
   it.each([

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { bilingual } from '../i18n/chinese.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
-import { actionRequest } from './changes.ts';
-import { settingsUpdate } from './settings.ts';
+import { actionRequest } from './ensemble/changes.ts';
+import { settingsUpdate } from './ensemble/settings.ts';
 import { localizeProblem } from './validation.ts';
 
 it.each<[string, string, z.ZodType, unknown]>([

@@ -3,17 +3,17 @@
  * `revision` increases by one per message, so that the client can detect missing ones.
  */
 import { z } from 'zod';
-import { remoteEnsembleView } from './connections.ts';
-import { copiesMax, copiesView } from './data-copies.ts';
-import { drillRunView } from './drills.ts';
-import { ensembleView } from './ensemble.ts';
-import { logPage } from './log.ts';
+import { drillRunView } from './drills/drills.ts';
+import { ensembleView } from './ensemble/ensemble.ts';
+import { logPage } from './history/log.ts';
+import { metricUpdate } from './history/metrics.ts';
+import { timelineEvent } from './history/timeline.ts';
 import { member } from './member-id.ts';
-import { metricUpdate } from './metrics.ts';
-import { timelineEvent } from './timeline.ts';
-import { workloadView } from './workload.ts';
-import { childrenWatch, znodePath, znodeWatch } from './znode.ts';
-import { changesScope, changesWatch } from './znode-changes.ts';
+import { copiesMax, copiesView } from './outage/data-copies.ts';
+import { remoteEnsembleView } from './remote/connections.ts';
+import { childrenWatch, znodePath, znodeWatch } from './tree/znode.ts';
+import { changesScope, changesWatch } from './tree/znode-changes.ts';
+import { workloadView } from './workload/workload.ts';
 
 /** Entries per member in a log snapshot or delta. */
 export const logTailEntriesMax = 200;

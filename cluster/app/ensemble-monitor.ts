@@ -1,6 +1,6 @@
 /** Derives the ensemble's view and health from the members' reports. */
-import type { EnsembleView, MemberView } from '../api/ensemble.ts';
-import { redactSettings } from '../api/settings.ts';
+import type { EnsembleView, MemberView } from '../api/ensemble/ensemble.ts';
+import { redactSettings } from '../api/ensemble/settings.ts';
 import type { EnsembleStore } from '../control/supervisor/ensemble-store.ts';
 import { connectString } from '../control/supervisor/member-configuration.ts';
 import type { MemberProcesses } from '../control/supervisor/member-processes.ts';

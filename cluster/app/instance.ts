@@ -2,7 +2,7 @@
  * Starts an instance: the ensemble, its console server and the file through which the CLI discovers it. The
  * CLI and the desktop app share this code.
  */
-import type { ProcessState } from '../api/ensemble.ts';
+import type { ProcessState } from '../api/ensemble/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { Scope, type Stop } from '../base/scope.ts';

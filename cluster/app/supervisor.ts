@@ -3,14 +3,14 @@
  * spawn adapter is injected, so that the same code runs under Electron and the CLI.
  */
 
-import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
-import type { EnsembleView } from '../api/ensemble.ts';
+import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/ensemble/changes.ts';
+import type { EnsembleView } from '../api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '../api/errors.ts';
-import type { FaultRecord } from '../api/faults.ts';
-import type { LogPage } from '../api/log.ts';
-import type { ProcessLogPage, ProcessLogQuery } from '../api/process-logs.ts';
-import type { TimelineEvent } from '../api/timeline.ts';
-import type { PermittedRollback } from '../api/workload.ts';
+import type { FaultRecord } from '../api/faults/faults.ts';
+import type { LogPage } from '../api/history/log.ts';
+import type { ProcessLogPage, ProcessLogQuery } from '../api/history/process-logs.ts';
+import type { TimelineEvent } from '../api/history/timeline.ts';
+import type { PermittedRollback } from '../api/workload/workload.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import type { MemberOperation } from '../control/console-server/ports.ts';

@@ -1,7 +1,7 @@
 /** Withholds causes and recommendations from every client of an unassisted drill. */
 
-import type { TimelineEvent } from '../api/timeline.ts';
-import { unassistedEnsemble, unassistedEvent, unassistedSurvey } from '../api/unassisted.ts';
+import { unassistedEnsemble, unassistedEvent, unassistedSurvey } from '../api/drills/unassisted.ts';
+import type { TimelineEvent } from '../api/history/timeline.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Scope } from '../base/scope.ts';
 import type { AllHandlers } from '../control/console-server/handlers.ts';

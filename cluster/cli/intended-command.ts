@@ -54,6 +54,6 @@ const isComponent = async (word: string) =>
 
 async function isOwnArgument(name: string, word: string, isFile: boolean): Promise<boolean> {
   if (name === 'doctor')
-    return isHost(word) || word === 'pages' || (await import('../api/runbook.ts')).isPageName(word);
+    return isHost(word) || word === 'pages' || (await import('../api/runbook/runbook.ts')).isPageName(word);
   return name === 'repair' ? isComponent(word) : isHost(word) || (name === 'diagnose' && isFile);
 }

@@ -1,6 +1,6 @@
 /** Classifies and describes the reasons for which a connection to a server fails. */
-import type { UnreachableReason } from '../api/remote-status.ts';
-import { type SessionProblem, sessionProblems } from '../api/session-problem.ts';
+import type { UnreachableReason } from '../api/remote/remote-status.ts';
+import { type SessionProblem, sessionProblems } from '../api/remote/session-problem.ts';
 import { errorText } from '../i18n/error.ts';
 import { type DisplayText, joinText } from '../i18n/message.ts';
 import { accessMessages } from '../i18n/messages/access.en.ts';

@@ -1,7 +1,7 @@
 /** Client errors: a ZooKeeper error code with the request that failed, and its explanation. */
 
 import type { ApiError } from '../api/errors.ts';
-import type { SessionProblem } from '../api/session-problem.ts';
+import type { SessionProblem } from '../api/remote/session-problem.ts';
 import type { ZkError } from '../engine/store/errors.ts';
 import type { ClientRequest } from '../engine/store/requests.ts';
 import { concatText, type DisplayText } from '../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
 
-import { wordResponseMax } from '../api/four-letter-words.ts';
-import type { UnreachableReason } from '../api/remote-status.ts';
+import { wordResponseMax } from '../api/ensemble/four-letter-words.ts';
+import type { UnreachableReason } from '../api/remote/remote-status.ts';
 import type { ServerAddress } from '../base/connect-string.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { inspectMessages } from '../i18n/messages/inspect.en.ts';

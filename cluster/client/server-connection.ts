@@ -1,7 +1,7 @@
 /** One TCP connection to a server: handshake, optional SASL authentication and packet framing. */
 
 import type { Socket } from 'node:net';
-import type { SessionProblem } from '../api/session-problem.ts';
+import type { SessionProblem } from '../api/remote/session-problem.ts';
 import { assert } from '../base/assert.ts';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';

@@ -5,7 +5,7 @@
  * after two thirds without a response.
  */
 
-import type { SessionProblem } from '../api/session-problem.ts';
+import type { SessionProblem } from '../api/remote/session-problem.ts';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { type SessionId, zxid } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';

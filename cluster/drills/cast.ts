@@ -1,5 +1,5 @@
 /** Assigns members to the names in a drill's `cast`, using the run's seed. */
-import type { MemberView } from '../api/ensemble.ts';
+import type { MemberView } from '../api/ensemble/ensemble.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../engine/ports/random.ts';
 import type { DisplayText } from '../i18n/message.ts';

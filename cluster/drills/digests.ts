@@ -1,6 +1,7 @@
 /** Detects divergence by comparing the voters' store digests at the same log index. */
-import type { EnsembleView } from '../api/ensemble.ts';
-import { unreportedFields } from '../api/unreported-fields.ts';
+
+import { unreportedFields } from '../api/engines/unreported-fields.ts';
+import type { EnsembleView } from '../api/ensemble/ensemble.ts';
 
 export interface DigestComparison {
   readonly result: 'equal' | 'different';

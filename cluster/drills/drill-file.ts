@@ -4,13 +4,13 @@
  * Files may also use the standard names in `api/aliases.ts`, which are resolved before this schema applies.
  */
 import { z } from 'zod';
-import { autopilotPolicy } from '../api/autopilot.ts';
-import { localText, symptom, unsafeKind } from '../api/drills.ts';
-import { engineName } from '../api/engine-schemas.ts';
-import { safeguards, siteRepair } from '../api/faults.ts';
-import { incidentCause } from '../api/incident-causes.ts';
-import { settingsUpdate } from '../api/settings.ts';
-import { workloadRequest } from '../api/workload.ts';
+import { localText, symptom, unsafeKind } from '../api/drills/drills.ts';
+import { incidentCause } from '../api/drills/incident-causes.ts';
+import { engineName } from '../api/engines/engine-schemas.ts';
+import { autopilotPolicy } from '../api/ensemble/autopilot.ts';
+import { settingsUpdate } from '../api/ensemble/settings.ts';
+import { safeguards, siteRepair } from '../api/faults/faults.ts';
+import { workloadRequest } from '../api/workload/workload.ts';
 import { bilingual } from '../i18n/chinese.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
 import {

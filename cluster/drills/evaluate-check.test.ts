@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EnsembleView } from '../api/ensemble.ts';
+import type { EnsembleView } from '../api/ensemble/ensemble.ts';
 import { inEnglish } from '../base/testing/in-english.ts';
 import type { Check } from './drill-steps.ts';
 import { evaluateCheck, formatCheck } from './evaluate-check.ts';

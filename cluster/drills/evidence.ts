@@ -1,7 +1,7 @@
 /** The schema of a drill's evidence: what an unassisted operator can observe to identify the cause. */
 import { z } from 'zod';
-import { localText } from '../api/drills.ts';
-import { readOnlyWords } from '../api/four-letter-words.ts';
+import { localText } from '../api/drills/drills.ts';
+import { readOnlyWords } from '../api/ensemble/four-letter-words.ts';
 import { check } from './drill-steps.ts';
 
 const member = z.string().describe('A member id or `$name`.');

@@ -1,5 +1,5 @@
 /** Combines catalogue messages with the `{ en, zh }` texts of drill files and reports. */
-import { type LocalText, textIn } from '../api/drills.ts';
+import { type LocalText, textIn } from '../api/drills/drills.ts';
 import type { ApiError } from '../api/errors.ts';
 import { inChinese } from '../i18n/chinese.ts';
 import type { DisplayText } from '../i18n/message.ts';

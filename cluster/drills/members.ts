@@ -1,8 +1,8 @@
 /** Queries about the members in an ensemble view. */
 
-import type { EnsembleView, MemberView } from '../api/ensemble.ts';
+import type { EnsembleView, MemberView } from '../api/ensemble/ensemble.ts';
 import { membersOf } from '../api/findings/findings.ts';
-import type { HealthReason } from '../api/health.ts';
+import type { HealthReason } from '../api/findings/health.ts';
 import { majorityOf } from '../base/majority.ts';
 
 export function memberOf(ensemble: EnsembleView, id: number): MemberView | null {

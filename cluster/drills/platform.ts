@@ -1,7 +1,7 @@
 /** Whether a drill can run on an operating system. */
 
 import { standardFaultKind } from '../api/aliases.ts';
-import type { FaultKind } from '../api/faults.ts';
+import type { FaultKind } from '../api/faults/faults.ts';
 import { isFaultSupported } from '../engine/fault-injection/catalogue.ts';
 import type { DisplayText } from '../i18n/message.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';

@@ -1,5 +1,5 @@
 /** Adds a second, independent fault to an incident, and its repair to the scripts that must pass. */
-import { fault } from '../api/faults.ts';
+import { fault } from '../api/faults/faults.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { bilingual } from '../i18n/chinese.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';

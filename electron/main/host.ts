@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { powerSaveBlocker } from 'electron';
-import type { MonitoredCluster } from '../../cluster/api/connections.ts';
-import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
+import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import type { MonitoredCluster } from '../../cluster/api/remote/connections.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import { withTerminalKey } from '../../cluster/cli/ensemble/terminal-option.ts';
 import {

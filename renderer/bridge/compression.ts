@@ -1,6 +1,6 @@
 /** Compresses and decompresses znode values with the Compression Streams API. */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
-import type { ZnodeValue } from '../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import { type Compression, detectCompression } from '../../cluster/base/magic-bytes.ts';
 import { decodeBytes } from '../format/bytes.ts';
 import type { DecodedValue } from '../store/decoded-value.ts';

@@ -5,7 +5,7 @@ import {
   diagnosisPath,
   type UploadTarget,
   uploadLimitError,
-} from '../../cluster/api/diagnosis-upload.ts';
+} from '../../cluster/api/outage/diagnosis-upload.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import { restoreMessages } from '../../cluster/i18n/envelope.ts';
 import { diagnosisReportErrors } from '../../cluster/i18n/messages/diagnosis-report.en.ts';

@@ -4,7 +4,7 @@ import {
   type StoredDraft,
   storedDraft,
   storedFileDraft,
-} from '../../cluster/api/stored-drafts.ts';
+} from '../../cluster/api/tree/stored-drafts.ts';
 import { localizeProblem } from '../../cluster/api/validation.ts';
 import { parseJson } from '../../cluster/base/json.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';

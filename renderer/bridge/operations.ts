@@ -1,12 +1,12 @@
 /** The interface through which views perform side effects. Results are dispatched to the store. */
 
-import type { ExportOutcome } from '../../cluster/api/backups.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
-import type { UploadTarget } from '../../cluster/api/diagnosis-upload.ts';
-import type { SettingsUpdate } from '../../cluster/api/settings.ts';
-import type { ListedChild } from '../../cluster/api/tree-listing.ts';
-import type { SearchRequest, TreeWriteRequest } from '../../cluster/api/tree-operations.ts';
-import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/znode.ts';
+import type { SettingsUpdate } from '../../cluster/api/ensemble/settings.ts';
+import type { UploadTarget } from '../../cluster/api/outage/diagnosis-upload.ts';
+import type { ExportOutcome } from '../../cluster/api/recovery/backups.ts';
+import type { ListedChild } from '../../cluster/api/tree/tree-listing.ts';
+import type { SearchRequest, TreeWriteRequest } from '../../cluster/api/tree/tree-operations.ts';
+import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import type { Compression } from '../../cluster/base/magic-bytes.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';

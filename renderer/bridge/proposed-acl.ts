@@ -1,6 +1,6 @@
 /** The ACL that a new znode gets unless the user chooses one: that of its nearest existing ancestor. */
-import { inheritanceOf } from '../../cluster/api/acl.ts';
-import type { ZnodeAcl } from '../../cluster/api/znode.ts';
+import { inheritanceOf } from '../../cluster/api/tree/acl.ts';
+import type { ZnodeAcl } from '../../cluster/api/tree/znode.ts';
 import { parentPath, rootPath } from '../../cluster/base/path.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import { allPermissions } from '../format/acl.ts';

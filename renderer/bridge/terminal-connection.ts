@@ -1,6 +1,6 @@
 /** Connects a terminal in the page to the shell of a member. */
 
-import { terminalInputMax } from '../../cluster/api/terminal.ts';
+import { terminalInputMax } from '../../cluster/api/ensemble/terminal.ts';
 import type { Failure } from '../store/failure.ts';
 import { readTerminalKey } from './console-navigation.ts';
 import type { Operations } from './operations.ts';

@@ -1,6 +1,6 @@
 /** Chunked upload and download of tree export files. */
 
-import { filePartBytesMax } from '../../cluster/api/commands/tree-browsing-commands.ts';
+import { filePartBytesMax } from '../../cluster/api/tree/tree-browsing-commands.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';
 import { baseName } from '../format/znode-path.ts';

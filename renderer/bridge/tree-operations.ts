@@ -1,10 +1,10 @@
 /** Tree operations: paging, path completion, search and bulk jobs. */
-import type { ListingRequest } from '../../cluster/api/tree-listing.ts';
+import type { ListingRequest } from '../../cluster/api/tree/tree-listing.ts';
 import {
   hitsListedMax,
   type SearchRequest,
   type TreeWriteRequest,
-} from '../../cluster/api/tree-operations.ts';
+} from '../../cluster/api/tree/tree-operations.ts';
 import { parentPath } from '../../cluster/base/path.ts';
 import { baseName } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';

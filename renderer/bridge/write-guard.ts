@@ -2,7 +2,7 @@
 
 import type { CommandName } from '../../cluster/api/commands.ts';
 import { isWriteCommand } from '../../cluster/api/commands.ts';
-import { isIncidentCommand } from '../../cluster/api/incidents.ts';
+import { isIncidentCommand } from '../../cluster/api/outage/incidents.ts';
 import type { Store } from '../store/store.ts';
 
 /** How long a remembered approval lasts. */

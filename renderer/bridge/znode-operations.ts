@@ -1,7 +1,7 @@
 /** Znode write operations. */
 
 import type { CommandOutput } from '../../cluster/api/commands.ts';
-import type { ZnodeValue } from '../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import { parentPath } from '../../cluster/base/path.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import { encodeBytes } from '../format/bytes.ts';

@@ -1,7 +1,7 @@
 // `npm run bench-console`: checks that the first use of the console does not delay the clients of ZooKeeper servers.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { workloadView } from '../../cluster/api/workload.ts';
+import { workloadView } from '../../cluster/api/workload/workload.ts';
 import { isZooKeeperMissing } from '../../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import { entryRoutes, routeHash } from '../store/route.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';

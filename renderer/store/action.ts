@@ -1,23 +1,23 @@
 /** All store actions. Reducers have no other input, so actions carry their own timestamps. */
 
 import type { CommandName } from '../../cluster/api/commands.ts';
-import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
-import type { CopiesView } from '../../cluster/api/data-copies.ts';
-import type { DrillRunView } from '../../cluster/api/drills.ts';
-import type { EnsembleView } from '../../cluster/api/ensemble.ts';
-import type { LogPage } from '../../cluster/api/log.ts';
+import type { DrillRunView } from '../../cluster/api/drills/drills.ts';
+import type { EnsembleView } from '../../cluster/api/ensemble/ensemble.ts';
+import type { LogPage } from '../../cluster/api/history/log.ts';
+import type { MetricUpdate } from '../../cluster/api/history/metrics.ts';
+import type { TimelineEvent } from '../../cluster/api/history/timeline.ts';
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
-import type { MetricUpdate } from '../../cluster/api/metrics.ts';
-import type { TimelineEvent } from '../../cluster/api/timeline.ts';
-import type { ChildOrder, ChildrenListing } from '../../cluster/api/tree-listing.ts';
+import type { CopiesView } from '../../cluster/api/outage/data-copies.ts';
+import type { RemoteEnsembleView } from '../../cluster/api/remote/connections.ts';
+import type { ChildOrder, ChildrenListing } from '../../cluster/api/tree/tree-listing.ts';
 import type {
   SearchRequest,
   TreeOperationView,
   TreeWriteRequest,
-} from '../../cluster/api/tree-operations.ts';
-import type { WorkloadView } from '../../cluster/api/workload.ts';
-import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/znode.ts';
-import type { ChangesScope, ChangesWatch } from '../../cluster/api/znode-changes.ts';
+} from '../../cluster/api/tree/tree-operations.ts';
+import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/tree/znode.ts';
+import type { ChangesScope, ChangesWatch } from '../../cluster/api/tree/znode-changes.ts';
+import type { WorkloadView } from '../../cluster/api/workload/workload.ts';
 import type { DisplayText } from '../../cluster/i18n/message.ts';
 import type { Content } from '../format/value-content.ts';
 import type { DecodedValue } from './decoded-value.ts';

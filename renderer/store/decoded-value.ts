@@ -1,5 +1,5 @@
 /** A znode value with its decompressed bytes. */
-import type { ZnodeValue } from '../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import type { Compression } from '../../cluster/base/magic-bytes.ts';
 import type { TextEncoding } from '../../cluster/base/text-encodings.ts';
 

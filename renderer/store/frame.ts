@@ -1,5 +1,5 @@
 /** Which global overlays are open: the palette, dialogs, the runbook, the timeline and the tour. */
-import type { PageName } from '../../cluster/api/runbook.ts';
+import type { PageName } from '../../cluster/api/runbook/runbook.ts';
 import type { Failure } from './failure.ts';
 import type { MemberOperation } from './operation.ts';
 import type { Screen } from './route.ts';

@@ -1,5 +1,5 @@
 /** Log search criteria. They are stored in the URL to support links and browser history. */
-import { type LogFilter, type LogOperation, logOperation } from '../../cluster/api/log.ts';
+import { type LogFilter, type LogOperation, logOperation } from '../../cluster/api/history/log.ts';
 import { parseId } from '../../cluster/base/ids.ts';
 
 export interface LogCriteria {

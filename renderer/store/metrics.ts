@@ -7,8 +7,8 @@ import {
   metricEventsKept,
   metricSamplesKept,
   metricStepMs,
-} from '../../cluster/api/metrics.ts';
-import type { TimelineEvent } from '../../cluster/api/timeline.ts';
+} from '../../cluster/api/history/metrics.ts';
+import type { TimelineEvent } from '../../cluster/api/history/timeline.ts';
 import type { Action } from './action.ts';
 
 export interface MetricsState {

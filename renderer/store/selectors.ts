@@ -1,7 +1,8 @@
 /** State selectors. They return stored references or primitives to avoid needless renders. */
-import { areClientsFailing } from '../../cluster/api/client-failures.ts';
-import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
-import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
+
+import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import type { EnsembleView, MemberView } from '../../cluster/api/ensemble/ensemble.ts';
+import { areClientsFailing } from '../../cluster/api/workload/client-failures.ts';
 import { chrootOf, formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
 import { pathOf } from './selection.ts';
 import type { AppState } from './state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ZnodeValue } from '../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
 import { contentBytes } from '../format/value-content.ts';
 import type { Action } from './action.ts';

@@ -1,5 +1,5 @@
 /** Builds a `session.list` response with any number of sessions. */
-import type { SessionView } from '../../cluster/api/sessions.ts';
+import type { SessionView } from '../../cluster/api/tree/sessions.ts';
 import { noon } from '../store/testing/samples.ts';
 
 export function sessionList(total: number) {

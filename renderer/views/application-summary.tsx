@@ -1,6 +1,6 @@
 /** Summarizes the Kafka and HDFS clusters that keep their state at a path, or for the root anywhere below it. */
 
-import type { KafkaState } from '../../cluster/api/application-state.ts';
+import type { KafkaState } from '../../cluster/api/tree/application-state.ts';
 import type { ActiveNameNode } from '../../cluster/base/active-namenode.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { BackupView, RestorePlan } from '../../cluster/api/backups.ts';
-import type { PastOperations } from '../../cluster/api/past-operations.ts';
+import type { PastOperations } from '../../cluster/api/history/past-operations.ts';
+import type { BackupView, RestorePlan } from '../../cluster/api/recovery/backups.ts';
 import { noon } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

@@ -1,6 +1,6 @@
 /** The button for an action of a health finding. An action that takes several steps links to its screen. */
 import { ArrowRight } from 'lucide-react';
-import type { SiteRepair } from '../../cluster/api/faults.ts';
+import type { SiteRepair } from '../../cluster/api/faults/faults.ts';
 import type { FindingAction } from '../../cluster/api/findings/actions.ts';
 import { unreachable } from '../../cluster/base/assert.ts';
 import { useTranslate } from '../i18n/language-context.tsx';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { memberLag, remoteServerLag } from '../../cluster/api/lag.ts';
-import type { RemoteServerStats } from '../../cluster/api/remote-status.ts';
+import { memberLag, remoteServerLag } from '../../cluster/api/ensemble/lag.ts';
+import type { RemoteServerStats } from '../../cluster/api/remote/remote-status.ts';
 import { sampleMember, sampleRemote, sampleReport } from '../store/testing/samples.ts';
 
 const exactly = (count: number) => ({ count, isLowerBound: false });

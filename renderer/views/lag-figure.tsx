@@ -1,5 +1,5 @@
 /** The lag of a server in a table. */
-import type { Lag } from '../../cluster/api/lag.ts';
+import type { Lag } from '../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import { useFormats } from './use-formats.ts';
 

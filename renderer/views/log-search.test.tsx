@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { LogSearchResult } from '../../cluster/api/log.ts';
+import type { LogSearchResult } from '../../cluster/api/history/log.ts';
 import { sampleEntry } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

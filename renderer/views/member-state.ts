@@ -1,7 +1,7 @@
 /** Combines a member's process state, Raft role and responsiveness into one display status. */
-import { engineTerms, unresponsiveAfterMs } from '../../cluster/api/engine-terms.ts';
-import type { EngineName } from '../../cluster/api/engines.ts';
-import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
+import { engineTerms, unresponsiveAfterMs } from '../../cluster/api/engines/engine-terms.ts';
+import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import type { EnsembleView, MemberView } from '../../cluster/api/ensemble/ensemble.ts';
 import type { LabelKey } from '../i18n/translate.ts';
 
 export type MemberCondition =

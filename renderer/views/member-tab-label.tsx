@@ -1,6 +1,6 @@
 /** The label of a member's tab, which shows whether the member is down. */
 
-import type { MemberView } from '../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 
 export function MemberTabLabel({ member: { id, process } }: { readonly member: MemberView }) {

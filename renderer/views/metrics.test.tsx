@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { MetricBlock } from '../../cluster/api/metrics.ts';
+import type { MetricBlock } from '../../cluster/api/history/metrics.ts';
 import { noon, sampleEvent } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { WorkloadVerdict } from '../../cluster/api/workload.ts';
+import type { WorkloadVerdict } from '../../cluster/api/workload/workload.ts';
 import { idleWorkload, noon, sampleMember } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Health } from '../../cluster/api/health.ts';
+import type { Health } from '../../cluster/api/findings/health.ts';
 import { noon, sampleMember } from '../store/testing/samples.ts';
 import { samplePreview, sampleSurvey } from './testing/recovery-samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';

@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { SessionDetail, SessionList, SessionView, WatchList } from '../../cluster/api/sessions.ts';
+import type { SessionDetail, SessionList, SessionView, WatchList } from '../../cluster/api/tree/sessions.ts';
 import { noon } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

@@ -1,7 +1,7 @@
 /** Lists the consequences of a subtree operation that its counts do not show. */
 
-import type { TreeDifference } from '../../cluster/api/backups.ts';
-import type { TreeWarning } from '../../cluster/api/tree-warnings.ts';
+import type { TreeDifference } from '../../cluster/api/recovery/backups.ts';
+import type { TreeWarning } from '../../cluster/api/tree/tree-warnings.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import { ServerText } from './server-text.tsx';
 

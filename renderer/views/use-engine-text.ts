@@ -1,10 +1,10 @@
 /** The texts of health findings and timeline events, in the current language and the terms of the engine. */
 import { useCallback } from 'react';
-import type { EngineName } from '../../cluster/api/engines.ts';
-import { eventText } from '../../cluster/api/events.ts';
+import type { EngineName } from '../../cluster/api/engines/engines.ts';
 import { findingText } from '../../cluster/api/findings/findings.ts';
-import type { HealthReason } from '../../cluster/api/health.ts';
-import type { TimelineEvent } from '../../cluster/api/timeline.ts';
+import type { HealthReason } from '../../cluster/api/findings/health.ts';
+import { eventText } from '../../cluster/api/history/events.ts';
+import type { TimelineEvent } from '../../cluster/api/history/timeline.ts';
 import { asTitle } from '../../cluster/i18n/message.ts';
 import { useEngine, useLocalize } from '../i18n/language-context.tsx';
 

@@ -1,6 +1,6 @@
 /** Selects the UI language from bilingual server text. */
 import { useCallback } from 'react';
-import { type LocalText, textIn } from '../../cluster/api/drills.ts';
+import { type LocalText, textIn } from '../../cluster/api/drills/drills.ts';
 import { selectPreferences } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 

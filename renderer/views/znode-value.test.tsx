@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { ZnodeHistory } from '../../cluster/api/commands/znode-commands.ts';
+import type { ZnodeHistory } from '../../cluster/api/tree/znode-commands.ts';
 import { decodeBytes, encodeBytes, utf8Bytes } from '../format/bytes.ts';
 import { noon, sampleStat } from '../store/testing/samples.ts';
 import { typeIntoEditor } from '../ui/testing/type-into-editor.ts';

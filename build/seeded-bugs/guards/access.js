@@ -177,7 +177,7 @@ export const bugs = [
     breaks: 'a command that deletes data is a write',
     edits: [
       {
-        file: 'cluster/api/archive.ts',
+        file: 'cluster/api/recovery/archive.ts',
         original:
           "'archive.prune': {\n    description: 'Permanently deletes the named archive entries and returns them.',\n    access: 'write'",
         replacement:

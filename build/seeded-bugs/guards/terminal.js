@@ -19,7 +19,13 @@ export const bugs = [
   {
     name: 'terminal-in-read-only-console',
     breaks: 'a read-only console has no access to a shell',
-    edits: [{ file: 'cluster/api/terminal.ts', original: "access: 'write'", replacement: "access: 'read'" }],
+    edits: [
+      {
+        file: 'cluster/api/ensemble/terminal.ts',
+        original: "access: 'write'",
+        replacement: "access: 'read'",
+      },
+    ],
     tests,
   },
 ];

@@ -5,7 +5,7 @@ import { shellQuote } from '../../base/command-text.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { adviceMessages } from '../../i18n/messages/advice.en.ts';
 import { standardName, valueAliases } from '../aliases.ts';
-import type { SiteRepair } from '../faults.ts';
+import type { SiteRepair } from '../faults/faults.ts';
 
 export type FindingAction =
   | { readonly kind: 'start' | 'resume' | 'restart' | 'campaign' | 'promote'; readonly member: number }

@@ -2,10 +2,10 @@
 
 import { asSentence, type DisplayText, joinText } from '../../i18n/message.ts';
 import { adviceMessages } from '../../i18n/messages/advice.en.ts';
-import type { HealthReason } from '../health.ts';
-import type { NextStep } from '../next-step.ts';
+import type { NextStep } from '../recovery/next-step.ts';
 import { adviceWithCommands, commandsFor, commandsText, type Remedy } from './actions.ts';
 import { findingImpact, type RemedyContext, remedyFor } from './findings.ts';
+import type { HealthReason } from './health.ts';
 
 /** While there is a step, it is the only action for a problem of the members. Links to logs remain. */
 export function remedyBesideStep(

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { inChinese } from '../../i18n/chinese.ts';
-import { type EngineName, engineNames } from '../engines.ts';
-import { type HealthReason, healthReason } from '../health.ts';
+import { type EngineName, engineNames } from '../engines/engines.ts';
 import { sampleFindings, untranslatedWords, valueNames } from '../testing/sample-findings.ts';
 import { adviceWithCommands } from './actions.ts';
 import { findingText, type RemedyContext, remedyFor } from './findings.ts';
+import { type HealthReason, healthReason } from './health.ts';
 
 function ensemble(
   reasons: readonly HealthReason[],

@@ -1,9 +1,9 @@
 /** The catalogue of the problems that the local, remote and log doctors report, with the runbook page on each engine. */
 
-import type { EngineName } from '../engines.ts';
-import type { HealthReason } from '../health.ts';
-import { type OutageCause, pageOfCause } from '../outage-causes.ts';
-import type { PageName } from '../runbook.ts';
+import type { EngineName } from '../engines/engines.ts';
+import { type OutageCause, pageOfCause } from '../outage/outage-causes.ts';
+import type { PageName } from '../runbook/runbook.ts';
+import type { HealthReason } from './health.ts';
 
 interface Problem {
   /** The page for an ensemble that Muster runs. Its steps use commands such as `muster start N`. */

@@ -1,5 +1,5 @@
 /** A finding for each text of each kind, and checks for text that is not meant for users. */
-import type { HealthReason } from '../health.ts';
+import type { HealthReason } from '../findings/health.ts';
 
 const member = 2;
 const members = [1, 2];

@@ -1,5 +1,5 @@
 /** Workload statistics for tests. */
-import type { WorkloadSecond } from '../workload.ts';
+import type { WorkloadSecond } from '../workload/workload.ts';
 
 const none = { ok: 0, failed: 0, unknown: 0, p50Ms: null, p99Ms: null, p999Ms: null };
 

@@ -5,11 +5,11 @@ import type {
   ChangePlan,
   ChangeRequest,
   EnsembleChange,
-} from '../../api/changes.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import type { LogEntryView } from '../../api/log.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
-import type { WorkloadView } from '../../api/workload.ts';
+} from '../../api/ensemble/changes.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import type { LogEntryView } from '../../api/history/log.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import type { WorkloadView } from '../../api/workload/workload.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';

@@ -1,6 +1,6 @@
 /** An in-memory `Znodes` implementation for server tests. */
-import type { ListingRequest } from '../../api/tree-listing.ts';
-import type { ZnodeValue, ZnodeWatch } from '../../api/znode.ts';
+import type { ListingRequest } from '../../api/tree/tree-listing.ts';
+import type { ZnodeValue, ZnodeWatch } from '../../api/tree/znode.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';

@@ -1,10 +1,10 @@
 /** `drill list|show|validate|schema`: browses the catalogue and validates drill files. */
 
 import { type Command, Option } from 'commander';
-import type { DrillBriefing } from '../../api/commands/drill-commands.ts';
-import type { PracticeStats } from '../../api/drills.ts';
-import { type DrillSummary, textIn } from '../../api/drills.ts';
-import { engineNames } from '../../api/engines.ts';
+import type { DrillBriefing } from '../../api/drills/drill-commands.ts';
+import type { PracticeStats } from '../../api/drills/drills.ts';
+import { type DrillSummary, textIn } from '../../api/drills/drills.ts';
+import { engineNames } from '../../api/engines/engines.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { schemaText } from '../../drills/guide/drill-schema.ts';
 import { apiErrorText } from '../../drills/localize.ts';

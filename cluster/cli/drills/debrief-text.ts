@@ -1,6 +1,6 @@
 /** Formats the debrief of a run for the terminal. */
-import { type DrillReport, headlineOf, type PastRun } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
+import { type DrillReport, headlineOf, type PastRun } from '../../api/drills/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { otherProblems } from '../../drills/report/advice.ts';
 import { actionLine, reportEvents } from '../../drills/report/events.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from '../../drills/report/header.ts';

@@ -2,10 +2,10 @@
 
 import type { Command } from 'commander';
 import { standardName, valueAliases } from '../../api/aliases.ts';
-import { causeLabels } from '../../api/cause-labels.ts';
-import type { Diagnosis } from '../../api/drills.ts';
-import type { IncidentCause } from '../../api/incident-causes.ts';
-import { incidentCause } from '../../api/incident-causes.ts';
+import { causeLabels } from '../../api/drills/cause-labels.ts';
+import type { Diagnosis } from '../../api/drills/drills.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
+import { incidentCause } from '../../api/drills/incident-causes.ts';
 import { fail, ok } from '../../base/result.ts';
 import { type Answer, choicesMax, diagnosisOf, readAnswer } from '../../drills/answers/read-answer.ts';
 import { readSymptom } from '../../drills/answers/read-symptom.ts';

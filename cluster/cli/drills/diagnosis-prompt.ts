@@ -1,6 +1,6 @@
 /** Prompts for the affected members and the root cause when `diagnose` has no arguments, and confirms own words. */
 
-import type { IncidentCause } from '../../api/incident-causes.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 import { diagnosisOf, readAnswer } from '../../drills/answers/read-answer.ts';
 import { readSymptom } from '../../drills/answers/read-symptom.ts';
 import { causesText, confirmationQuestion } from './diagnose.ts';

@@ -1,8 +1,8 @@
 /** Formats a timeline event as one line of drill output. */
-import { engineTerms } from '../../api/engine-terms.ts';
-import type { EngineName } from '../../api/engines.ts';
-import { classifyEvent, eventText } from '../../api/events.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import { engineTerms } from '../../api/engines/engine-terms.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { classifyEvent, eventText } from '../../api/history/events.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 
 const detailsLengthMax = 80;
 

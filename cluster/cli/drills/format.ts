@@ -1,6 +1,6 @@
 /** Formats drill times and labels for the terminal. */
 
-import { type DrillProgress, type SuccessCondition, textIn } from '../../api/drills.ts';
+import { type DrillProgress, type SuccessCondition, textIn } from '../../api/drills/drills.ts';
 import { durationText } from '../../base/duration-text.ts';
 
 /** Formats as mm:ss. */

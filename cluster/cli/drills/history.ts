@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { PastRun } from '../../api/drill-report.ts';
-import { currentFormula, engineOf, headlineOf, isPracticeRun } from '../../api/drill-report.ts';
-import { defaultEngine } from '../../api/engines.ts';
+import type { PastRun } from '../../api/drills/drill-report.ts';
+import { currentFormula, engineOf, headlineOf, isPracticeRun } from '../../api/drills/drill-report.ts';
+import { defaultEngine } from '../../api/engines/engines.ts';
 import { escapeControls } from '../../base/command-text.ts';
 import { renderHtmlReport } from '../../drills/report/html-report.ts';
 import { reportLabels } from '../../drills/report/labels.ts';

@@ -1,6 +1,6 @@
 /** Prints a drill's live progress: phases, timeline events, client availability and operator actions. */
 
-import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills.ts';
+import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills/drills.ts';
 import { Scope } from '../../base/scope.ts';
 import { actionLine } from '../../drills/report/events.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';

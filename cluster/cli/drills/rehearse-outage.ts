@@ -1,7 +1,7 @@
 /** `rehearse --from`, `--check` and `--reset`. */
 
 import { resolve } from 'node:path';
-import type { RehearsalCheck, RehearsalView } from '../../api/rehearsal.ts';
+import type { RehearsalCheck, RehearsalView } from '../../api/outage/rehearsal.ts';
 import { ok } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { containFailures } from '../ensemble/contain-failures.ts';

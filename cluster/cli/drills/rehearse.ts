@@ -1,10 +1,10 @@
 /** `rehearse`: runs a new local ensemble with a copy of a remote tree or of an outage's files, in the foreground. */
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { ExportOutcome } from '../../api/backups.ts';
-import { defaultEngine } from '../../api/engines.ts';
+import { defaultEngine } from '../../api/engines/engines.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { apiError } from '../../api/errors.ts';
+import type { ExportOutcome } from '../../api/recovery/backups.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { fail, ok } from '../../base/result.ts';
 

@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { DrillReport } from '../../api/drill-report.ts';
-import { isUnsafeReport } from '../../api/drill-report.ts';
-import { drillOperator, textIn } from '../../api/drills.ts';
-import { defaultEngine, engineTitles } from '../../api/engines.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import { isUnsafeReport } from '../../api/drills/drill-report.ts';
+import { drillOperator, textIn } from '../../api/drills/drills.ts';
+import { defaultEngine, engineTitles } from '../../api/engines/engines.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { commonEngine } from '../../drills/engines.ts';

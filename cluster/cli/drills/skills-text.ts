@@ -1,7 +1,12 @@
 /** Reads and formats the progress by kind of failure. */
 
-import type { Skill } from '../../api/skill-names.ts';
-import { nextDrill, progressBySkill, type Recommendation, type SkillProgress } from '../../api/skills.ts';
+import type { Skill } from '../../api/drills/skill-names.ts';
+import {
+  nextDrill,
+  progressBySkill,
+  type Recommendation,
+  type SkillProgress,
+} from '../../api/drills/skills.ts';
 import { lessonBefore, lessonNames } from '../../drills/course/lessons.ts';
 import { courseOf } from '../../drills/course/tracks.ts';
 import { summarizeDrills } from '../../drills/service/briefing.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { planRun } from '../../drills/run/plan.ts';
 import { partialRunRecord } from '../../drills/run/record.ts';
 import { DrillRun } from '../../drills/run/run.ts';

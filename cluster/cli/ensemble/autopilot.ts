@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError } from 'commander';
 import { originalName, standardName, valueAliases } from '../../api/aliases.ts';
-import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/autopilot.ts';
+import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { ok } from '../../base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

@@ -7,7 +7,7 @@ import {
   clientLimits,
   type IdentitySettings,
   identityLimits,
-} from '../../api/client-settings.ts';
+} from '../../api/ensemble/client-settings.ts';
 import { describeProblem } from '../../api/validation.ts';
 import { type OnOff, parseMilliseconds, parseOnOff, withoutUndefined } from '../shared/option-values.ts';
 import { parseSaslUsers } from './sasl-users.ts';

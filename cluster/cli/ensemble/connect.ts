@@ -10,7 +10,7 @@ import {
   connectionSettings,
   type Environment,
   environment,
-} from '../../api/connections.ts';
+} from '../../api/remote/connections.ts';
 import { describeProblem } from '../../api/validation.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { checkSources } from '../../features/outage/hosts/sources.ts';

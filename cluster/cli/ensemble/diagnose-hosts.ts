@@ -1,7 +1,7 @@
 /** `diagnose SOURCES`: collects the evidence of servers, and diagnoses it. It changes nothing on them. */
 import { setMaxListeners } from 'node:events';
 import { existsSync, mkdirSync } from 'node:fs';
-import type { OutageDiagnosis } from '../../api/outage-diagnosis.ts';
+import type { OutageDiagnosis } from '../../api/outage/outage-diagnosis.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { outageCauses } from '../../api/outage-causes.ts';
-import type { OutageDiagnosis } from '../../api/outage-diagnosis.ts';
-import { fixText, outageFixes } from '../../api/outage-fixes.ts';
+import { outageCauses } from '../../api/outage/outage-causes.ts';
+import type { OutageDiagnosis } from '../../api/outage/outage-diagnosis.ts';
+import { fixText, outageFixes } from '../../api/outage/outage-fixes.ts';
 import { create, first, log, snapshot } from '../../features/outage/copies/testing/small-files.ts';
 import { collected } from '../../features/outage/diagnosis/testing/collected.ts';
 import { failure, serverLine } from '../../features/outage/diagnosis/testing/excerpts.ts';

@@ -6,8 +6,8 @@ import type {
   LogNote,
   NextStep,
   OutageDiagnosis,
-} from '../../api/outage-diagnosis.ts';
-import type { PlanStep, RepairPlan } from '../../api/repair-plan.ts';
+} from '../../api/outage/outage-diagnosis.ts';
+import type { PlanStep, RepairPlan } from '../../api/outage/repair-plan.ts';
 import { withCommand } from '../../base/command-text.ts';
 import { typedCommand } from '../../control/console-server/invocation.ts';
 import {

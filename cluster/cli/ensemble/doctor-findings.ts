@@ -1,17 +1,17 @@
 /** Prints the findings and metrics of a running ensemble or a remote cluster. */
 
 import { join } from 'node:path';
-import { helpPrices } from '../../api/drills.ts';
-import { engineTerms } from '../../api/engine-terms.ts';
-import type { EngineName } from '../../api/engines.ts';
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
+import { helpPrices } from '../../api/drills/drills.ts';
+import { engineTerms } from '../../api/engines/engine-terms.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { unreportedFields } from '../../api/engines/unreported-fields.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
+import { memberLag } from '../../api/ensemble/lag.ts';
 import { findingTodo } from '../../api/findings/advice.ts';
 import { findingImpact, findingText, membersOf, runbookPageOf } from '../../api/findings/findings.ts';
-import type { Finding } from '../../api/health.ts';
-import { memberLag } from '../../api/lag.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import type { RemoteStatus } from '../../api/remote-status.ts';
-import { unreportedFields } from '../../api/unreported-fields.ts';
+import type { Finding } from '../../api/findings/health.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import type { RemoteStatus } from '../../api/remote/remote-status.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';

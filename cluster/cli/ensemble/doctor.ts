@@ -1,8 +1,8 @@
 /** `doctor`, `diagnose` and `runbook`: the findings of a running ensemble, the cause in its logs, and the pages. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { RemoteStatus } from '../../api/remote-status.ts';
-import { deploymentNames, supervisorNames } from '../../api/repair-plan.ts';
+import { deploymentNames, supervisorNames } from '../../api/outage/repair-plan.ts';
+import type { RemoteStatus } from '../../api/remote/remote-status.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { unexplainedLines } from '../../features/outage/diagnosis/report/labels.ts';
 import { isHostSource } from '../../features/outage/hosts/sources.ts';

@@ -1,7 +1,7 @@
 /** Reads and prints the next step in the repair of a local ensemble. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NextStep } from '../../api/next-step.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';

@@ -1,6 +1,6 @@
 /** Parses the `--sasl-users` file. A file keeps passwords out of the process list; only digests are saved. */
 import { InvalidArgumentError } from 'commander';
-import type { IdentitySettings } from '../../api/client-settings.ts';
+import type { IdentitySettings } from '../../api/ensemble/client-settings.ts';
 import { readTextFile } from '../../engine/runtime/text-file.ts';
 import { createSaslUser } from '../../engine/store/sasl-digest.ts';
 

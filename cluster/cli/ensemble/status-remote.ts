@@ -4,7 +4,7 @@ import type {
   RemoteServerStatus,
   RemoteStatus,
   ServerStanding,
-} from '../../api/remote-status.ts';
+} from '../../api/remote/remote-status.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { fitTable } from '../shared/table.ts';
 

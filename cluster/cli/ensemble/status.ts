@@ -1,14 +1,14 @@
 /** `status`: prints cluster health and the state of each member. */
 
 import type { Command } from 'commander';
-import type { EnsembleChange } from '../../api/changes.ts';
-import { areClientsFailing } from '../../api/client-failures.ts';
-import { engineTerms, unresponsiveAfterMs } from '../../api/engine-terms.ts';
-import { defaultEngine, engineTitles } from '../../api/engines.ts';
-import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
+import { engineTerms, unresponsiveAfterMs } from '../../api/engines/engine-terms.ts';
+import { defaultEngine, engineTitles } from '../../api/engines/engines.ts';
+import type { EnsembleChange } from '../../api/ensemble/changes.ts';
+import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble/ensemble.ts';
 import { findingText, lacksLeader } from '../../api/findings/findings.ts';
-import type { Health } from '../../api/health.ts';
-import { hasSilentLeader } from '../../api/tolerance.ts';
+import type { Health } from '../../api/findings/health.ts';
+import { hasSilentLeader } from '../../api/findings/tolerance.ts';
+import { areClientsFailing } from '../../api/workload/client-failures.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { Instance } from '../../control/console-server/instance-file.ts';

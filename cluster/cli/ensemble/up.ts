@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -1,6 +1,6 @@
 /** `directory`: file operations on a member's data directory, available only in drills. */
 import { Argument, type Command } from 'commander';
-import { type DirectoryAction, directoryAction } from '../../api/faults.ts';
+import { type DirectoryAction, directoryAction } from '../../api/faults/faults.ts';
 import { ok } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

@@ -10,8 +10,8 @@ import {
   standardName,
   valueAliases,
 } from '../../api/aliases.ts';
-import { type FaultField, faultFields } from '../../api/fault-fields.ts';
-import { type Fault, type FaultKind, fault } from '../../api/faults.ts';
+import { type FaultField, faultFields } from '../../api/faults/fault-fields.ts';
+import { type Fault, type FaultKind, fault } from '../../api/faults/faults.ts';
 import { describeProblem } from '../../api/validation.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 

@@ -1,7 +1,7 @@
 /** `fault list --kinds`: the fault kinds, their settings and their availability on an engine. */
 import { standardFaultKind } from '../../api/aliases.ts';
-import type { EngineName } from '../../api/engines.ts';
-import { availableFields, kindUnavailableReason } from '../../api/fault-support.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { availableFields, kindUnavailableReason } from '../../api/faults/fault-support.ts';
 import { ok } from '../../base/result.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { bilingual } from '../../i18n/chinese.ts';

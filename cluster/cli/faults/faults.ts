@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { originalName, standardFaultKind, standardName, valueAliases } from '../../api/aliases.ts';
-import { type EngineName, engineNames } from '../../api/engines.ts';
+import { type EngineName, engineNames } from '../../api/engines/engines.ts';
 import {
   type FaultRecord,
   faultRequest,
@@ -10,7 +10,7 @@ import {
   type HealReport,
   type SiteRepair,
   siteRepair,
-} from '../../api/faults.ts';
+} from '../../api/faults/faults.ts';
 import { ok } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

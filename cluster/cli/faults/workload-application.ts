@@ -8,7 +8,7 @@ import {
   applicationName,
   applicationProcessName,
   applicationTitles,
-} from '../../api/applications.ts';
+} from '../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { JarDownloads } from '../../features/workload/applications/runtime.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

@@ -1,6 +1,6 @@
 /** `workload --connection`: a game day on a remote cluster. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WorkloadRequest, WorkloadView } from '../../api/workload.ts';
+import type { WorkloadRequest, WorkloadView } from '../../api/workload/workload.ts';
 import { assert } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { readInstances } from '../../control/console-server/instance-file.ts';

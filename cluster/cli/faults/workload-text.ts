@@ -4,8 +4,13 @@ import {
   type ApplicationProcessState,
   type ApplicationView,
   applicationTitles,
-} from '../../api/applications.ts';
-import type { GameDayReport, WorkloadSecond, WorkloadVerdict, WorkloadView } from '../../api/workload.ts';
+} from '../../api/workload/applications.ts';
+import type {
+  GameDayReport,
+  WorkloadSecond,
+  WorkloadVerdict,
+  WorkloadView,
+} from '../../api/workload/workload.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { countText } from '../shared/count-text.ts';
 

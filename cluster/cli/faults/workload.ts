@@ -1,13 +1,13 @@
 /** `workload start|stop|status|refresh`: clients that measure availability and check consistency. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
-import { applicationTitles, isApplication } from '../../api/applications.ts';
+import { applicationTitles, isApplication } from '../../api/workload/applications.ts';
 import {
   type WorkloadProfile,
   type WorkloadRequest,
   workloadProfile,
   workloadRequest,
-} from '../../api/workload.ts';
+} from '../../api/workload/workload.ts';
 import { ok, type Result } from '../../base/result.ts';
 import {
   type InstanceClient,

@@ -1,7 +1,7 @@
 /** `log --dir`: searches or summarizes the transactions in copies of ZooKeeper's data directories. */
 
 import { dirname, join, resolve } from 'node:path';
-import { countIndexes, subtractRanges } from '../../api/log-ranges.ts';
+import { countIndexes, subtractRanges } from '../../api/history/log-ranges.ts';
 import { hex, hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { CommandInput } from '../../api/commands.ts';
-import { type EngineTerms, engineTerms } from '../../api/engine-terms.ts';
+import { type EngineTerms, engineTerms } from '../../api/engines/engine-terms.ts';
 import {
   type LogEntryView,
   type LogFiles,
@@ -10,8 +10,8 @@ import {
   type LogPage,
   logOperation,
   logSearchResultsMax,
-} from '../../api/log.ts';
-import { countIndexes } from '../../api/log-ranges.ts';
+} from '../../api/history/log.ts';
+import { countIndexes } from '../../api/history/log-ranges.ts';
 import { hex, hexId } from '../../base/ids.ts';
 import { logPageEntriesMax } from '../../base/limits.ts';
 import { isValidPath } from '../../base/path.ts';

@@ -9,7 +9,7 @@ import {
   type ProcessLogQuery,
   processLogLevels,
   processLogPageEntriesMax,
-} from '../../api/process-logs.ts';
+} from '../../api/history/process-logs.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
 import {

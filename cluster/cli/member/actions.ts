@@ -1,9 +1,9 @@
 /** `transfer`, `campaign` and `snapshot`: member actions that do not change the membership. */
 
 import type { Command } from 'commander';
-import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/changes.ts';
-import { engineTerms } from '../../api/engine-terms.ts';
-import type { EngineName } from '../../api/engines.ts';
+import { engineTerms } from '../../api/engines/engine-terms.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/ensemble/changes.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

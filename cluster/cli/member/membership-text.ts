@@ -1,5 +1,11 @@
 /** Formats the plan, progress and result of a membership change. */
-import type { ChangeKind, ChangePlan, ChangeStep, EnsembleChange, PlannedStep } from '../../api/changes.ts';
+import type {
+  ChangeKind,
+  ChangePlan,
+  ChangeStep,
+  EnsembleChange,
+  PlannedStep,
+} from '../../api/ensemble/changes.ts';
 import { unreachable } from '../../base/assert.ts';
 import { failureLines } from '../shared/outcome.ts';
 

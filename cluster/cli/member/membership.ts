@@ -2,8 +2,8 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { ChangePlan, ChangeRequest, EnsembleChange } from '../../api/changes.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { ChangePlan, ChangeRequest, EnsembleChange } from '../../api/ensemble/changes.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import {
   type InstanceClient,

@@ -1,7 +1,7 @@
 /** `archive list|prune`: manages the data directories of replaced and removed members. */
 import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
-import { type ArchiveListing, toArchiveListing } from '../../api/archive.ts';
+import { type ArchiveListing, toArchiveListing } from '../../api/recovery/archive.ts';
 import { fail, ok } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

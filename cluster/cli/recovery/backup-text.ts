@@ -1,6 +1,6 @@
 /** Formats backups and tree differences. */
 
-import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../../api/backups.ts';
+import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../../api/recovery/backups.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { sizeText } from '../../base/size-text.ts';

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import type { ServerImport } from '../../api/backups.ts';
+import type { ServerImport } from '../../api/recovery/backups.ts';
 import { fail, ok } from '../../base/result.ts';
 import { requireOption } from '../shared/file-options.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
-import type { BackupCheck, BackupList, TreeDifference, TreeSource } from '../../api/backups.ts';
+import type { BackupCheck, BackupList, TreeDifference, TreeSource } from '../../api/recovery/backups.ts';
 import { chrootOf } from '../../base/connect-string.ts';
 import { parseId } from '../../base/ids.ts';
 import { absolutePath, isValidPath, rootPath } from '../../base/path.ts';

@@ -10,7 +10,7 @@ import type {
   MissingTransactions,
   RecoveredDirectory,
   ZxidRange,
-} from '../../api/data-copies.ts';
+} from '../../api/outage/data-copies.ts';
 import { hexId } from '../../base/ids.ts';
 import { timestampText } from '../../base/timestamp.ts';
 import type { HistoryLoss } from '../../features/outage/copies/list-losses.ts';

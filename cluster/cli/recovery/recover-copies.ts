@@ -1,7 +1,7 @@
 /** `recover --from`: compares copies of ZooKeeper's data directories, and writes a recovered one. */
 
 import { resolve } from 'node:path';
-import type { CopiesComparison } from '../../api/data-copies.ts';
+import type { CopiesComparison } from '../../api/outage/data-copies.ts';
 import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';

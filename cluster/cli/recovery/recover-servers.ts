@@ -1,6 +1,6 @@
 /** `recover --survivor` on the ZooKeeper engine. */
 import type { CommandOutput } from '../../api/commands.ts';
-import { lastTransaction } from '../../api/log-ranges.ts';
+import { lastTransaction } from '../../api/history/log-ranges.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import {
   archivesOf,

@@ -1,13 +1,13 @@
 /** Formats the directory survey, plan and result of a forced quorum recovery. */
 
-import type { EngineTerms } from '../../api/engine-terms.ts';
+import type { EngineTerms } from '../../api/engines/engine-terms.ts';
 import type {
   RecoveryOutcome,
   RecoveryPlan,
   RecoveryPreview,
   RecoverySurvey,
   SurveyedMember,
-} from '../../api/recovery.ts';
+} from '../../api/recovery/recovery.ts';
 import { unreachable } from '../../base/assert.ts';
 import { hex, term, zxidOf } from '../../base/ids.ts';
 import { entryLines } from '../log/entry-lines.ts';

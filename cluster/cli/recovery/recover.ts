@@ -1,14 +1,14 @@
 /** `recover`: repairs real servers, combines copies of their files, or recovers a local ensemble that has lost its majority. */
 
 import { type Command, Option } from 'commander';
-import { type EngineTerms, engineTerms } from '../../api/engine-terms.ts';
-import { defaultEngine, type EngineName } from '../../api/engines.ts';
+import { type EngineTerms, engineTerms } from '../../api/engines/engine-terms.ts';
+import { defaultEngine, type EngineName } from '../../api/engines/engines.ts';
 import type {
   RecoveryOutcome,
   RecoveryPreview,
   RecoveryRefusal,
   RecoverySurvey,
-} from '../../api/recovery.ts';
+} from '../../api/recovery/recovery.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { killOrphanJobs } from '../../control/jobs/job-runner.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, assert, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
-import { epochZxids } from '../../api/log-ranges.ts';
+import { epochZxids } from '../../api/history/log-ranges.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
 import { opcodes } from '../../engine/store/wire/opcodes.ts';
 import { writeEvidence } from '../../features/outage/diagnosis/testing/outages.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { RemoteBackupList, TakenRemoteBackup } from '../../api/backups.ts';
+import type { RemoteBackupList, TakenRemoteBackup } from '../../api/recovery/backups.ts';
 import { hexId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';

@@ -1,5 +1,5 @@
 /** `restart SOURCES`: a rolling restart of real servers. */
-import type { RestartCheck } from '../../api/restart-check.ts';
+import type { RestartCheck } from '../../api/outage/restart-check.ts';
 import { ok } from '../../base/result.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';

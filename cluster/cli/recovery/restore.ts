@@ -13,10 +13,10 @@ import {
   type RestorePlan,
   type RestoreRequest,
   type TreeDifference,
-} from '../../api/backups.ts';
-import type { TreeOperationRequest, WrittenOutcome } from '../../api/tree-operations.ts';
-import type { TreeWarning } from '../../api/tree-warnings.ts';
-import { isVerified, verifiedText } from '../../api/write-preview.ts';
+} from '../../api/recovery/backups.ts';
+import type { TreeOperationRequest, WrittenOutcome } from '../../api/tree/tree-operations.ts';
+import type { TreeWarning } from '../../api/tree/tree-warnings.ts';
+import { isVerified, verifiedText } from '../../api/tree/write-preview.ts';
 import { hexId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';

@@ -1,6 +1,6 @@
 /** Selects the servers of a repair, with the saved connection and the protection that apply to them. */
 
-import { hasRepairCredentials, isProtected } from '../../api/connection-rules.ts';
+import { hasRepairCredentials, isProtected } from '../../api/remote/connection-rules.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import {
   checkSources,

@@ -1,7 +1,7 @@
 /** What the commands for bulk writes share: the lines of a preview and a result, and the undo file. */
 import type { Command } from 'commander';
-import type { UndoRule, WriteImpact } from '../../api/write-impact.ts';
-import { lossText, sourceText } from '../../api/write-preview.ts';
+import type { UndoRule, WriteImpact } from '../../api/tree/write-impact.ts';
+import { lossText, sourceText } from '../../api/tree/write-preview.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { bulkWriteMessages } from '../../i18n/messages/bulk-write.en.ts';

@@ -2,8 +2,8 @@
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import { needsPassword, secretVariables as variables } from '../../api/connection-rules.ts';
-import type { ConnectionSettings } from '../../api/connections.ts';
+import { needsPassword, secretVariables as variables } from '../../api/remote/connection-rules.ts';
+import type { ConnectionSettings } from '../../api/remote/connections.ts';
 import { escapeControls } from '../../base/command-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { secretEnvironment } from '../../control/supervisor/secret-environment.ts';

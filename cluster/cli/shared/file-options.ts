@@ -1,7 +1,7 @@
 /** The options with which a command reads ZooKeeper's files, and those that select a point in time. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { CopiesSelection } from '../../api/data-copies.ts';
-import type { LogLocator } from '../../api/log.ts';
+import type { LogLocator } from '../../api/history/log.ts';
+import type { CopiesSelection } from '../../api/outage/data-copies.ts';
 import { parseTimestamp } from '../../base/timestamp.ts';
 import { collect, parseZxid } from './option-values.ts';
 import type { FormatOptions } from './outcome.ts';

@@ -1,8 +1,8 @@
 /** Opens the remote cluster that `--connection` names. */
 
-import { isOutage } from '../../api/connection-rules.ts';
-import type { ConnectionView } from '../../api/connections.ts';
-import type { RemoteStatus } from '../../api/remote-status.ts';
+import { isOutage } from '../../api/remote/connection-rules.ts';
+import type { ConnectionView } from '../../api/remote/connections.ts';
+import type { RemoteStatus } from '../../api/remote/remote-status.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { isHostSource } from '../../features/outage/hosts/sources.ts';
 import { openTarget, throughRelay } from '../../features/remote/connection-target.ts';

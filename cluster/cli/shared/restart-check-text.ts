@@ -1,5 +1,5 @@
 /** Formats the check before a restart. */
-import type { CheckedServer, RestartCheck } from '../../api/restart-check.ts';
+import type { CheckedServer, RestartCheck } from '../../api/outage/restart-check.ts';
 import { escapeControls } from '../../base/command-text.ts';
 
 function verdictLine({ name, id, mode, safe, obstacles, basis }: CheckedServer): string {

@@ -1,6 +1,6 @@
 /** Finds the connection that a command names, and applies its write protection. */
-import { isProtected } from '../../api/connection-rules.ts';
-import type { ConnectionView } from '../../api/connections.ts';
+import { isProtected } from '../../api/remote/connection-rules.ts';
+import type { ConnectionView } from '../../api/remote/connections.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { connectionsFile, hostContext } from '../../control/console-server/state-folder.ts';
 import { ConnectionStore } from '../../features/remote/connection-store.ts';

@@ -1,6 +1,6 @@
 /** Formats the survey of Apache ZooKeeper data directories. */
 
-import type { RecoverySurvey, ServerDirectory, SurveyedDirectory } from '../../api/recovery.ts';
+import type { RecoverySurvey, ServerDirectory, SurveyedDirectory } from '../../api/recovery/recovery.ts';
 import { hexId } from '../../base/ids.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { countText } from './count-text.ts';

@@ -1,6 +1,6 @@
 /** `create --parents`: finds and creates the missing ancestors of a new znode. */
-import { grants, inheritanceOf } from '../../api/acl.ts';
-import type { ZnodeAcl } from '../../api/znode.ts';
+import { grants, inheritanceOf } from '../../api/tree/acl.ts';
+import type { ZnodeAcl } from '../../api/tree/znode.ts';
 import { ancestorsOf, parentPath, rootPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { treeFileErrors } from '../../i18n/messages/tree-file.en.ts';

@@ -1,7 +1,7 @@
 /** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
 
 import { createHash } from 'node:crypto';
-import type { Deletion, SubtreeSurvey } from '../../api/tree-operations.ts';
+import type { Deletion, SubtreeSurvey } from '../../api/tree/tree-operations.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import {

@@ -1,5 +1,5 @@
 /** `diff --dir` without a cluster: compares two states, two subtrees or two copies of ZooKeeper's files. */
-import type { TreeDifference } from '../../api/backups.ts';
+import type { TreeDifference } from '../../api/recovery/backups.ts';
 import { fail, ok } from '../../base/result.ts';
 import { compareStates } from '../../features/file-browser/worker/compare-states.ts';
 import type { FileOptions } from '../shared/file-options.ts';

@@ -7,7 +7,7 @@ import {
   searchRequest,
   type TreeOperationOutcome,
   type TreeOperationView,
-} from '../../api/tree-operations.ts';
+} from '../../api/tree/tree-operations.ts';
 import { isValidPath } from '../../base/path.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { TextEncoding } from '../../base/text-encodings.ts';

@@ -1,8 +1,8 @@
 /** `ls`, `get`, `stat` and `getacl`: reads znodes. */
 
 import { type Command, Option } from 'commander';
-import { formatAclEntry } from '../../api/acl.ts';
-import type { ZnodeStat, ZnodeValue } from '../../api/znode.ts';
+import { formatAclEntry } from '../../api/tree/acl.ts';
+import type { ZnodeStat, ZnodeValue } from '../../api/tree/znode.ts';
 import { hexId } from '../../base/ids.ts';
 import { childrenPageMax } from '../../base/limits.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -2,15 +2,15 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { unavailableReason } from '../../api/engine-capabilities.ts';
-import { type RatedSession, withRates } from '../../api/session-rates.ts';
+import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import { type RatedSession, withRates } from '../../api/tree/session-rates.ts';
 import {
   type SessionDetail,
   type SessionList,
   type SessionView,
   sessionsListedMax,
   type WatchList,
-} from '../../api/sessions.ts';
+} from '../../api/tree/sessions.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { ok, type Result } from '../../base/result.ts';

@@ -1,10 +1,10 @@
 /** `setacl`: sets the ACL of a znode, or of a subtree. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { aclError, lostAccess, opensToEveryone, parseAclList } from '../../api/acl.ts';
-import type { AclOutcome } from '../../api/tree-operations.ts';
-import type { UndoRule } from '../../api/write-impact.ts';
-import type { ZnodeAcl } from '../../api/znode.ts';
+import { aclError, lostAccess, opensToEveryone, parseAclList } from '../../api/tree/acl.ts';
+import type { AclOutcome } from '../../api/tree/tree-operations.ts';
+import type { UndoRule } from '../../api/tree/write-impact.ts';
+import type { ZnodeAcl } from '../../api/tree/znode.ts';
 import { fail, ok } from '../../base/result.ts';
 import {
   impactLines,

@@ -1,8 +1,8 @@
 /** `undo`: lists the undo files of a remote cluster, and previews or applies one. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { RestorePlan } from '../../api/backups.ts';
-import { type UndoList, undoId } from '../../api/write-impact.ts';
-import { subjectText } from '../../api/write-preview.ts';
+import type { RestorePlan } from '../../api/recovery/backups.ts';
+import { type UndoList, undoId } from '../../api/tree/write-impact.ts';
+import { subjectText } from '../../api/tree/write-preview.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { ok } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';

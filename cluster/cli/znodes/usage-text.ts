@@ -1,5 +1,5 @@
 /** Formats the result of `du`. */
-import { limitPercent, type SubtreeUsage, type TreeUsage } from '../../api/tree-usage.ts';
+import { limitPercent, type SubtreeUsage, type TreeUsage } from '../../api/tree/tree-usage.ts';
 import { hexId } from '../../base/ids.ts';
 import { zkClientReplyBytesMax } from '../../base/limits.ts';
 import { sizeText } from '../../base/size-text.ts';

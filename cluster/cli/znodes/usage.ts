@@ -1,7 +1,7 @@
 /** `du`: the largest subtrees, values and child lists, compared with `jute.maxbuffer`. */
 import { isAbsolute, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { type Measurement, type TreeUsage, usageQuery } from '../../api/tree-usage.ts';
+import { type Measurement, type TreeUsage, usageQuery } from '../../api/tree/tree-usage.ts';
 import { clientFrameBytesMax, usageEntriesMax } from '../../base/limits.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { LoadedTree } from '../../features/tree-files/worker/open-source.ts';

@@ -1,10 +1,10 @@
 /** `create`, `set` and `rm`: modifies znodes. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { aclError, inheritanceOf, parseAclList } from '../../api/acl.ts';
 import type { EncodedBytes } from '../../api/bytes.ts';
-import type { TreeWarning } from '../../api/tree-warnings.ts';
-import type { ZnodeAcl, ZnodeCreateMode } from '../../api/znode.ts';
+import { aclError, inheritanceOf, parseAclList } from '../../api/tree/acl.ts';
+import type { TreeWarning } from '../../api/tree/tree-warnings.ts';
+import type { ZnodeAcl, ZnodeCreateMode } from '../../api/tree/znode.ts';
 import { clientFrameBytesMax } from '../../base/limits.ts';
 import { isValidPath, parentPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -1,6 +1,7 @@
-/** The HTTP endpoint that streams uploaded files to the diagnosis service. `api/diagnosis-upload.ts` has the protocol. */
+/** The HTTP endpoint that streams uploaded files to the diagnosis service. `api/outage/diagnosis-upload.ts` has the protocol. */
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { z } from 'zod';
+import type { ApiError, Outcome } from '../../api/errors.ts';
 import {
   type DiagnosisEvent,
   diagnosisPath,
@@ -8,8 +9,7 @@ import {
   type UploadManifest,
   uploadLimitError,
   uploadManifest,
-} from '../../api/diagnosis-upload.ts';
-import type { ApiError, Outcome } from '../../api/errors.ts';
+} from '../../api/outage/diagnosis-upload.ts';
 import { messageBytesMax } from '../../api/protocol.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { attachMessageKeys } from '../../i18n/envelope.ts';

@@ -5,7 +5,7 @@
 
 import { rmSync } from 'node:fs';
 import { z } from 'zod';
-import { lastTransaction } from '../../api/log-ranges.ts';
+import { lastTransaction } from '../../api/history/log-ranges.ts';
 import { replaceFile } from '../../engine/runtime/durable-file.ts';
 import { supervisorMessages } from '../../i18n/messages/supervisor.en.ts';
 import { keepInvalidFile, warnAboutFile } from './file-warnings.ts';

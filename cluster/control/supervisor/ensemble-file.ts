@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { autopilotPolicy } from '../../api/autopilot.ts';
-import { announcedAddress, ensembleChange, memberEndpoints } from '../../api/changes.ts';
-import { engineName } from '../../api/engine-schemas.ts';
+import { engineName } from '../../api/engines/engine-schemas.ts';
+import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import { announcedAddress, ensembleChange, memberEndpoints } from '../../api/ensemble/changes.ts';
+import { membershipStatus } from '../../api/ensemble/membership.ts';
+import { ensembleSettings } from '../../api/ensemble/settings.ts';
 import { member } from '../../api/member-id.ts';
-import { membershipStatus } from '../../api/membership.ts';
-import { ensembleSettings } from '../../api/settings.ts';
 import { localizeProblem } from '../../api/validation.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberTiming } from '../../engine/member/protocol/member-messages.ts';

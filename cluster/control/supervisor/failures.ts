@@ -1,6 +1,6 @@
 /** Errors from starting an ensemble and from operations on members. */
 
-import type { ProcessState } from '../../api/ensemble.ts';
+import type { ProcessState } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { type DisplayText, termText } from '../../i18n/message.ts';
 import { serverMessages } from '../../i18n/messages/server.en.ts';

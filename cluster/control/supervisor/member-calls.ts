@@ -1,7 +1,7 @@
 /** Typed wrappers for IPC requests to a member. */
 
 import type { ApiError } from '../../api/errors.ts';
-import type { LogPage } from '../../api/log.ts';
+import type { LogPage } from '../../api/history/log.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type {
   MemberOperationRequest,

@@ -1,7 +1,7 @@
 /** Derives a member's configuration and console view from the ensemble record. */
-import { embeddedEngineName } from '../../api/engine-schemas.ts';
-import type { MemberView } from '../../api/ensemble.ts';
-import { allSafeguards } from '../../api/faults.ts';
+import { embeddedEngineName } from '../../api/engines/engine-schemas.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
+import { allSafeguards } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';
 import {
   blockedPeers,

@@ -1,6 +1,6 @@
-/** The interface between the supervisor and an engine. `api/engine-capabilities.ts` declares what each can do. */
+/** The interface between the supervisor and an engine. `api/engines/engine-capabilities.ts` declares what each can do. */
 import type { Outcome } from '../../api/errors.ts';
-import type { MisplacedDirectory } from '../../api/health.ts';
+import type { MisplacedDirectory } from '../../api/findings/health.ts';
 import type { Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '../../engine/member/protocol/member-messages.ts';

@@ -1,5 +1,5 @@
 /** Errors, states and timeline events for a member process that exits or fails to start. */
-import type { ProcessState } from '../../api/ensemble.ts';
+import type { ProcessState } from '../../api/ensemble/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { FatalReason } from '../../engine/member/protocol/member-messages.ts';
 import { concatText, type DisplayText } from '../../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** One OS process of a member, from spawn to exit, with its IPC channel and timeouts. */
 
 import { mkdirSync } from 'node:fs';
-import type { MemberReport } from '../../api/ensemble.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';

@@ -1,7 +1,7 @@
 /** Manages the changing set of member processes in an ensemble. */
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
+import type { EnsembleSettings } from '../../api/ensemble/settings.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { EnsembleSettings } from '../../api/settings.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type MemberFaults, noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { MemberConfiguration, MemberSteps } from '../../engine/member/protocol/member-messages.ts';

@@ -10,7 +10,7 @@
  * A crashed member stays down until the operator starts it (passive recovery).
  */
 
-import type { MemberReport, ProcessState } from '../../api/ensemble.ts';
+import type { MemberReport, ProcessState } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { safeguards } from '../../api/faults.ts';
-import { defaultSettings } from '../../api/settings.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
+import { safeguards } from '../../api/faults/faults.ts';
 import { noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import { defaultTiming, type MemberConfiguration } from '../../engine/member/protocol/member-messages.ts';
 import { applyMisconfiguration, type MisconfigurationKind } from './misconfiguration.ts';

@@ -1,15 +1,15 @@
 /** Builds the record for a new or existing ensemble at startup, and allocates its ports. */
 
 import { randomBytes } from 'node:crypto';
-import { unavailableReason } from '../../api/engine-capabilities.ts';
-import { defaultEngine, type EngineName } from '../../api/engines.ts';
+import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import { defaultEngine, type EngineName } from '../../api/engines/engines.ts';
 import {
   defaultSettings,
   type EnsembleSettings,
   mergeSettings,
   type SettingsUpdate,
   settingsProblem,
-} from '../../api/settings.ts';
+} from '../../api/ensemble/settings.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { defaultTiming, type MemberTiming } from '../../engine/member/protocol/member-messages.ts';
 import { errorText } from '../../i18n/error.ts';

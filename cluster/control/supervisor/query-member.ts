@@ -1,6 +1,6 @@
 /** Sends an inspection query to one member over IPC. */
 
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberQuery, QueryResultOf } from '../../engine/member/protocol/member-queries.ts';

@@ -1,5 +1,5 @@
 /** Stores recent timeline events with consecutive sequence numbers from 1. */
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import type { Stop } from '../../base/scope.ts';
 
 /** About one hour of a busy drill. */

@@ -1,5 +1,5 @@
 /** The true state of each member, derived from the injected faults, which the operator cannot see. */
-import type { Fault, FaultRecord } from '../../api/faults.ts';
+import type { Fault, FaultRecord } from '../../api/faults/faults.ts';
 import type { Drill } from '../drill-file.ts';
 import { findingsForMember, isInQuorum, memberOf, quorumOf, votersOf } from '../members.ts';
 import type { Observation } from '../observation.ts';

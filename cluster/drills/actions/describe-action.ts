@@ -1,17 +1,17 @@
 /** Describes an operator's command and identifies the members that it affects. */
 
 import { z } from 'zod';
-import { applicationAction } from '../../api/applications.ts';
-import { importRequest, restoreRequest } from '../../api/backups.ts';
-import { actionRequest, changeRequest } from '../../api/changes.ts';
 import { type CommandInput, isScoredCommand } from '../../api/commands.ts';
-import type { LocalText } from '../../api/drills.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import { directoryAction, siteRepair } from '../../api/faults.ts';
-import { rebuildSource } from '../../api/recovery.ts';
-import { serverFileCommands } from '../../api/server-files.ts';
-import { type SettingsUpdate, settingsUpdate } from '../../api/settings.ts';
-import { treeOperationRequest } from '../../api/tree-operations.ts';
+import type { LocalText } from '../../api/drills/drills.ts';
+import { actionRequest, changeRequest } from '../../api/ensemble/changes.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { serverFileCommands } from '../../api/ensemble/server-files.ts';
+import { type SettingsUpdate, settingsUpdate } from '../../api/ensemble/settings.ts';
+import { directoryAction, siteRepair } from '../../api/faults/faults.ts';
+import { importRequest, restoreRequest } from '../../api/recovery/backups.ts';
+import { rebuildSource } from '../../api/recovery/recovery.ts';
+import { treeOperationRequest } from '../../api/tree/tree-operations.ts';
+import { applicationAction } from '../../api/workload/applications.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';

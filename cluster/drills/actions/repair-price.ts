@@ -1,7 +1,7 @@
 /** Selects the price of a repair. */
 
-import type { DrillProgress } from '../../api/drills.ts';
-import type { SiteRepair } from '../../api/faults.ts';
+import type { DrillProgress } from '../../api/drills/drills.ts';
+import type { SiteRepair } from '../../api/faults/faults.ts';
 
 export function repairPrice(
   { what, member, client }: SiteRepair,

@@ -1,6 +1,6 @@
 /** Rules that detect operator actions that lose the quorum or data, or put either at risk. */
 
-import type { UnsafeKind } from '../../api/drills.ts';
+import type { UnsafeKind } from '../../api/drills/drills.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';

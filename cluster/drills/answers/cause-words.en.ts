@@ -1,5 +1,5 @@
 /** The everyday English words for each cause. The words of its label count without being listed. */
-import type { IncidentCause } from '../../api/incident-causes.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 
 const disk = 'disk, drive, volume, storage, ssd';
 const network = 'network, link, switch, route, firewall, cable';

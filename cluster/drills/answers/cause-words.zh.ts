@@ -1,5 +1,5 @@
 /** The everyday Chinese words for each cause, and those that name members and reasons. */
-import type { IncidentCause } from '../../api/incident-causes.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 
 const disk = '磁盘, 硬盘, 存储, 盘';
 const network = '网络, 链路, 交换机, 防火墙, 网线';

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { causeLabels } from '../../api/cause-labels.ts';
-import { textIn } from '../../api/drills.ts';
-import { equivalentCauses, incidentCause, isPlannedWork } from '../../api/incident-causes.ts';
+import { causeLabels } from '../../api/drills/cause-labels.ts';
+import { textIn } from '../../api/drills/drills.ts';
+import { equivalentCauses, incidentCause, isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { readDrill } from '../validation/read-drill.ts';
 import { searchCauses } from './search-causes.ts';
 

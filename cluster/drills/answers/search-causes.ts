@@ -1,7 +1,7 @@
 /** Ranks the causes by everyday words in English or Chinese. It does not know the drill, so it reveals nothing. */
 
-import { causeLabels } from '../../api/cause-labels.ts';
-import { type IncidentCause, incidentCause } from '../../api/incident-causes.ts';
+import { causeLabels } from '../../api/drills/cause-labels.ts';
+import { type IncidentCause, incidentCause } from '../../api/drills/incident-causes.ts';
 import { englishWords } from './cause-words.en.ts';
 import { chineseGrammar, chineseWords } from './cause-words.zh.ts';
 import { type Answer, readAnswer, splitMembers } from './read-answer.ts';

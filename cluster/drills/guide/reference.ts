@@ -9,11 +9,11 @@ import {
   standardName,
   valueAliases,
 } from '../../api/aliases.ts';
-import { autopilotPolicy } from '../../api/autopilot.ts';
 import { isScoredCommand } from '../../api/commands.ts';
-import type { UnsafeKind } from '../../api/drills.ts';
-import { fault } from '../../api/faults.ts';
-import { causesByLayer } from '../../api/incident-causes.ts';
+import type { UnsafeKind } from '../../api/drills/drills.ts';
+import { causesByLayer } from '../../api/drills/incident-causes.ts';
+import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import { fault } from '../../api/faults/faults.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { causesMessages } from '../../i18n/messages/causes.en.ts';
 import { commandsForbiddenToOperators } from '../actions/describe-action.ts';

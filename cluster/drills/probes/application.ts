@@ -1,6 +1,10 @@
 /** Probes of a Kafka or HDFS workload. */
 import { z } from 'zod';
-import { applicationProcessName, applicationProcessState, isReadyState } from '../../api/applications.ts';
+import {
+  applicationProcessName,
+  applicationProcessState,
+  isReadyState,
+} from '../../api/workload/applications.ts';
 import { defineProbe } from './probe.ts';
 
 const noArguments = z.strictObject({});

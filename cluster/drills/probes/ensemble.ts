@@ -1,10 +1,10 @@
 /** Ensemble-level probes. */
 
 import { z } from 'zod';
-import { engineTerms } from '../../api/engine-terms.ts';
+import { engineTerms } from '../../api/engines/engine-terms.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { membersOf } from '../../api/findings/findings.ts';
-import { healthReason } from '../../api/health.ts';
-import { defaultSettings } from '../../api/settings.ts';
+import { healthReason } from '../../api/findings/health.ts';
 import { compareDigests, lastIndex } from '../digests.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';

@@ -1,8 +1,8 @@
 /** Probes of events, faults and autopilot activity since the injection. */
 import { z } from 'zod';
-import { autopilotPolicy } from '../../api/autopilot.ts';
-import { fault } from '../../api/faults.ts';
-import { timelineEvent } from '../../api/timeline.ts';
+import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import { fault } from '../../api/faults/faults.ts';
+import { timelineEvent } from '../../api/history/timeline.ts';
 import { defineProbe } from './probe.ts';
 import { eventsSince, injectionWallMs } from './time-ranges.ts';
 

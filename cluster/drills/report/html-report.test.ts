@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';

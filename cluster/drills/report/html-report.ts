@@ -1,7 +1,7 @@
 /** Renders a report as a self-contained, printable HTML page without scripts. */
 
-import type { DrillReport, PastRun } from '../../api/drill-report.ts';
-import { textIn } from '../../api/drills.ts';
+import type { DrillReport, PastRun } from '../../api/drills/drill-report.ts';
+import { textIn } from '../../api/drills/drills.ts';
 import { html } from '../../base/html.ts';
 import { reportPage } from '../../base/report-page.ts';
 import type { RenderContext } from './header.ts';

@@ -1,7 +1,7 @@
 /** Renders a report as Markdown. */
 
-import { currentFormula, type DrillReport, headlineOf, type PastRun } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
+import { currentFormula, type DrillReport, headlineOf, type PastRun } from '../../api/drills/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { escapeMarkdown } from '../../base/markdown.ts';
 import { joinText } from '../../i18n/message.ts';
 import { rankRun, summarizeDrillRun } from '../history/past-run.ts';

@@ -1,7 +1,7 @@
 /** The first screen of the HTML report: the title, the verdicts and the takeaways. The score is folded below them. */
 
-import { type DrillReport, type Headline, headlineOf, type PastRun } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
+import { type DrillReport, type Headline, headlineOf, type PastRun } from '../../api/drills/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { Html, html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -1,8 +1,8 @@
 /** Chooses the runbook pages that a debrief recommends. */
-import { type DrillReport, engineOf } from '../../api/drill-report.ts';
-import { textIn } from '../../api/drills.ts';
-import type { IncidentCause } from '../../api/incident-causes.ts';
-import { type PageName, pageNames } from '../../api/runbook.ts';
+import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
+import { textIn } from '../../api/drills/drills.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
+import { type PageName, pageNames } from '../../api/runbook/runbook.ts';
 
 const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
   processEnded: 'member-down',

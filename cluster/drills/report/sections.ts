@@ -1,7 +1,7 @@
 /** The body sections and the footer of the HTML report. */
 
-import type { DrillReport } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { type Html, html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
-import { drillReport } from '../../api/drill-report.ts';
-import type { OperatorAction } from '../../api/drills.ts';
+import type { DrillReport, ObservedEvidence } from '../../api/drills/drill-report.ts';
+import { drillReport } from '../../api/drills/drill-report.ts';
+import type { OperatorAction } from '../../api/drills/drills.ts';
 import { sampleFindings } from '../../api/testing/sample-findings.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import type { RunRecord } from '../scoring/run-record.ts';

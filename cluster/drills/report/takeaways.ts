@@ -1,8 +1,13 @@
 /** The start of every debrief: the verdicts, the lesson, other harm, what happened, and what to do differently. */
 
-import { type DrillReport, headlineOf, type ObservedEvidence, type PastRun } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
-import { isPlannedWork } from '../../api/incident-causes.ts';
+import {
+  type DrillReport,
+  headlineOf,
+  type ObservedEvidence,
+  type PastRun,
+} from '../../api/drills/drill-report.ts';
+import { type LocalText, textIn } from '../../api/drills/drills.ts';
+import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { capitalize } from '../../i18n/template.ts';
 import { bestTimeMs, summarizeDrillRun } from '../history/past-run.ts';

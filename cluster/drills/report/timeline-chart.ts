@@ -2,8 +2,8 @@
  * The report's timeline chart: response phases, events, availability, requests and latency. The SVG stretches
  * to the available width, so labels are HTML elements to avoid distortion.
  */
-import type { DrillReport } from '../../api/drill-report.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { type Html, html } from '../../base/html.ts';
 import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
 import type { ReportEvent } from './events.ts';

@@ -1,6 +1,6 @@
 /** The three verdicts with which a debrief opens. Each is yes only with evidence. */
-import type { DrillReport, EndState } from '../../api/drill-report.ts';
-import type { LocalText } from '../../api/drills.ts';
+import type { DrillReport, EndState } from '../../api/drills/drill-report.ts';
+import type { LocalText } from '../../api/drills/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { consistencyOf } from '../scoring/consistency.ts';

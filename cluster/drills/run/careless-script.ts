@@ -1,6 +1,6 @@
 /** Derives from the reference solution an operator that guesses and skips the precautions, but still recovers. */
 
-import type { IncidentCause } from '../../api/incident-causes.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 import type { Drill } from '../drill-file.ts';
 import type { ScriptStep } from '../drill-steps.ts';
 

@@ -1,6 +1,6 @@
 /** Inputs and effects of the drill run state machine. */
-import type { TypedCommand } from '../../api/drill-report.ts';
-import type { Diagnosis, LocalText } from '../../api/drills.ts';
+import type { TypedCommand } from '../../api/drills/drill-report.ts';
+import type { Diagnosis, LocalText } from '../../api/drills/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
 import type { Observation } from '../observation.ts';

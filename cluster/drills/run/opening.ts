@@ -1,7 +1,7 @@
 /** How an incident opens: the alert, the user reports and a remark that may or may not matter. */
-import type { LocalText, Symptom } from '../../api/drills.ts';
-import type { IncidentCause } from '../../api/incident-causes.ts';
-import { causesByLayer, equivalentCauses } from '../../api/incident-causes.ts';
+import type { LocalText, Symptom } from '../../api/drills/drills.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
+import { causesByLayer, equivalentCauses } from '../../api/drills/incident-causes.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -1,12 +1,12 @@
 /** The operator's declarations, answers, typed commands and requests for help during a run. */
-import type { DrillReport, TypedCommand } from '../../api/drill-report.ts';
+import type { DrillReport, TypedCommand } from '../../api/drills/drill-report.ts';
 import {
   type DrillProgress,
   helpPrices,
   type LocalText,
   type OperatorAction,
   type SubmittedDiagnosis,
-} from '../../api/drills.ts';
+} from '../../api/drills/drills.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Observation } from '../observation.ts';

@@ -1,7 +1,7 @@
 /** Plans a run: selects the operator script and derives the step schedule from the seed. */
 
-import type { FaultRequest } from '../../api/faults.ts';
-import { isPlannedWork } from '../../api/incident-causes.ts';
+import { isPlannedWork } from '../../api/drills/incident-causes.ts';
+import type { FaultRequest } from '../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import type { DisplayText } from '../../i18n/message.ts';

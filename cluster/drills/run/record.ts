@@ -2,11 +2,11 @@
 
 import type { CommandInput } from '../../api/commands.ts';
 import { isScoredCommand } from '../../api/commands.ts';
-import type { InjectedStep } from '../../api/drill-report.ts';
-import type { LocalText, OperatorAction } from '../../api/drills.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import { type FaultRecord, faultRecord } from '../../api/faults.ts';
-import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
+import type { InjectedStep } from '../../api/drills/drill-report.ts';
+import type { LocalText, OperatorAction } from '../../api/drills/drills.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { type FaultRecord, faultRecord } from '../../api/faults/faults.ts';
+import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload/workload.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';

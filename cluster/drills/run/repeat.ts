@@ -1,5 +1,5 @@
 /** Reproduces the incident of a finished run. A surprise stays a surprise for the person who repeats it. */
-import { type DrillReport, engineOf } from '../../api/drill-report.ts';
+import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { pinnedSeed } from '../history/surprise.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Diagnosis } from '../../api/drills.ts';
+import type { Diagnosis } from '../../api/drills/drills.ts';
 import type { ApiErrorCode } from '../../api/errors.ts';
 import { fail } from '../../base/result.ts';
 import type { Observation } from '../observation.ts';

@@ -3,9 +3,9 @@
  * since the run started.
  */
 
-import type { Diagnosis, DrillPhase } from '../../api/drills.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import { isPlannedWork } from '../../api/incident-causes.ts';
+import type { Diagnosis, DrillPhase } from '../../api/drills/drills.ts';
+import { isPlannedWork } from '../../api/drills/incident-causes.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';

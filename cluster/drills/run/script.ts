@@ -1,6 +1,6 @@
 /** Interprets the steps of a preparation or a scripted operator. */
 import { standardName, valueAliases } from '../../api/aliases.ts';
-import type { Diagnosis } from '../../api/drills.ts';
+import type { Diagnosis } from '../../api/drills/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -1,5 +1,5 @@
 /** The symptoms that several drills share. Their texts must be true of every drill that has the symptom. */
-import type { Symptom } from '../../api/drills.ts';
+import type { Symptom } from '../../api/drills/drills.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages as messages } from '../../i18n/messages/drill.en.ts';
 import { evaluateCheck } from '../evaluate-check.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { textIn } from '../../api/drills.ts';
-import type { IncidentCause } from '../../api/incident-causes.ts';
+import { textIn } from '../../api/drills/drills.ts';
+import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { harnessDrillFile, RunHarness } from '../testing/run-harness.ts';
 import { unsafeRestart } from '../testing/sample.ts';

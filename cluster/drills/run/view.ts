@@ -1,7 +1,12 @@
 /** The operator's view of a run, which hides what was injected and when. */
 
-import { type DrillProgress, helpPrices, type LocalText, type OperatorAction } from '../../api/drills.ts';
-import { offeredCauses } from '../../api/incident-causes.ts';
+import {
+  type DrillProgress,
+  helpPrices,
+  type LocalText,
+  type OperatorAction,
+} from '../../api/drills/drills.ts';
+import { offeredCauses } from '../../api/drills/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { unsafeRules } from '../actions/unsafe-rules.ts';

@@ -1,5 +1,5 @@
 /** Reduces a workload verdict to the consistency result that the score and the report share. */
-import type { WorkloadVerdict } from '../../api/workload.ts';
+import type { WorkloadVerdict } from '../../api/workload/workload.ts';
 
 /** `undecided`: the checker timed out. */
 export type Consistency = 'consistent' | 'inconsistent' | 'undecided' | 'noHistory';

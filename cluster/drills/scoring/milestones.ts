@@ -1,9 +1,9 @@
 /** Computes the milestones of a run, from the first symptom to recovery. */
 
-import type { DrillMilestones } from '../../api/drills.ts';
+import type { DrillMilestones } from '../../api/drills/drills.ts';
+import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { findingImpact, reasonKey } from '../../api/findings/findings.ts';
-import { isPlannedWork } from '../../api/incident-causes.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { castMembers } from '../cast.ts';
 import type { Observation } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';

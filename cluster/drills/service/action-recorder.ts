@@ -1,10 +1,10 @@
 /** Records operator actions during a drill, in the console and in a shell, and rejects forbidden commands. */
 
 import { z } from 'zod';
-import type { DrillProgress, LocalText, OperatorAction } from '../../api/drills.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { DrillProgress, LocalText, OperatorAction } from '../../api/drills/drills.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
-import { siteRepair } from '../../api/faults.ts';
+import { siteRepair } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { fail } from '../../base/result.ts';
 import type { CommandInterceptor, ValidatedCommand } from '../../control/console-server/ports.ts';

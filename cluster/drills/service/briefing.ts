@@ -1,13 +1,13 @@
 /** Builds the list summary and the briefing of a drill. */
 
-import { isApplication } from '../../api/applications.ts';
-import type { DrillBriefing } from '../../api/commands/drill-commands.ts';
 import type { CommandInput } from '../../api/commands.ts';
-import { engineOf, type PastRun } from '../../api/drill-report.ts';
-import type { DrillSummary, LocalText } from '../../api/drills.ts';
-import type { EngineName } from '../../api/engines.ts';
+import type { DrillBriefing } from '../../api/drills/drill-commands.ts';
+import { engineOf, type PastRun } from '../../api/drills/drill-report.ts';
+import type { DrillSummary, LocalText } from '../../api/drills/drills.ts';
+import { skillOf } from '../../api/drills/skills.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
-import { skillOf } from '../../api/skills.ts';
+import { isApplication } from '../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { concatText } from '../../i18n/message.ts';

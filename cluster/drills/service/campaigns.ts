@@ -3,8 +3,8 @@
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import type { CampaignView } from '../../api/drill-campaigns.ts';
-import { engineOf, type PastRun, storedEngine } from '../../api/drill-report.ts';
+import type { CampaignView } from '../../api/drills/drill-campaigns.ts';
+import { engineOf, type PastRun, storedEngine } from '../../api/drills/drill-report.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';

@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { drillLengthMax } from '../../api/drill-authoring.ts';
+import { drillLengthMax } from '../../api/drills/drill-authoring.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { readJson } from '../../control/supervisor/read-json.ts';
 import { readTextFile, regularFile } from '../../engine/runtime/text-file.ts';

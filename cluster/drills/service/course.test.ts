@@ -1,7 +1,7 @@
 // Checks the course against the built-in drills.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { textIn } from '../../api/drills.ts';
+import { textIn } from '../../api/drills/drills.ts';
 import { englishLessons } from '../course/lessons.en.ts';
 import { lessonBefore, lessonNames, lessons } from '../course/lessons.ts';
 import { chineseLessons } from '../course/lessons.zh.ts';

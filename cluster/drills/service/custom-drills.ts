@@ -4,7 +4,7 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { drillFileName, type UserDrillFile } from '../../api/drill-authoring.ts';
+import { drillFileName, type UserDrillFile } from '../../api/drills/drill-authoring.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';

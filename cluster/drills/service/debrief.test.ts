@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { WorkloadVerdict } from '../../api/workload.ts';
+import type { WorkloadVerdict } from '../../api/workload/workload.ts';
 import { ok } from '../../base/result.ts';
 import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '../testing/sample.ts';
 import { type DebriefOptions, debrief } from './debrief.ts';

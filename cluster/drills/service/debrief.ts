@@ -1,8 +1,8 @@
 /** The final phase of a run: verifies the client history and the end state, heals the faults and runs the rollbacks. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { FaultRecord } from '../../api/faults.ts';
-import type { WorkloadVerdict } from '../../api/workload.ts';
+import type { FaultRecord } from '../../api/faults/faults.ts';
+import type { WorkloadVerdict } from '../../api/workload/workload.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import type { Supervisor } from '../../app/supervisor.ts';

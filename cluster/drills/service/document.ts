@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { type DrillReport, engineOf } from '../../api/drill-report.ts';
+import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { messageBytesMax } from '../../api/protocol.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -1,7 +1,7 @@
 /** The incidents that the operator has opened on the servers of a drill. */
 import { rmSync } from 'node:fs';
 import type { Outcome } from '../../api/errors.ts';
-import type { IncidentView } from '../../api/incidents.ts';
+import type { IncidentView } from '../../api/outage/incidents.ts';
 import { fail } from '../../base/result.ts';
 import type { ConsoleIncidents } from '../../control/console-server/ports.ts';
 import { isFolderLocked } from '../../control/supervisor/folder-lock.ts';

@@ -1,8 +1,8 @@
 /** Starts the dedicated ensemble and console of a drill run. */
 
-import { isApplication } from '../../api/applications.ts';
-import type { EngineName } from '../../api/engines.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { isApplication } from '../../api/workload/applications.ts';
 import { findDriver } from '../../app/drivers.ts';
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { fail, type Result } from '../../base/result.ts';

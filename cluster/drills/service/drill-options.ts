@@ -1,5 +1,5 @@
 /** Options for starting a drill run. */
-import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
 import type { InstanceOptions } from '../../app/instance.ts';
 import type { ConsoleDrills } from '../../control/console-server/ports.ts';
 import type { RunPlan } from '../run/plan.ts';

@@ -3,9 +3,9 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { type DrillReport, engineOf } from '../../api/drill-report.ts';
-import type { DrillRunView } from '../../api/drills.ts';
-import type { EngineName } from '../../api/engines.ts';
+import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
+import type { DrillRunView } from '../../api/drills/drills.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { RunningInstance } from '../../app/instance.ts';
 import { consoleEnsemblePeriodMs } from '../../base/limits.ts';

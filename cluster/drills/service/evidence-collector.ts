@@ -1,8 +1,8 @@
 /** Records when each item of a drill's evidence first appears, using only what an unassisted operator can read. */
 
-import type { ObservedEvidence } from '../../api/drill-report.ts';
-import { directoryState } from '../../api/recovery.ts';
-import { unassistedEnsemble, unassistedEvent } from '../../api/unassisted.ts';
+import type { ObservedEvidence } from '../../api/drills/drill-report.ts';
+import { unassistedEnsemble, unassistedEvent } from '../../api/drills/unassisted.ts';
+import { directoryState } from '../../api/recovery/recovery.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import { offlineCommands } from '../actions/unsafe-rules.ts';
 import { evaluateCheck } from '../evaluate-check.ts';

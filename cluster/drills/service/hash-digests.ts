@@ -1,5 +1,5 @@
 /** Compares the data of ZooKeeper servers, whose status has no digest, with the `hash` four-letter word. */
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import { compareDigestHistories, type DigestComparison, parseHashResponse } from '../digests.ts';
 import { votersOf } from '../members.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
-import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
+import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drills/drill-report.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { warnAboutFile } from '../../control/supervisor/file-warnings.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { RecoverySurvey } from '../../api/recovery.ts';
+import type { RecoverySurvey } from '../../api/recovery/recovery.ts';
 import { termSafetyMargin } from '../../base/limits.ts';
 import { ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
 import { databasePath } from '../actions/file-changes.ts';

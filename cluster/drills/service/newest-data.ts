@@ -1,9 +1,9 @@
 /** Measures the data that a drill's precautions protect, and recognizes copies of it by their content. */
 
 import { basename } from 'node:path';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import { epochOf } from '../../api/log-ranges.ts';
-import { directoryState, type RecoverySurvey, type SurveyedDirectory } from '../../api/recovery.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { epochOf } from '../../api/history/log-ranges.ts';
+import { directoryState, type RecoverySurvey, type SurveyedDirectory } from '../../api/recovery/recovery.ts';
 import { parseDataFileName } from '../../base/data-file-name.ts';
 import { termSafetyMargin } from '../../base/limits.ts';
 import { ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';

@@ -1,10 +1,10 @@
 /** Polls a drill's ensemble and produces the observations for probes, rules and scoring. */
 
-import type { AutopilotView } from '../../api/autopilot.ts';
-import type { OperatorAction } from '../../api/drills.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { OperatorAction } from '../../api/drills/drills.ts';
+import type { AutopilotView } from '../../api/ensemble/autopilot.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import type { ConsoleSupervisor } from '../../control/console-server/ports.ts';
 import { LocalizedError } from '../../i18n/error.ts';

@@ -1,7 +1,7 @@
 /** The operator's commands in a run: declare, diagnose, decide, get help and end it. */
 
 import type { CommandOutput } from '../../api/commands.ts';
-import type { Diagnosis } from '../../api/drills.ts';
+import type { Diagnosis } from '../../api/drills/drills.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';

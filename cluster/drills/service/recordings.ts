@@ -1,9 +1,9 @@
 /** Serves the recordings of finished runs, annotated with the events from their reports. */
 import type { CommandOutput } from '../../api/commands.ts';
-import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
 import type { Outcome } from '../../api/errors.ts';
-import type { RecordedFailure } from '../../api/explanations.ts';
-import type { DrillMark } from '../../api/recording.ts';
+import type { RecordedFailure } from '../../api/history/explanations.ts';
+import type { DrillMark } from '../../api/history/recording.ts';
 import { fail, ok } from '../../base/result.ts';
 import { readFailures, readOutline, readPart } from '../../features/recording/recording-file.ts';
 import { composeBilingual } from '../localize.ts';

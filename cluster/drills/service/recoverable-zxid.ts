@@ -1,5 +1,5 @@
 /** Determines which data is still recoverable once the injection has completed. */
-import type { RecoverySurvey } from '../../api/recovery.ts';
+import type { RecoverySurvey } from '../../api/recovery/recovery.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import { LocalizedError } from '../../i18n/error.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';

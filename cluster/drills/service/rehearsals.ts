@@ -2,9 +2,9 @@
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ExportOutcome } from '../../api/backups.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
-import type { TreeOperationOutcome } from '../../api/tree-operations.ts';
+import type { ExportOutcome } from '../../api/recovery/backups.ts';
+import type { TreeOperationOutcome } from '../../api/tree/tree-operations.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import { type InstanceOptions, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { fail, ok } from '../../base/result.ts';

@@ -1,10 +1,10 @@
 /** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 
 import type { CommandOutput } from '../../api/commands.ts';
-import type { DrillReport } from '../../api/drill-report.ts';
-import type { DrillProgress } from '../../api/drills.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import type { DrillProgress } from '../../api/drills/drills.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';

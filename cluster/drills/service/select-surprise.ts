@@ -1,10 +1,10 @@
 /** Selects a surprise drill among those that can run here on one engine. */
 
 import { randomInt } from 'node:crypto';
-import { isApplication } from '../../api/applications.ts';
 import type { CommandInput } from '../../api/commands.ts';
-import { engineOf } from '../../api/drill-report.ts';
+import { engineOf } from '../../api/drills/drill-report.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { isApplication } from '../../api/workload/applications.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { drillsErrors } from '../../i18n/messages/drills.en.ts';

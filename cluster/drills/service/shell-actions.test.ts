@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { emptyMember, emptyView } from '../../app/testing/idle-ensemble.ts';
 import { ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
 import { databasePath } from '../actions/file-changes.ts';

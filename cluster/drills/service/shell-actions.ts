@@ -2,10 +2,10 @@
 
 import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { OperatorAction } from '../../api/drills.ts';
-import { unavailableReason } from '../../api/engine-capabilities.ts';
-import type { FaultRecord } from '../../api/faults.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { OperatorAction } from '../../api/drills/drills.ts';
+import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import type { FaultRecord } from '../../api/faults/faults.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import type { Stop } from '../../base/scope.ts';
 import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';

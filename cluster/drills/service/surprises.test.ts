@@ -1,8 +1,8 @@
 /** Properties of the built-in catalogue as a whole: its surprises, and the scripts of its solutions. */
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
-import { textIn } from '../../api/drills.ts';
-import { type EngineName, engineNames } from '../../api/engines.ts';
+import { textIn } from '../../api/drills/drills.ts';
+import { type EngineName, engineNames } from '../../api/engines/engines.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import type { Drill } from '../drill-file.ts';
 import { drillOnEngine } from '../engines.ts';

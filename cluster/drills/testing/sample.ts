@@ -1,10 +1,10 @@
 /** Test fixtures: a minimal drill, and observations of a healthy three-member ensemble led by member 1. */
 
-import type { OperatorAction } from '../../api/drills.ts';
-import type { MemberReport, MemberView } from '../../api/ensemble.ts';
-import type { Fault, FaultRecord } from '../../api/faults.ts';
-import { defaultSettings, redactSettings } from '../../api/settings.ts';
-import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
+import type { OperatorAction } from '../../api/drills/drills.ts';
+import type { MemberReport, MemberView } from '../../api/ensemble/ensemble.ts';
+import { defaultSettings, redactSettings } from '../../api/ensemble/settings.ts';
+import type { Fault, FaultRecord } from '../../api/faults/faults.ts';
+import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload/workload.ts';
 import { sampleReport } from '../../control/supervisor/testing/sample-report.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
 import type { Observation } from '../observation.ts';

@@ -1,8 +1,8 @@
 /** Defines the commands available to drills, and validates commands and fault targets. */
 import { z } from 'zod';
-import { backupName } from '../../api/backups.ts';
 import { type CommandName, commandDescription, commands, isCommandName } from '../../api/commands.ts';
-import { faultTarget } from '../../api/faults.ts';
+import { faultTarget } from '../../api/faults/faults.ts';
+import { backupName } from '../../api/recovery/backups.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';

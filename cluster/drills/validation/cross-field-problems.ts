@@ -1,6 +1,6 @@
 /** Validation beyond the schema: references to variables, commands and probes, and cross-field constraints. */
 
-import { fault } from '../../api/faults.ts';
+import { fault } from '../../api/faults/faults.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import type { MethodStep } from '../drill-steps.ts';

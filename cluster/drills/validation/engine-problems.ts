@@ -1,9 +1,9 @@
 /** Validates a drill on each of its engines, with that engine's overrides and each variant applied. */
 
-import { commandUnavailableReason, unavailableReason } from '../../api/engine-capabilities.ts';
-import type { EngineName } from '../../api/engines.ts';
-import { engineNames } from '../../api/engines.ts';
-import { faultRefusal } from '../../api/fault-support.ts';
+import { commandUnavailableReason, unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { engineNames } from '../../api/engines/engines.ts';
+import { faultRefusal } from '../../api/faults/fault-support.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';

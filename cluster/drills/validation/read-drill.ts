@@ -1,7 +1,7 @@
 /** Parses and validates a drill file, reporting problems by line and column. */
 
-import { drillLengthMax } from '../../api/drill-authoring.ts';
-import { textIn } from '../../api/drills.ts';
+import { drillLengthMax } from '../../api/drills/drill-authoring.ts';
+import { textIn } from '../../api/drills/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { type Drill, drillFile } from '../drill-file.ts';

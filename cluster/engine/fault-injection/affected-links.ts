@@ -1,5 +1,5 @@
 /** Determines the directed links that a network fault affects. */
-import type { Fault } from '../../api/faults.ts';
+import type { Fault } from '../../api/faults/faults.ts';
 
 export interface Link {
   readonly from: number;

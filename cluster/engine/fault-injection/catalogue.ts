@@ -1,5 +1,5 @@
 /** Metadata for each fault kind. The console imports this file, so it must not load the Chinese catalogue. */
-import type { FaultKind, SiteRepair } from '../../api/faults.ts';
+import type { FaultKind, SiteRepair } from '../../api/faults/faults.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
 import { faultsMessages } from '../../i18n/messages/faults.en.ts';
 

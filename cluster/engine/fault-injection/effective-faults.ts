@@ -1,5 +1,5 @@
 /** Computes the effect of the active faults on each member. */
-import type { Fault } from '../../api/faults.ts';
+import type { Fault } from '../../api/faults/faults.ts';
 import { affectedLinks } from './affected-links.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';

@@ -1,6 +1,6 @@
 /** Apply faults and crash points in a simulated ensemble. */
 import { describe, expect, it } from 'vitest';
-import type { CrashPoint } from '../../api/faults.ts';
+import type { CrashPoint } from '../../api/faults/faults.ts';
 import { VirtualEnsemble } from '../replica/testing/virtual-ensemble.ts';
 import { create } from '../store/testing/log.ts';
 

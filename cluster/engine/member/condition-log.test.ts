@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MemberReport } from '../../api/ensemble.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
 import { sampleReport } from '../../control/supervisor/testing/sample-report.ts';
 import { logSentence } from '../runtime/log-sentences.ts';
 import { ConditionLog, withoutCauses } from './condition-log.ts';

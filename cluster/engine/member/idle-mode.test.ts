@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { EmbeddedEngineName } from '../../api/engines.ts';
-import { defaultSettings } from '../../api/settings.ts';
+import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { VirtualEnsemble } from '../replica/testing/virtual-ensemble.ts';

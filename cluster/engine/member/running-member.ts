@@ -1,7 +1,7 @@
 /** Runs a replica in a member process, with a real disk, network and clock. */
 
-import type { MemberReport } from '../../api/ensemble.ts';
-import type { LogPage } from '../../api/log.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
+import type { LogPage } from '../../api/history/log.ts';
 import { unreachable } from '../../base/assert.ts';
 import { clusterId, type Incarnation, memberId, term } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

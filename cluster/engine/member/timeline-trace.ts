@@ -1,5 +1,5 @@
 /** Forwards selected trace events to the supervisor's timeline. */
-import { memberEventKinds } from '../../api/events.ts';
+import { memberEventKinds } from '../../api/history/events.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { MemberEvent } from './protocol/member-messages.ts';
 

@@ -1,5 +1,5 @@
 /** Reads and decodes a member's log for the console, adding each entry's zxid and result. */
-import type { LogEntryView, LogPage, LogResult } from '../../api/log.ts';
+import type { LogEntryView, LogPage, LogResult } from '../../api/history/log.ts';
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term, type Zxid, zxidOf } from '../../base/ids.ts';

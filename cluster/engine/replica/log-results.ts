@@ -1,5 +1,5 @@
 /** Caches the results of recent log entries. Plain successes are implied to save memory. */
-import type { LogResult } from '../../api/log.ts';
+import type { LogResult } from '../../api/history/log.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { LogIndex } from '../../base/ids.ts';
 import type { CommandResponse } from '../store/apply-command.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../api/settings.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { type MemberId, memberId } from '../../base/ids.ts';
 import type { MemberIdentity, MembershipChange } from '../../base/membership.ts';
 import type { SimMember } from '../../verify/simulator/member.ts';

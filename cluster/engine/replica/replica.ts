@@ -6,7 +6,7 @@
  *      └──────── responses, watch events ◄── store.apply ◄── committed entries ◄──┘
  */
 
-import type { ClientSettings } from '../../api/client-settings.ts';
+import type { ClientSettings } from '../../api/ensemble/client-settings.ts';
 import { assert } from '../../base/assert.ts';
 import type { SessionId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';

@@ -1,5 +1,5 @@
 /** A member's counters and latencies for `mntr`, Prometheus and the console. */
-import type { RequestTimes } from '../../api/ensemble.ts';
+import type { RequestTimes } from '../../api/ensemble/ensemble.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { LatencyInfo, ServerStatsInfo } from '../store/admin/server-info.ts';
 import type { Applied } from '../store/store.ts';

@@ -5,11 +5,11 @@
  */
 
 import { standardName, valueAliases } from '../../api/aliases.ts';
-import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/autopilot.ts';
-import { policyUnavailableReason } from '../../api/autopilot-support.ts';
-import { engineRefusal } from '../../api/engine-refusal.ts';
+import { engineRefusal } from '../../api/engines/engine-refusal.ts';
+import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import { policyUnavailableReason } from '../../api/ensemble/autopilot-support.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { NextStep } from '../../api/next-step.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { recordSaveFailed } from '../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../control/supervisor/timeline.ts';

@@ -3,7 +3,7 @@
  * quorum recovery.
  */
 
-import type { AutopilotPolicy } from '../../api/autopilot.ts';
+import type { AutopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { findingTodo, stepTodo } from '../../api/findings/advice.ts';
 import {
   findingText,
@@ -11,9 +11,9 @@ import {
   isEnsembleServing,
   runbookPageOf,
 } from '../../api/findings/findings.ts';
-import type { Finding } from '../../api/health.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import type { PageName } from '../../api/runbook.ts';
+import type { Finding } from '../../api/findings/health.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import type { PageName } from '../../api/runbook/runbook.ts';
 import { asSentence } from '../../i18n/message.ts';
 import type { Escalation, PolicyContext } from './policy.ts';
 

@@ -1,5 +1,5 @@
 /** Keeps a policy from doing something else to a member than the steps of the repair say. */
-import type { AutopilotPolicy } from '../../api/autopilot.ts';
+import type { AutopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { stepTodo } from '../../api/findings/advice.ts';
 import type { Advice, PolicyContext } from './policy.ts';
 

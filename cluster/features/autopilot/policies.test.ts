@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { AutopilotPolicy } from '../../api/autopilot.ts';
-import type { BackupView } from '../../api/backups.ts';
-import type { HealthReason } from '../../api/health.ts';
-import { defaultSettings, redactSettings } from '../../api/settings.ts';
+import type { AutopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import { defaultSettings, redactSettings } from '../../api/ensemble/settings.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
+import type { BackupView } from '../../api/recovery/backups.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,

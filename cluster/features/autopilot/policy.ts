@@ -1,10 +1,10 @@
 /** The policy interface, and queries on its input: the ensemble view and the autopilot's action history. */
-import type { AutopilotPolicy } from '../../api/autopilot.ts';
-import type { BackupSchedule, BackupView } from '../../api/backups.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
-import type { Finding, HealthReason } from '../../api/health.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import type { PageName } from '../../api/runbook.ts';
+import type { AutopilotPolicy } from '../../api/ensemble/autopilot.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import type { Finding, HealthReason } from '../../api/findings/health.ts';
+import type { BackupSchedule, BackupView } from '../../api/recovery/backups.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import type { PageName } from '../../api/runbook/runbook.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { isMajority, leaderViewOf } from '../membership/leader-view.ts';
 

@@ -1,5 +1,5 @@
 /** Selects the target of a leadership transfer. */
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import { findingImpact } from '../../api/findings/findings.ts';
 import type { PolicyContext } from './policy.ts';
 

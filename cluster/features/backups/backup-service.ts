@@ -2,6 +2,14 @@
 
 import { copyFile } from 'node:fs/promises';
 import { basename } from 'node:path';
+import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import type { Outcome } from '../../api/errors.ts';
+import type {
+  PastOperations,
+  PastOperationsRequest,
+  ZnodeVersions,
+  ZnodeVersionsRequest,
+} from '../../api/history/past-operations.ts';
 import type {
   BackupCheck,
   BackupList,
@@ -14,17 +22,9 @@ import type {
   ServerFiles,
   ServerImport,
   TreeDifference,
-} from '../../api/backups.ts';
-import type { ZnodeHistory } from '../../api/commands/znode-commands.ts';
-import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import type { Outcome } from '../../api/errors.ts';
-import type {
-  PastOperations,
-  PastOperationsRequest,
-  ZnodeVersions,
-  ZnodeVersionsRequest,
-} from '../../api/past-operations.ts';
-import type { PermittedRollback } from '../../api/workload.ts';
+} from '../../api/recovery/backups.ts';
+import type { ZnodeHistory } from '../../api/tree/znode-commands.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
 import { fail, ok } from '../../base/result.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';
 import type { JobRunner } from '../../control/jobs/job-runner.ts';

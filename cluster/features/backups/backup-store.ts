@@ -10,7 +10,7 @@ import {
   backupName,
   backupSchedule,
   backupView,
-} from '../../api/backups.ts';
+} from '../../api/recovery/backups.ts';
 import { keepInvalidFile } from '../../control/supervisor/file-warnings.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { readJson } from '../../control/supervisor/read-json.ts';

@@ -1,6 +1,6 @@
 /** Finds the current commit point and the data directories to read the log from. */
-import type { EnsembleView } from '../../api/ensemble.ts';
-import { lastTransaction } from '../../api/log-ranges.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { lastTransaction } from '../../api/history/log-ranges.ts';
 import { recordedZxid } from '../../control/supervisor/boot-record.ts';
 import { memberFolders } from '../../control/supervisor/data-folder.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';

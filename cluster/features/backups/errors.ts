@@ -1,6 +1,7 @@
 /** API errors for backup and restore operations. */
-import type { BackupView, RestorePlan } from '../../api/backups.ts';
+
 import type { ApiError } from '../../api/errors.ts';
+import type { BackupView, RestorePlan } from '../../api/recovery/backups.ts';
 import { concatText } from '../../i18n/message.ts';
 import { backupMessages } from '../../i18n/messages/backup.en.ts';
 

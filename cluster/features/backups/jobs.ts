@@ -1,6 +1,8 @@
 /** Input and output schemas of the backup and restore jobs. */
 
 import { z } from 'zod';
+import { decimalId } from '../../api/bytes.ts';
+import { pastOperations, pastOperationsRequest, znodeVersions } from '../../api/history/past-operations.ts';
 import {
   backupName,
   backupTitle,
@@ -11,11 +13,9 @@ import {
   serverFiles,
   serverImport,
   treeDifference,
-} from '../../api/backups.ts';
-import { decimalId } from '../../api/bytes.ts';
-import { znodeCommands, znodeHistory } from '../../api/commands/znode-commands.ts';
-import { pastOperations, pastOperationsRequest, znodeVersions } from '../../api/past-operations.ts';
-import { deletion, searchHit, treeOperationView } from '../../api/tree-operations.ts';
+} from '../../api/recovery/backups.ts';
+import { deletion, searchHit, treeOperationView } from '../../api/tree/tree-operations.ts';
+import { znodeCommands, znodeHistory } from '../../api/tree/znode-commands.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { ensembleSource, jobSource, serverDirectories } from '../tree-files/source.ts';
 

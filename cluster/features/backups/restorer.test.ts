@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok } from '../../base/result.ts';
 import { JobRunner } from '../../control/jobs/job-runner.ts';

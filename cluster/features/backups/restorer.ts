@@ -3,6 +3,7 @@
  * confirmed with its plan ID and is preceded by a backup.
  */
 
+import type { ApiError, Outcome } from '../../api/errors.ts';
 import type {
   BackupView,
   ImportRequest,
@@ -10,10 +11,9 @@ import type {
   RestoreOutcome,
   RestorePlan,
   RestoreRequest,
-} from '../../api/backups.ts';
-import type { ApiError, Outcome } from '../../api/errors.ts';
-import type { CopyPreviewRequest, WrittenOutcome } from '../../api/tree-operations.ts';
-import type { PermittedRollback } from '../../api/workload.ts';
+} from '../../api/recovery/backups.ts';
+import type { CopyPreviewRequest, WrittenOutcome } from '../../api/tree/tree-operations.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobOptions } from '../../control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { BackupTitle } from '../../api/backups.ts';
+import type { BackupTitle } from '../../api/recovery/backups.ts';
 import { ok } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { writeBackup } from '../tree-files/backup-format.ts';

@@ -1,6 +1,7 @@
 /** Takes periodic backups and applies the retention limit. */
-import type { BackupSchedule, BackupView } from '../../api/backups.ts';
+
 import type { ApiError } from '../../api/errors.ts';
+import type { BackupSchedule, BackupView } from '../../api/recovery/backups.ts';
 import type { Result } from '../../base/result.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Outcome } from '../../api/errors.ts';
-import { epochOf } from '../../api/log-ranges.ts';
+import { epochOf } from '../../api/history/log-ranges.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { fail, ok } from '../../base/result.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';

@@ -1,8 +1,8 @@
 /** Resolves the tree sources that jobs read, and runs those jobs. */
 
-import type { TreeSource } from '../../api/backups.ts';
-import { byImplementation } from '../../api/engines.ts';
+import { byImplementation } from '../../api/engines/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
+import type { TreeSource } from '../../api/recovery/backups.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobOptions } from '../../control/jobs/job-runner.ts';
 import type { Job, JobInput, JobOutcome } from '../../control/jobs/jobs.ts';

@@ -1,7 +1,8 @@
 /** The two steps of backup and restore that depend on the engine: locating the tree, and replacing it. */
-import type { BackupView, RestoreOutcome } from '../../api/backups.ts';
+
 import type { ApiError } from '../../api/errors.ts';
-import type { PermittedRollback } from '../../api/workload.ts';
+import type { BackupView, RestoreOutcome } from '../../api/recovery/backups.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
 import type { Result } from '../../base/result.ts';
 import type { JobRunner } from '../../control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';

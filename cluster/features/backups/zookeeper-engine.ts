@@ -1,6 +1,6 @@
 /** Backup and restore on the ZooKeeper engine, where a full restore replaces the files of stopped servers. */
 
-import { lastTransaction } from '../../api/log-ranges.ts';
+import { lastTransaction } from '../../api/history/log-ranges.ts';
 import { ok } from '../../base/result.ts';
 import { queryMember } from '../../control/supervisor/query-member.ts';
 import { configuredDirectories } from '../../zookeeper-files/input/configured-directories.ts';

@@ -1,10 +1,10 @@
 /** The causes of a failure, and the sentence that says what happened. */
 
-import type { EngineName } from '../../api/engines.ts';
-import type { Fault, FaultRecord } from '../../api/faults.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import type { Fault, FaultRecord } from '../../api/faults/faults.ts';
 import { findingText, membersOf } from '../../api/findings/findings.ts';
-import type { HealthReason } from '../../api/health.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { asTitle, type DisplayText, isDisplayText, joinText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
 import { faultEffect } from './fault-effects.ts';

@@ -1,6 +1,6 @@
 /** What the workload's clients saw during a failure. */
 
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { durationText } from '../../base/duration-text.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engines.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import {
   type Fault,
   type FaultKind,
   type FaultRecord,
   faultRequest,
   fault as faultSchema,
-} from '../../api/faults.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+} from '../../api/faults/faults.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { FakeSupervisor, noDrills } from '../../app/testing/fake-supervisor.ts';
 import { ok } from '../../base/result.ts';
 import {

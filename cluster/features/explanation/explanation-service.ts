@@ -1,13 +1,13 @@
 /** Follows a local ensemble, groups what goes wrong into failures, and keeps the latest ones with their messages. */
 
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
-import { eventText } from '../../api/events.ts';
-import type { FailureExplanation, RecordedFailure } from '../../api/explanations.ts';
-import type { FaultRecord } from '../../api/faults.ts';
+import type { FaultRecord } from '../../api/faults/faults.ts';
 import { findingImpact } from '../../api/findings/findings.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
-import type { WorkloadView } from '../../api/workload.ts';
+import { eventText } from '../../api/history/events.ts';
+import type { FailureExplanation, RecordedFailure } from '../../api/history/explanations.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import type { WorkloadView } from '../../api/workload/workload.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import { termText } from '../../i18n/message.ts';

@@ -1,8 +1,8 @@
 /** One failure, from its first cause until the ensemble is healthy again or another failure follows. */
 
-import type { EnsembleView } from '../../api/ensemble.ts';
-import type { FailureExplanation } from '../../api/explanations.ts';
-import type { WorkloadView } from '../../api/workload.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import type { FailureExplanation } from '../../api/history/explanations.ts';
+import type { WorkloadView } from '../../api/workload/workload.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';

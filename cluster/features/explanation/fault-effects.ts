@@ -1,6 +1,6 @@
 /** What each kind of fault does to its members, as the subject of an explanation. */
 
-import type { Fault } from '../../api/faults.ts';
+import type { Fault } from '../../api/faults/faults.ts';
 import { unreachable } from '../../base/assert.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { sizeText } from '../../base/size-text.ts';

@@ -1,9 +1,9 @@
 /** What the recovery from a failure did to the data: what each member received and discarded, and what was lost. */
 
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
-import { eventText } from '../../api/events.ts';
-import { epochOf, epochZxids } from '../../api/log-ranges.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
+import { eventText } from '../../api/history/events.ts';
+import { epochOf, epochZxids } from '../../api/history/log-ranges.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { hexId } from '../../base/ids.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import { asSentence, type DisplayText } from '../../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** Why the service continued or stopped after a failure. */
 
-import type { EngineName } from '../../api/engines.ts';
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { findingImpact, findingText } from '../../api/findings/findings.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { majorityOf } from '../../base/majority.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { faultRequest } from '../../api/faults.ts';
+import { faultRequest } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { fakeMemberModule } from '../../control/supervisor/testing/fake-member.js';

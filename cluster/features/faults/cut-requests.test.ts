@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { DirectedLink } from '../../api/fault-plans.ts';
-import type { FaultRequest } from '../../api/faults.ts';
+import type { DirectedLink } from '../../api/faults/fault-plans.ts';
+import type { FaultRequest } from '../../api/faults/faults.ts';
 import { affectedLinks } from '../../engine/fault-injection/affected-links.ts';
 import { cutRequests } from './cut-requests.ts';
 

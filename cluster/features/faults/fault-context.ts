@@ -1,7 +1,7 @@
 /** Dependencies of fault injection. */
 
 import type { ApiError } from '../../api/errors.ts';
-import type { FaultOf, HealProbe } from '../../api/faults.ts';
+import type { FaultOf, HealProbe } from '../../api/faults/faults.ts';
 import type { Result } from '../../base/result.ts';
 import type { JobRunner } from '../../control/jobs/job-runner.ts';
 import type { JobOutput } from '../../control/jobs/jobs.ts';
@@ -17,7 +17,7 @@ import type { RemovedMemberProcesses } from './removed-member-processes.ts';
 
 export type FileFault = FaultOf<'tearTail' | 'flipBits' | 'deleteFiles'>;
 
-/** The parts of fault injection that differ between engines. `api/fault-support.ts` lists what each supports. */
+/** The parts of fault injection that differ between engines. `api/faults/fault-support.ts` lists what each supports. */
 export interface EngineFaults {
   /** Chooses the edits of a file fault without applying them. */
   planDamage(

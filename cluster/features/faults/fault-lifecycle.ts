@@ -1,6 +1,6 @@
 /** Takes a planned fault through injection, propagation to the members, expiry and undo. */
 import type { ApiError } from '../../api/errors.ts';
-import type { FaultRecord } from '../../api/faults.ts';
+import type { FaultRecord } from '../../api/faults/faults.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { BackgroundTasks } from '../../control/supervisor/background-tasks.ts';
 import type { NewEvent } from '../../control/supervisor/timeline.ts';

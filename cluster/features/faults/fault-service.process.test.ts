@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Fault, type FaultRecord, faultRequest, safeguards } from '../../api/faults.ts';
+import { type Fault, type FaultRecord, faultRequest, safeguards } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { fail } from '../../base/result.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';

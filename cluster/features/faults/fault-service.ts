@@ -3,11 +3,11 @@
  * idempotent and safe to call at any time.
  */
 
-import { byImplementation } from '../../api/engines.ts';
+import { byImplementation } from '../../api/engines/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { DirectedLink, FaultPlan, FaultSchedule, ScheduleView } from '../../api/fault-plans.ts';
-import { faultRefusal } from '../../api/fault-support.ts';
-import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults.ts';
+import type { DirectedLink, FaultPlan, FaultSchedule, ScheduleView } from '../../api/faults/fault-plans.ts';
+import { faultRefusal } from '../../api/faults/fault-support.ts';
+import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { BackgroundTasks } from '../../control/supervisor/background-tasks.ts';
 import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';

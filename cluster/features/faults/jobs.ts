@@ -1,7 +1,7 @@
 /** Input and output schemas of the fault injection jobs. */
 
 import { z } from 'zod';
-import { fault } from '../../api/faults.ts';
+import { fault } from '../../api/faults/faults.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { fileDamage, plannedEdits } from './file-edits.ts';
 

@@ -3,8 +3,8 @@
 import { randomInt } from 'node:crypto';
 import { standardFaultKind } from '../../api/aliases.ts';
 import type { ApiError } from '../../api/errors.ts';
-import { faultRefusal } from '../../api/fault-support.ts';
-import type { FaultRequest, FaultTarget } from '../../api/faults.ts';
+import { faultRefusal } from '../../api/faults/fault-support.ts';
+import type { FaultRequest, FaultTarget } from '../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import { invalidInput } from '../../control/supervisor/failures.ts';

@@ -1,6 +1,6 @@
 /** File damage, misconfiguration and heal probes for Raft members. */
 
-import type { HealProbe } from '../../api/faults.ts';
+import type { HealProbe } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';
 import type { Member } from '../../control/supervisor/member.ts';
 import { faultsMessages } from '../../i18n/messages/faults.en.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { ApiError } from '../../api/errors.ts';
-import type { SiteRepair } from '../../api/faults.ts';
+import type { SiteRepair } from '../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import { type DisplayText, termText } from '../../i18n/message.ts';

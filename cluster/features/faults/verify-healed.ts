@@ -1,8 +1,8 @@
 /** Verifies healing by probing the members' actual behaviour. */
 
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { HealProbe, HealReport } from '../../api/faults.ts';
+import type { HealProbe, HealReport } from '../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';

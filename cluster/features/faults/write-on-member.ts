@@ -1,6 +1,6 @@
 /** Command handlers that send a write to a specific member in a new session. Drills use them. */
 
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';

@@ -1,7 +1,7 @@
 /** Debounces health findings, so that brief spikes are not reported and intermittent problems do not flap. */
 
 import { reasonKey } from '../../api/findings/findings.ts';
-import type { Finding, HealthReason } from '../../api/health.ts';
+import type { Finding, HealthReason } from '../../api/findings/health.ts';
 
 interface Delays {
   /** How long the finding must persist before it is reported. */

@@ -1,6 +1,6 @@
 /** Runs the health rules and emits events when the ensemble's health or leader changes. */
-import type { EngineName } from '../../api/engines.ts';
-import { defaultEngine } from '../../api/engines.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { defaultEngine } from '../../api/engines/engines.ts';
 import {
   findingText,
   isReportedElsewhere,
@@ -9,7 +9,7 @@ import {
   reasonKey,
   runbookPageOf,
 } from '../../api/findings/findings.ts';
-import type { Health } from '../../api/health.ts';
+import type { Health } from '../../api/findings/health.ts';
 import type { NewEvent } from '../../control/supervisor/timeline.ts';
 import { buildHealthContext, type HealthContext, type ObservedState } from './context.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './debounce.ts';

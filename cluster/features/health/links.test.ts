@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { HealthReason } from '../../api/health.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import {
   type SampleMember,
   sampleMembers,

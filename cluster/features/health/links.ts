@@ -3,7 +3,7 @@
  * and the end that receives nothing shows the direction. Fully disconnected groups are reported as a
  * partition.
  */
-import type { HealthReason } from '../../api/health.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import type { HealthContext, ReportingMember } from './context.ts';
 import { statelessRule } from './rule.ts';
 

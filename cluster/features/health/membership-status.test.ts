@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MemberReport } from '../../api/ensemble.ts';
-import type { MembershipStatus } from '../../api/membership.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
+import type { MembershipStatus } from '../../api/ensemble/membership.ts';
 import {
   sampleNowMs as nowMs,
   type SampleMember,

@@ -1,5 +1,5 @@
 /** Health rules for membership problems and for removed members that are still running. */
-import type { HealthReason } from '../../api/health.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import type { HealthContext } from './context.ts';
 import { type HealthRule, statelessRule } from './rule.ts';
 

@@ -1,6 +1,6 @@
 /** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
-import type { MemberView, ProcessState } from '../../api/ensemble.ts';
-import type { HealthReason } from '../../api/health.ts';
+import type { MemberView, ProcessState } from '../../api/ensemble/ensemble.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import type { HealthContext } from './context.ts';
 import type { HealthRule } from './rule.ts';
 

@@ -1,5 +1,5 @@
 /** Health rule for problems that members report about themselves. */
-import type { HealthReason } from '../../api/health.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import type { ReportingMember } from './context.ts';
 import { statelessRule } from './rule.ts';
 

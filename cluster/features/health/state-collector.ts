@@ -1,6 +1,6 @@
 /** Collects the supervisor's state for the health rules. */
-import type { MemberView } from '../../api/ensemble.ts';
-import { needsRestart } from '../../api/settings.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
+import { needsRestart } from '../../api/ensemble/settings.ts';
 import type { EnsembleStore } from '../../control/supervisor/ensemble-store.ts';
 import type { MemberProcesses } from '../../control/supervisor/member-processes.ts';
 import type { MembershipService } from '../membership/membership-service.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Health, HealthReason } from '../../api/health.ts';
+import type { Health, HealthReason } from '../../api/findings/health.ts';
 import {
   crashedWith,
   follows,

@@ -4,8 +4,8 @@
  */
 
 import { compareBySeverity, findingImpact } from '../../api/findings/findings.ts';
-import type { Finding, Health, HealthReason } from '../../api/health.ts';
-import { hasSilentLeader, toleranceOf } from '../../api/tolerance.ts';
+import type { Finding, Health, HealthReason } from '../../api/findings/health.ts';
+import { hasSilentLeader, toleranceOf } from '../../api/findings/tolerance.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { type HealthContext, withLatestMembership } from './context.ts';
 

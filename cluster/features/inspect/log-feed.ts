@@ -2,8 +2,8 @@
  * Live feed of the members' log tails. A log is read again when its member reports progress. Entries that
  * were uncommitted when last sent are resent, because they may have been overwritten.
  */
-import { byImplementation } from '../../api/engines.ts';
-import type { MemberReport } from '../../api/ensemble.ts';
+import { byImplementation } from '../../api/engines/engines.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
 import { logTailEntriesMax } from '../../api/views.ts';
 import { consoleLogPeriodMs } from '../../base/limits.ts';
 import type { ConsoleSupervisor } from '../../control/console-server/ports.ts';

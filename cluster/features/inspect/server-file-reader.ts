@@ -2,8 +2,8 @@
 
 import type { CommandInput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { LogPage } from '../../api/log.ts';
-import { includesIndex } from '../../api/log-ranges.ts';
+import type { LogPage } from '../../api/history/log.ts';
+import { includesIndex } from '../../api/history/log-ranges.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isSystemError } from '../../control/jobs/file-errors.ts';
 import { type InspectionEnvironment, mostUpToDateMember } from '../../control/supervisor/query-member.ts';

@@ -1,7 +1,7 @@
 /** Names a session after what its ephemeral znodes or its identities say about the client. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { KnownIdentity } from '../../api/acl.ts';
+import type { KnownIdentity } from '../../api/tree/acl.ts';
 import { electorZnodes } from '../../base/active-namenode.ts';
 import { contenderKind } from '../../base/lock-recipes.ts';
 import { childPathOf, nameOf, parentPath } from '../../base/path.ts';

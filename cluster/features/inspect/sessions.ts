@@ -8,7 +8,7 @@ import {
   type SessionList,
   type SessionView,
   sessionsListedMax,
-} from '../../api/sessions.ts';
+} from '../../api/tree/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { Znodes } from '../../control/console-server/ports.ts';
 import type { SessionSource } from '../../control/supervisor/query-member.ts';

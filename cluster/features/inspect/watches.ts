@@ -2,7 +2,7 @@
 
 import type { CommandInput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
-import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/sessions.ts';
+import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/tree/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { SessionSource } from '../../control/supervisor/query-member.ts';
 

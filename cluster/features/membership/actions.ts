@@ -1,7 +1,7 @@
 /** Operator actions that leave the membership unchanged: transfer leadership, campaign and take a snapshot. */
 
-import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/changes.ts';
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
+import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/ensemble/changes.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

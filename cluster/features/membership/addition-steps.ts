@@ -3,7 +3,7 @@
  * promote.
  */
 
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { clearUnfinishedMember } from '../../control/supervisor/data-folder.ts';

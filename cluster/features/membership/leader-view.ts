@@ -1,7 +1,7 @@
 /** The membership and reachable members, as reported by the leader. */
 
-import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
-import type { MemberIdentityView, MembershipView } from '../../api/membership.ts';
+import type { EnsembleView, MemberReport } from '../../api/ensemble/ensemble.ts';
+import type { MemberIdentityView, MembershipView } from '../../api/ensemble/membership.ts';
 import { majorityOf } from '../../base/majority.ts';
 
 /** Several heartbeat intervals, plus a margin for slow machines. */

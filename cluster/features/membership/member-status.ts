@@ -1,5 +1,5 @@
 /** Reconciles each member's recorded status (`standing`) with the committed membership. */
-import type { MembershipStatus } from '../../api/membership.ts';
+import type { MembershipStatus } from '../../api/ensemble/membership.ts';
 import { removedMembersMax } from '../../base/membership.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '../../control/supervisor/ensemble-file.ts';
 import { includesIdentity, type LeaderView } from './leader-view.ts';

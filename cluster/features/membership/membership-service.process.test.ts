@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { ChangeRequest, EnsembleChange } from '../../api/changes.ts';
+import type { ChangeRequest, EnsembleChange } from '../../api/ensemble/changes.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { fakeMemberModule } from '../../control/supervisor/testing/fake-member.js';

@@ -4,8 +4,8 @@
  * first step.
  */
 
-import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '../../api/changes.ts';
-import { ensembleChange } from '../../api/changes.ts';
+import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '../../api/ensemble/changes.ts';
+import { ensembleChange } from '../../api/ensemble/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

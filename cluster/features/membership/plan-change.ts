@@ -6,8 +6,8 @@ import type {
   ChangeStep,
   MemberEndpoints,
   PlannedStep,
-} from '../../api/changes.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
+} from '../../api/ensemble/changes.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ensembleMembersMax } from '../../base/limits.ts';

@@ -2,7 +2,7 @@
  * Runs a client's `reconfig` as a sequence of membership changes. Additions come first, so the ensemble is
  * never smaller than both its initial and its final size.
  */
-import type { ChangeRequest } from '../../api/changes.ts';
+import type { ChangeRequest } from '../../api/ensemble/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { isFree } from '../../control/supervisor/ports.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';

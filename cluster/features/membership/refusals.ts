@@ -1,6 +1,6 @@
 /** API errors for membership changes and leadership actions. */
 
-import type { EnsembleChange } from '../../api/changes.ts';
+import type { EnsembleChange } from '../../api/ensemble/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { majorityOf } from '../../base/majority.ts';
 import type { StartError } from '../../control/supervisor/failures.ts';

@@ -1,5 +1,5 @@
 /** The ordered steps of each kind of membership change. */
-import type { ChangeKind, ChangeStep } from '../../api/changes.ts';
+import type { ChangeKind, ChangeStep } from '../../api/ensemble/changes.ts';
 import { unreachable } from '../../base/assert.ts';
 
 export interface ChangeShape {

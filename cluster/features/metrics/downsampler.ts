@@ -1,5 +1,5 @@
 /** Downsamples metrics to their mean, or to their maximum where a mean would hide spikes. */
-import type { Metric } from '../../api/metrics.ts';
+import type { Metric } from '../../api/history/metrics.ts';
 import type { MetricValue } from './series.ts';
 
 const peakMetrics: ReadonlySet<Metric> = new Set<Metric>([

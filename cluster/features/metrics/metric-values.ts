@@ -1,11 +1,11 @@
 /** Derives metric values from member reports and workload statistics. */
 
-import type { EngineName } from '../../api/engines.ts';
-import type { MemberReport, MemberView } from '../../api/ensemble.ts';
-import type { Lag } from '../../api/lag.ts';
-import type { ClientMetric, MemberMetric } from '../../api/metrics.ts';
-import { entriesBetween, reportedValue } from '../../api/reported-values.ts';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
+import { entriesBetween, reportedValue } from '../../api/engines/reported-values.ts';
+import type { MemberReport, MemberView } from '../../api/ensemble/ensemble.ts';
+import type { Lag } from '../../api/ensemble/lag.ts';
+import type { ClientMetric, MemberMetric } from '../../api/history/metrics.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import type { MetricValue } from './series.ts';
 
 /** Older reports are stale. Members report five times per second. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { MemberReport, ProcessState } from '../../api/ensemble.ts';
-import type { MetricUpdate } from '../../api/metrics.ts';
+import type { MemberReport, ProcessState } from '../../api/ensemble/ensemble.ts';
+import type { MetricUpdate } from '../../api/history/metrics.ts';
 import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
 import { openMetricsFeed } from './feed.ts';

@@ -1,8 +1,8 @@
 /** Runs inspections of the data directories in the background, and keeps the latest for as long as it is valid. */
 
 import { isEnsembleServing } from '../../api/findings/findings.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import { startAgain } from '../../api/start-again.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import { startAgain } from '../../api/recovery/start-again.ts';
 import type { BackgroundTasks } from '../../control/supervisor/background-tasks.ts';
 import { nextStepMessages as messages } from '../../i18n/messages/next-step.en.ts';
 import { BackupStore } from '../backups/backup-store.ts';

@@ -2,12 +2,12 @@
 
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { EnsembleView } from '../../api/ensemble.ts';
+import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { isEnsembleServing } from '../../api/findings/findings.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import type { RecoverySurvey, SurveyedMember } from '../../api/recovery.ts';
-import { startAgain } from '../../api/start-again.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import type { RecoverySurvey, SurveyedMember } from '../../api/recovery/recovery.ts';
+import { startAgain } from '../../api/recovery/start-again.ts';
 import { hexId } from '../../base/ids.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { ok } from '../../base/result.ts';

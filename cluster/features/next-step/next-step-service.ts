@@ -1,10 +1,10 @@
 /** Collects the facts about a local ensemble, and answers what the next step of its repair is. */
 
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { isEnsembleServing, membersOf } from '../../api/findings/findings.ts';
-import type { Finding } from '../../api/health.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { Finding } from '../../api/findings/health.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
 import { majorityOf } from '../../base/majority.ts';
 import type { BackgroundTasks } from '../../control/supervisor/background-tasks.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engines.ts';
+import type { EngineName } from '../../api/engines/engines.ts';
 import { findingTodo } from '../../api/findings/advice.ts';
-import type { HealthReason } from '../../api/health.ts';
+import type { HealthReason } from '../../api/findings/health.ts';
 import { emptyView } from '../../app/testing/idle-ensemble.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';

@@ -5,9 +5,9 @@
  */
 
 import { findingImpact, findingText, isEnsembleServing } from '../../api/findings/findings.ts';
-import type { Finding } from '../../api/health.ts';
-import type { NextStep } from '../../api/next-step.ts';
-import { startAgain } from '../../api/start-again.ts';
+import type { Finding } from '../../api/findings/health.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
+import { startAgain } from '../../api/recovery/start-again.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { asSentence, type DisplayText, joinText } from '../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../i18n/messages/next-step.en.ts';

@@ -1,9 +1,9 @@
 /** The facts from which the next step is chosen. */
 
-import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
-import type { SiteRepair } from '../../api/faults.ts';
-import type { Finding } from '../../api/health.ts';
-import type { NextStep } from '../../api/next-step.ts';
+import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
+import type { SiteRepair } from '../../api/faults/faults.ts';
+import type { Finding } from '../../api/findings/health.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 
 export interface Situation {

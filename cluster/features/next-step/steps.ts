@@ -2,7 +2,7 @@
 
 import type { CommandInput, CommandName } from '../../api/commands.ts';
 import { commandsFor, type FindingAction } from '../../api/findings/actions.ts';
-import type { NextStep } from '../../api/next-step.ts';
+import type { NextStep } from '../../api/recovery/next-step.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../i18n/messages/next-step.en.ts';

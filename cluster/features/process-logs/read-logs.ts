@@ -3,9 +3,9 @@
 import type { Dirent } from 'node:fs';
 import { type FileHandle, open, readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { ProcessLogPage, ProcessLogQuery } from '../../api/process-logs.ts';
+import type { ProcessLogPage, ProcessLogQuery } from '../../api/history/process-logs.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberFolders } from '../../control/supervisor/data-folder.ts';
 import { errorText } from '../../i18n/error.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { MemberReport } from '../../api/ensemble.ts';
-import type { RecordedState, RecordingPart } from '../../api/recording.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
+import type { RecordedState, RecordingPart } from '../../api/history/recording.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
 import { applyJsonDiff, type JsonDiff } from '../../base/json-diff.ts';

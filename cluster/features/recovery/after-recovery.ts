@@ -1,5 +1,5 @@
 /** Updates the ensemble record to match the survivor's log after a forced recovery. */
-import type { RecoveryOutcome } from '../../api/recovery.ts';
+import type { RecoveryOutcome } from '../../api/recovery/recovery.ts';
 import type { EnsembleRecord, Tombstone } from '../../control/supervisor/ensemble-file.ts';
 import { withTombstones } from '../membership/member-status.ts';
 

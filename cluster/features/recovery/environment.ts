@@ -1,5 +1,5 @@
 /** Dependencies of recovery operations. */
-import type { PermittedRollback } from '../../api/workload.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
 import type { JobRunner } from '../../control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';
 import type { DrillOptions } from '../../control/supervisor/supervisor-options.ts';

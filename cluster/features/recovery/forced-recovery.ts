@@ -5,8 +5,8 @@
  */
 
 import type { ApiError } from '../../api/errors.ts';
-import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
-import type { PermittedRollback } from '../../api/workload.ts';
+import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery/recovery.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { deleteBootRecord } from '../../control/supervisor/boot-record.ts';
 import { memberFolders } from '../../control/supervisor/data-folder.ts';

@@ -1,6 +1,6 @@
 /** Command handlers for manual recovery and the archive. */
 
-import { epochOf } from '../../api/log-ranges.ts';
+import { epochOf } from '../../api/history/log-ranges.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';

@@ -1,18 +1,18 @@
 /** Input and output schemas of the recovery jobs. */
 
 import { z } from 'zod';
-import { copiesComparison } from '../../api/data-copies.ts';
 import { displayText } from '../../api/display-text.ts';
-import { directoryAction } from '../../api/faults.ts';
+import { directoryAction } from '../../api/faults/faults.ts';
 import { member } from '../../api/member-id.ts';
+import { copiesComparison } from '../../api/outage/data-copies.ts';
+import { rehearsalCheck, rehearsalView } from '../../api/outage/rehearsal.ts';
 import {
   rebuildSource,
   rebuildSummary,
   recoveryOutcome,
   recoveryPreview,
   recoverySurvey,
-} from '../../api/recovery.ts';
-import { rehearsalCheck, rehearsalView } from '../../api/rehearsal.ts';
+} from '../../api/recovery/recovery.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { replacedServer } from '../backups/jobs.ts';
 

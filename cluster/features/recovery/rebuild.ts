@@ -1,8 +1,8 @@
 /** Rebuilds the ensemble from a backup after all data directories are lost. */
 
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { RebuildSource, RebuildSummary } from '../../api/recovery.ts';
+import type { RebuildSource, RebuildSummary } from '../../api/recovery/recovery.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';
 import { recordSaveFailed } from '../../control/supervisor/failures.ts';

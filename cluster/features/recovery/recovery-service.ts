@@ -1,8 +1,8 @@
 /** Recovery operations for the supervised ensemble. They run one at a time and are logged to the timeline. */
 
-import { unavailableReason } from '../../api/engine-capabilities.ts';
+import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { DirectoryAction } from '../../api/faults.ts';
+import type { DirectoryAction } from '../../api/faults/faults.ts';
 import {
   type ManualConfirmation,
   manualConfirmationsMax,
@@ -12,7 +12,7 @@ import {
   type RecoveryOutcome,
   type RecoveryPreview,
   type RecoverySurvey,
-} from '../../api/recovery.ts';
+} from '../../api/recovery/recovery.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobInput } from '../../control/jobs/jobs.ts';
 import type { DisplayText } from '../../i18n/message.ts';

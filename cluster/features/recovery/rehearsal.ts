@@ -5,7 +5,7 @@ import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CommandInput, commandTimeoutMs } from '../../api/commands.ts';
 import type { Outcome } from '../../api/errors.ts';
-import type { RehearsalCheck, RehearsalView } from '../../api/rehearsal.ts';
+import type { RehearsalCheck, RehearsalView } from '../../api/outage/rehearsal.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import {

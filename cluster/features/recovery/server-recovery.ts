@@ -1,9 +1,9 @@
 /** Forced recovery and rebuild on the ZooKeeper engine. Every server gets the same files, so none is removed. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CopiesComparison } from '../../api/data-copies.ts';
 import type { Outcome } from '../../api/errors.ts';
-import type { RebuildSummary } from '../../api/recovery.ts';
+import type { CopiesComparison } from '../../api/outage/data-copies.ts';
+import type { RebuildSummary } from '../../api/recovery/recovery.ts';
 import { fail, ok } from '../../base/result.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import { versionFolder } from '../../zookeeper-files/input/data-files.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
-import type { BackupTitle, RemoteBackup, RemoteBackupList } from '../../api/backups.ts';
+import type { BackupTitle, RemoteBackup, RemoteBackupList } from '../../api/recovery/backups.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { readJson } from '../../control/supervisor/read-json.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';

@@ -1,7 +1,7 @@
 /** The console's commands for the backups of one connection. */
 import { type CommandInput, commandTimeoutMs } from '../../api/commands.ts';
-import type { ConnectionView } from '../../api/connections.ts';
 import { displayText } from '../../api/display-text.ts';
+import type { ConnectionView } from '../../api/remote/connections.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';

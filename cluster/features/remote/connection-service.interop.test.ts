@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput, CommandName } from '../../api/commands.ts';
-import type { ConnectionSettings } from '../../api/connections.ts';
+import type { ConnectionSettings } from '../../api/remote/connections.ts';
 import type { Result } from '../../base/result.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';

@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { isOutage } from '../../api/connection-rules.ts';
-import type { ConnectionSettings } from '../../api/connections.ts';
 import type { Outcome } from '../../api/errors.ts';
+import { isOutage } from '../../api/remote/connection-rules.ts';
+import type { ConnectionSettings } from '../../api/remote/connections.ts';
 import { fail, ok } from '../../base/result.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';

@@ -3,8 +3,12 @@
 import { randomBytes } from 'node:crypto';
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { type ConnectionSettings, type ConnectionView, connectionView } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
+import {
+  type ConnectionSettings,
+  type ConnectionView,
+  connectionView,
+} from '../../api/remote/connections.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';

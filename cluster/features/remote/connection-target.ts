@@ -1,8 +1,8 @@
 /** Converts saved connection settings to client options. */
 
-import { needsPassword } from '../../api/connection-rules.ts';
-import type { ConnectionSettings, Passphrases } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { needsPassword } from '../../api/remote/connection-rules.ts';
+import type { ConnectionSettings, Passphrases } from '../../api/remote/connections.ts';
 import { parseConnectString, type ServerAddress } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createPortProbe } from '../../client/port-probe.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ConnectionSettings } from '../../api/connections.ts';
+import type { ConnectionSettings } from '../../api/remote/connections.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { writeEvidence } from '../outage/diagnosis/testing/outages.ts';
 import { ConnectionStore } from './connection-store.ts';

@@ -5,7 +5,7 @@
 
 import { type CommandInput, type CommandOutput, isCommandName, isWriteCommand } from '../../api/commands.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
-import type { ZnodeLifetime } from '../../api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../api/tree/tree-listing.ts';
 import type { View } from '../../api/views.ts';
 import { chrootOf } from '../../base/connect-string.ts';
 import { fail, ok } from '../../base/result.ts';

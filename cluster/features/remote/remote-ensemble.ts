@@ -1,10 +1,10 @@
 /** The session and server status of a remote ensemble. Servers are polled only while there are listeners. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ConnectionView, Protection, RemoteEnsembleView } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { RemoteHealth } from '../../api/remote-status.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import type { ConnectionView, Protection, RemoteEnsembleView } from '../../api/remote/connections.ts';
+import type { RemoteHealth } from '../../api/remote/remote-status.ts';
 import { formatServer, type ServerAddress } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';

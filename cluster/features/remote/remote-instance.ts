@@ -1,8 +1,8 @@
 /** Starts a local console server for a remote ensemble. */
 
 import { join } from 'node:path';
-import type { ConnectionView, MonitoredCluster } from '../../api/connections.ts';
 import { privateMessageBytesMax } from '../../api/protocol.ts';
+import type { ConnectionView, MonitoredCluster } from '../../api/remote/connections.ts';
 import { Scope } from '../../base/scope.ts';
 import { type Instance, publishInstance } from '../../control/console-server/instance-file.ts';
 import { createLocalInstances } from '../../control/console-server/local-instances.ts';

@@ -1,5 +1,5 @@
 /** Polls each server of a connection string with `srvr`, `mntr` and `conf`. */
-import type { RemoteServerStats, RemoteServerStatus } from '../../api/remote-status.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../../api/remote/remote-status.ts';
 import { formatServer } from '../../base/connect-string.ts';
 import { parseStatus, type ServerStatus } from '../../base/server-status.ts';
 import { sendFourLetterWord } from '../../client/four-letter-word.ts';

@@ -1,5 +1,5 @@
 /** Converts the `srvr` and `mntr` responses of ZooKeeper and ClickHouse Keeper to a server's state. */
-import type { RemoteServerStats, RemoteServerStatus } from '../../api/remote-status.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../../api/remote/remote-status.ts';
 import { parseStatus } from '../../base/server-status.ts';
 import type { Metrics } from '../../control/drivers/zookeeper/server-report.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';

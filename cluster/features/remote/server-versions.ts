@@ -4,7 +4,7 @@
  */
 
 import type { ApiError } from '../../api/errors.ts';
-import type { RemoteServerStatus } from '../../api/remote-status.ts';
+import type { RemoteServerStatus } from '../../api/remote/remote-status.ts';
 import { remoteErrors } from '../../i18n/messages/remote.en.ts';
 
 type Version = readonly [major: number, minor: number];

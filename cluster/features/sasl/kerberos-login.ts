@@ -1,7 +1,7 @@
 /** Client side of the SASL mechanism GSSAPI. Java provides the tokens, and this explains why a login fails. */
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import type { SessionProblem } from '../../api/session-problem.ts';
+import type { SessionProblem } from '../../api/remote/session-problem.ts';
 import { formatServer, type ServerAddress } from '../../base/connect-string.ts';
 import type { SaslExchange, SaslStep } from '../../client/sasl-account.ts';
 import { readSaslToken, saslPacket } from '../../client/sasl-login.ts';

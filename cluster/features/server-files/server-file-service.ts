@@ -13,9 +13,9 @@ import {
 import { cp, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import type { ServerFile } from '../../api/ensemble/server-files.ts';
+import { asideFolder, serverFileBytesMax } from '../../api/ensemble/server-files.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { ServerFile } from '../../api/server-files.ts';
-import { asideFolder, serverFileBytesMax } from '../../api/server-files.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import { withSystemProperty } from '../../control/drivers/zookeeper/configuration.ts';

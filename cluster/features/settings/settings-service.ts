@@ -1,12 +1,12 @@
 /** Changes ensemble settings at runtime: persists them, then sends them to every member. */
 
-import type { ApiError } from '../../api/errors.ts';
 import {
   type EnsembleSettings,
   mergeSettings,
   type SettingsUpdate,
   settingsProblem,
-} from '../../api/settings.ts';
+} from '../../api/ensemble/settings.ts';
+import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { EnsembleStore } from '../../control/supervisor/ensemble-store.ts';
 import { invalidInput, recordSaveFailed } from '../../control/supervisor/failures.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isCommandName, isWriteCommand } from '../../api/commands.ts';
-import { terminalCommands } from '../../api/terminal.ts';
+import { terminalCommands } from '../../api/ensemble/terminal.ts';
 import { fail, ok } from '../../base/result.ts';
 import { processStart } from '../../control/supervisor/process-identity.ts';
 import { commandsInDrills } from '../../drills/validation/command-problems.ts';

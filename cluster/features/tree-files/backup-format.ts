@@ -14,7 +14,7 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { crc32, createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
-import { type BackupTitle, backupTitle } from '../../api/backups.ts';
+import { type BackupTitle, backupTitle } from '../../api/recovery/backups.ts';
 import { localizeProblem } from '../../api/validation.ts';
 import { assert } from '../../base/assert.ts';
 import { MalformedInput } from '../../base/bytes.ts';

@@ -1,7 +1,7 @@
 /** Evidence that a tree read from a server's files lacks writes, although the files can be read. */
 
-import type { BackupTitle, ServerImport } from '../../api/backups.ts';
-import type { TreeWarning } from '../../api/tree-warnings.ts';
+import type { BackupTitle, ServerImport } from '../../api/recovery/backups.ts';
+import type { TreeWarning } from '../../api/tree/tree-warnings.ts';
 import { hexId } from '../../base/ids.ts';
 import { type DisplayText, uniqueTexts } from '../../i18n/message.ts';
 import { remoteBackupMessages } from '../../i18n/messages/remote-backup.en.ts';

@@ -6,8 +6,8 @@
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, closeSync, openSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filePartBytesMax, uploadBytesMax } from '../../api/commands/tree-browsing-commands.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
+import { filePartBytesMax, uploadBytesMax } from '../../api/tree/tree-browsing-commands.ts';
 import { fail } from '../../base/result.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { applicationName } from '../../api/applications.ts';
+import { applicationName } from '../../api/workload/applications.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../control/supervisor/deferred.ts';
 import type { StartError } from '../../control/supervisor/failures.ts';

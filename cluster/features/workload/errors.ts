@@ -1,7 +1,7 @@
 /** API errors for starting, stopping and checking a workload. */
 
-import type { ApplicationView } from '../../api/applications.ts';
 import type { ApiError } from '../../api/errors.ts';
+import type { ApplicationView } from '../../api/workload/applications.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationErrors } from '../../i18n/messages/application.en.ts';
 

@@ -1,5 +1,5 @@
 /** Live workload feed: a snapshot, then one delta per second. */
-import type { WorkloadView } from '../../api/workload.ts';
+import type { WorkloadView } from '../../api/workload/workload.ts';
 import type { ConsoleWorkload } from '../../control/console-server/ports.ts';
 import type { Feed, FeedSink } from '../../control/console-server/subscription.ts';
 

@@ -6,14 +6,14 @@
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
-import { loadFault } from '../../api/faults.ts';
+import { loadFault } from '../../api/faults/faults.ts';
 import {
   permittedRollback,
   workloadRequest,
   workloadSecond,
   workloadVerdict,
   workloadView,
-} from '../../api/workload.ts';
+} from '../../api/workload/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { saslSettings } from '../sasl/sasl-settings.ts';
 

@@ -2,8 +2,8 @@
 
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { type ApplicationAction, isApplication } from '../../api/applications.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { type ApplicationAction, isApplication } from '../../api/workload/applications.ts';
 import {
   isLossKnown,
   type PermittedRollback,
@@ -11,7 +11,7 @@ import {
   type WorkloadVerdict,
   type WorkloadView,
   workloadSecondsKept,
-} from '../../api/workload.ts';
+} from '../../api/workload/workload.ts';
 import { unreachable } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';

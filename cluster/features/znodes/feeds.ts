@@ -1,7 +1,7 @@
 /** Live views of znodes, served through a client session. */
 import type { ApiError } from '../../api/errors.ts';
+import type { ChildrenWatch, ZnodeWatch } from '../../api/tree/znode.ts';
 import type { View, ViewSnapshot } from '../../api/views.ts';
-import type { ChildrenWatch, ZnodeWatch } from '../../api/znode.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';

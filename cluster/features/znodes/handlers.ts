@@ -1,9 +1,9 @@
 /** Command handlers for operations on subtrees. */
 
-import type { ExportOutcome, ExportRequest } from '../../api/backups.ts';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { Outcome } from '../../api/errors.ts';
-import type { AclChange, AclOutcome, Deletion } from '../../api/tree-operations.ts';
+import type { ExportOutcome, ExportRequest } from '../../api/recovery/backups.ts';
+import type { AclChange, AclOutcome, Deletion } from '../../api/tree/tree-operations.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import type { Znodes } from '../../control/console-server/ports.ts';

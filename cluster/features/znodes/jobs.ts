@@ -2,9 +2,9 @@
 
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
-import { deletion, searchRequest, subtreeSurvey } from '../../api/tree-operations.ts';
-import { measurement, treeUsage } from '../../api/tree-usage.ts';
-import { treeWarnings } from '../../api/tree-warnings.ts';
+import { deletion, searchRequest, subtreeSurvey } from '../../api/tree/tree-operations.ts';
+import { measurement, treeUsage } from '../../api/tree/tree-usage.ts';
+import { treeWarnings } from '../../api/tree/tree-warnings.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { ownerAccess } from '../backups/jobs.ts';
 import { ensembleSource, jobSource } from '../tree-files/source.ts';

@@ -4,7 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { type Context, createContext, Script } from 'node:vm';
 import { unzipSync } from 'node:zlib';
 import type { ApiError } from '../../api/errors.ts';
-import type { SearchHit, SearchRequest } from '../../api/tree-operations.ts';
+import type { SearchHit, SearchRequest } from '../../api/tree/tree-operations.ts';
 import { detectCompression, hasOtherCompression } from '../../base/magic-bytes.ts';
 import { decodePercent, storedOffset } from '../../base/percent-encoding.ts';
 import { decodeLeniently, type TextEncoding } from '../../base/text-encodings.ts';

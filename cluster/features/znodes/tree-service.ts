@@ -1,7 +1,7 @@
 /** Runs the subtree operations of a local ensemble as jobs, with their backups and timeline events. */
 
-import type { RestorePlan, TreeSource } from '../../api/backups.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
+import type { RestorePlan, TreeSource } from '../../api/recovery/backups.ts';
 import type {
   CopyPreviewRequest,
   Deletion,
@@ -9,8 +9,8 @@ import type {
   SubtreeSurvey,
   TreeOperationOutcome,
   TreeOperationRequest,
-} from '../../api/tree-operations.ts';
-import type { UsageQuery } from '../../api/tree-usage.ts';
+} from '../../api/tree/tree-operations.ts';
+import type { UsageQuery } from '../../api/tree/tree-usage.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ChangeEnvironment } from '../../control/supervisor/environment.ts';
 import type { NewEvent } from '../../control/supervisor/timeline.ts';

@@ -6,7 +6,7 @@ import {
   type SearchHit,
   type TreeOperationOutcome,
   type TreeOperationView,
-} from '../../api/tree-operations.ts';
+} from '../../api/tree/tree-operations.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../../control/jobs/jobs.ts';
 import { znodesErrors } from '../../i18n/messages/znodes.en.ts';

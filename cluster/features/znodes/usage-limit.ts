@@ -1,5 +1,5 @@
 /** Selects the `jute.maxbuffer` with which the sizes in a tree are compared. */
-import type { UsageLimit } from '../../api/tree-usage.ts';
+import type { UsageLimit } from '../../api/tree/tree-usage.ts';
 import { clientFrameBytesMax } from '../../base/limits.ts';
 import type { EnsembleRecord } from '../../control/supervisor/ensemble-file.ts';
 import { knownServer, recordBytesMax } from '../recovery/known-server.ts';

@@ -1,8 +1,8 @@
 /** Runs a real ensemble under load and random faults, then heals it and checks the invariants. */
 
-import { defaultEngine, type EmbeddedEngineName } from '../../api/engines.ts';
-import type { TimelineEvent } from '../../api/timeline.ts';
-import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload.ts';
+import { defaultEngine, type EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { TimelineEvent } from '../../api/history/timeline.ts';
+import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload/workload.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';

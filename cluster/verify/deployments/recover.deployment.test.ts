@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { epochOf } from '../../api/log-ranges.ts';
+import { epochOf } from '../../api/history/log-ranges.ts';
 import { controlOf } from '../../features/outage/hosts/control.ts';
 import type { Host } from '../../features/outage/hosts/host.ts';
 import { testHosts } from '../../features/outage/hosts/testing/test-hosts.ts';

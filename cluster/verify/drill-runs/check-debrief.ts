@@ -1,9 +1,9 @@
 /** Checks what must be true of every debrief, and that the score separates care from luck. */
 
 import { commands } from '../../api/commands.ts';
-import type { DrillReport } from '../../api/drill-report.ts';
-import { textIn, unsafeKind } from '../../api/drills.ts';
-import { incidentCause } from '../../api/incident-causes.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import { textIn, unsafeKind } from '../../api/drills/drills.ts';
+import { incidentCause } from '../../api/drills/incident-causes.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { renderMarkdownReport } from '../../drills/report/markdown-report.ts';

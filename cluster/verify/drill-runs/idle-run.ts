@@ -3,10 +3,10 @@
  * must last.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { textIn } from '../../api/drills.ts';
+import { textIn } from '../../api/drills/drills.ts';
+import { offeredCauses } from '../../api/drills/incident-causes.ts';
 import { findingImpact, findingText, remedyFor } from '../../api/findings/findings.ts';
-import { offeredCauses } from '../../api/incident-causes.ts';
-import { processLogPageEntriesMax } from '../../api/process-logs.ts';
+import { processLogPageEntriesMax } from '../../api/history/process-logs.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { connectToDrill } from './manual-run.ts';

@@ -1,8 +1,8 @@
 /** What the operators that play a drill like a person have in common. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DrillReport } from '../../api/drill-report.ts';
-import type { Diagnosis } from '../../api/drills.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
+import type { Diagnosis } from '../../api/drills/drills.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import { castMembers } from '../../drills/cast.ts';

@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
-import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillReport } from '../../api/drills/drill-report.ts';
 import { durationMs } from '../../drills/duration.ts';
 import { findOutcomeDeviations } from '../../drills/run/outcome.ts';
 import type { InstanceContext } from '../../drills/service/drill-options.ts';

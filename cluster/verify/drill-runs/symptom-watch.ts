@@ -2,7 +2,7 @@
  * Checks that what a drill tells the operator stays true while nobody repairs the fault: its own alert, every
  * alert that it may open with as a surprise, and its follow-up messages.
  */
-import { textIn } from '../../api/drills.ts';
+import { textIn } from '../../api/drills/drills.ts';
 import { durationText } from '../../base/duration-text.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import type { Check } from '../../drills/drill-steps.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { RestoreRequest } from '../../api/backups.ts';
+import type { RestoreRequest } from '../../api/recovery/backups.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';

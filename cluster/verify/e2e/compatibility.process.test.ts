@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { IncidentProgress } from '../../api/incidents.ts';
+import type { IncidentProgress } from '../../api/outage/incidents.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';
 import { unfinishedRestart } from '../../features/outage/incident/restart/restart-incident.ts';
 import { SeenInputs } from '../../features/outage/incident/restart/seen-inputs.ts';

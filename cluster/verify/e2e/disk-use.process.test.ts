@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { backupList } from '../../api/backups.ts';
+import { backupList } from '../../api/recovery/backups.ts';
 import { createZnode, sendCommand } from './testing/instance-console.ts';
 import { MusterHome } from './testing/muster-process.ts';
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { type Safeguards, safeguards } from '../../api/faults.ts';
+import { type Safeguards, safeguards } from '../../api/faults/faults.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { type Fault, faultRequest } from '../../api/faults.ts';
+import { type Fault, faultRequest } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';

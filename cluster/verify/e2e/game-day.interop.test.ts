@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { WorkloadSecond } from '../../api/workload.ts';
+import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import {
   type ApacheEnsemble,

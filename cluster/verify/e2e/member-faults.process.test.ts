@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { type Fault, faultRequest } from '../../api/faults.ts';
+import { type Fault, faultRequest } from '../../api/faults/faults.ts';
 import { createZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, processOf, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { logFilter, logSearch } from '../../api/log.ts';
+import { logFilter, logSearch } from '../../api/history/log.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import {

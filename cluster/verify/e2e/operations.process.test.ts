@@ -3,7 +3,7 @@ import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { ChangeRequest } from '../../api/changes.ts';
+import type { ChangeRequest } from '../../api/ensemble/changes.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import {

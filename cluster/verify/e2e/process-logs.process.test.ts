@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { faultRequest } from '../../api/faults.ts';
+import { faultRequest } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { TestEnsembles, waitForReports } from '../../control/supervisor/testing/test-ensemble.ts';
 import { readProcessLogs } from '../../features/process-logs/read-logs.ts';

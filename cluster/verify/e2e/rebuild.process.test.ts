@@ -4,7 +4,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { faultRequest, safeguards } from '../../api/faults.ts';
+import { faultRequest, safeguards } from '../../api/faults/faults.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { JobRunner } from '../../control/jobs/job-runner.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';

@@ -4,7 +4,11 @@ import { existsSync, mkdtempSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, assert, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { copiesComparison, type RecoveredDirectory, recoveredDirectory } from '../../api/data-copies.ts';
+import {
+  copiesComparison,
+  type RecoveredDirectory,
+  recoveredDirectory,
+} from '../../api/outage/data-copies.ts';
 import { type ApacheServer, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
 import { expectSuccess, text } from '../../client/testing/outcomes.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';

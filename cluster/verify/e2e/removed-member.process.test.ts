@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { allSafeguards } from '../../api/faults.ts';
+import { allSafeguards } from '../../api/faults/faults.ts';
 import { readEnsembleFile } from '../../control/supervisor/ensemble-file.ts';
 import { freePorts } from '../../control/supervisor/testing/free-ports.ts';
 import { slowElectionTiming, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';

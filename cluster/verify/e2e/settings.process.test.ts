@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { defaultSettings } from '../../api/settings.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { createZkClient } from '../../client/client.ts';
 import { fourLetterWord } from '../../client/testing/apache.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { terminalCommands } from '../../api/terminal.ts';
+import { terminalCommands } from '../../api/ensemble/terminal.ts';
 import { MusterHome } from './testing/muster-process.ts';
 import { connectTerminalClient } from './testing/terminal-client.ts';
 

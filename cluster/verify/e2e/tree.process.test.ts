@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { ApiError } from '../../api/errors.ts';
-import type { SearchRequest, TreeOperationRequest, TreeOperationView } from '../../api/tree-operations.ts';
+import type {
+  SearchRequest,
+  TreeOperationRequest,
+  TreeOperationView,
+} from '../../api/tree/tree-operations.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import type { Result } from '../../base/result.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';

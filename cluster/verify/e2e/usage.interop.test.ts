@@ -3,7 +3,7 @@ import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { type TreeUsage, treeUsage } from '../../api/tree-usage.ts';
+import { type TreeUsage, treeUsage } from '../../api/tree/tree-usage.ts';
 import { clientFrameBytesMax } from '../../base/limits.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { type ApacheEnsemble, type ApacheServer, startApacheEnsemble } from '../../client/testing/apache.ts';

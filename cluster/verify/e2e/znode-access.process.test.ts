@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { ApiError } from '../../api/errors.ts';
-import type { ChangesWatch, ObservedChange } from '../../api/znode-changes.ts';
+import type { ChangesWatch, ObservedChange } from '../../api/tree/znode-changes.ts';
 import type { Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';

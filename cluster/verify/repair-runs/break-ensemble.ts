@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { MemberView } from '../../api/ensemble.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { ConsoleClient } from '../../control/console-server/console-client.ts';

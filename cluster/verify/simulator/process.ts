@@ -1,8 +1,8 @@
 /** Starts a replica on simulated ports and reports each consensus step to the checkers. */
 
-import type { EmbeddedEngineName } from '../../api/engines.ts';
-import { allSafeguards, type Safeguards } from '../../api/faults.ts';
-import { defaultSettings } from '../../api/settings.ts';
+import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import { defaultSettings } from '../../api/ensemble/settings.ts';
+import { allSafeguards, type Safeguards } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';
 import { type ClusterId, type MemberId, memberId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';

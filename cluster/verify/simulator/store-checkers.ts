@@ -1,5 +1,5 @@
 /** The store and client consistency checkers shared by all clients of a run. */
-import type { EnsembleSettings } from '../../api/settings.ts';
+import type { EnsembleSettings } from '../../api/ensemble/settings.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type MemberId, type Term, type Zxid, zxid } from '../../base/ids.ts';
 import { decodeCommand } from '../../engine/store/command-codec.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { copiesMax } from '../../api/data-copies.ts';
+import { copiesMax } from '../../api/outage/data-copies.ts';
 import { MalformedInput } from '../../base/bytes.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { isSystemError, tryFileOperation } from '../../control/jobs/file-errors.ts';

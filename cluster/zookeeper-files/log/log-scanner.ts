@@ -3,7 +3,7 @@
  * if its checksum matches. The reads block, so outside a job or the CLI, use it through `readBlock`.
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { epochOf, epochZxids } from '../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../api/history/log-ranges.ts';
 import { adler32 } from '../../base/adler32.ts';
 import { int64At } from '../../base/bytes.ts';
 import { serverRecordBytesMax } from '../../engine/store/snapshot-file/file-format.ts';

@@ -1,7 +1,8 @@
 /** Converts a transaction log record to the entry that the console and the CLI show. */
-import type { ListedTransaction } from '../../api/data-copies.ts';
-import type { LogEntryView, LogResult } from '../../api/log.ts';
-import { epochOf } from '../../api/log-ranges.ts';
+
+import type { LogEntryView, LogResult } from '../../api/history/log.ts';
+import { epochOf } from '../../api/history/log-ranges.ts';
+import type { ListedTransaction } from '../../api/outage/data-copies.ts';
 import { zkErrorCodes } from '../../engine/store/errors.ts';
 import { containerOwner, noOwner } from '../../engine/store/owner.ts';
 import type { Txn, TxnChange } from '../format/txn.ts';

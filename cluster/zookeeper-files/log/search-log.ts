@@ -1,6 +1,12 @@
 /** Pages through and searches a server's transaction log. */
-import type { LogEntryView, LogFilter, LogSearch, LogSearchResult, WrittenData } from '../../api/log.ts';
-import { countIndexes, epochOf, epochZxids, indexAt } from '../../api/log-ranges.ts';
+import type {
+  LogEntryView,
+  LogFilter,
+  LogSearch,
+  LogSearchResult,
+  WrittenData,
+} from '../../api/history/log.ts';
+import { countIndexes, epochOf, epochZxids, indexAt } from '../../api/history/log-ranges.ts';
 import { base64 } from '../../base/base64.ts';
 import { logSearchStepMax, logWrittenBytesMax } from '../../base/limits.ts';
 import { isWithin } from '../../base/path.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type LogFilter, logFilter } from '../../api/log.ts';
+import { type LogFilter, logFilter } from '../../api/history/log.ts';
 import { opcodes } from '../../engine/store/wire/opcodes.ts';
 import { created, deleted, multi, refused, txn, txnLog } from '../format/testing/txn-bytes.ts';
 import { readEntries, searchEntries } from './search-log.ts';

@@ -1,6 +1,6 @@
 /** Finds ephemeral, container and TTL znodes in a server's files. A client's Stat does not show the last two. */
 import { statSync } from 'node:fs';
-import type { ZnodeLifetime } from '../../api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../api/tree/tree-listing.ts';
 import { MalformedInput } from '../../base/bytes.ts';
 import { readChunks } from '../../engine/runtime/text-file.ts';
 import { noOwner, type Owner, ttlOf } from '../../engine/store/owner.ts';

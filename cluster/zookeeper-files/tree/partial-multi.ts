@@ -2,7 +2,7 @@
  * ZooKeeper 3.4 can name a snapshot after a `multi` that it has only partly applied (ZOOKEEPER-3127). The remaining
  * operations are only in the log, and a server that starts from this snapshot does not replay them.
  */
-import { epochZxids } from '../../api/log-ranges.ts';
+import { epochZxids } from '../../api/history/log-ranges.ts';
 import { configPath } from '../../base/path.ts';
 import type { ImportedTree } from '../format/imported-tree.ts';
 import { isRejected, type Txn } from '../format/txn.ts';

@@ -5,7 +5,7 @@
 
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { epochOf, epochZxids, lastTransaction } from '../../api/log-ranges.ts';
+import { epochOf, epochZxids, lastTransaction } from '../../api/history/log-ranges.ts';
 import { MalformedInput } from '../../base/bytes.ts';
 import { hex, type Zxid, zxid } from '../../base/ids.ts';
 import { termSafetyMargin } from '../../base/limits.ts';

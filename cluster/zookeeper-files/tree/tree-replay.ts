@@ -1,5 +1,5 @@
 /** Applies transactions to the tree of a snapshot. Every command that rebuilds a tree from ZooKeeper's files uses it. */
-import type { ListedTransaction } from '../../api/data-copies.ts';
+import type { ListedTransaction } from '../../api/outage/data-copies.ts';
 import { assert } from '../../base/assert.ts';
 import { isWithin, systemPath } from '../../base/path.ts';
 import { isSession } from '../../engine/store/owner.ts';

@@ -9,22 +9,22 @@ import {
   isCommandName,
   isWriteCommand,
 } from '../../../cluster/api/commands.ts';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
-import type { DrillRunView } from '../../../cluster/api/drills.ts';
-import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
+import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
-import type { LogPage } from '../../../cluster/api/log.ts';
+import type { LogPage } from '../../../cluster/api/history/log.ts';
+import type { MetricUpdate } from '../../../cluster/api/history/metrics.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import {
   type ConsolePurpose,
   parseClientMessage,
   type ServerMessage,
 } from '../../../cluster/api/messages.ts';
-import type { MetricUpdate } from '../../../cluster/api/metrics.ts';
 import { closeCodes } from '../../../cluster/api/protocol.ts';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
-import type { TreeOperationOutcome } from '../../../cluster/api/tree-operations.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
+import type { TreeOperationOutcome } from '../../../cluster/api/tree/tree-operations.ts';
 import type { View, ViewSnapshot } from '../../../cluster/api/views.ts';
-import type { WorkloadView } from '../../../cluster/api/workload.ts';
+import type { WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { ok, type Result } from '../../../cluster/base/result.ts';
 import {
   idleWorkload,

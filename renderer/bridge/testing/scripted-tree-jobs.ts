@@ -1,7 +1,7 @@
 /** Fake search and bulk jobs on `ScriptedZnodes`. They complete immediately. */
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
-import type { TreeOperationOutcome, TreeOperationView } from '../../../cluster/api/tree-operations.ts';
+import type { TreeOperationOutcome, TreeOperationView } from '../../../cluster/api/tree/tree-operations.ts';
 import { ok, type Result } from '../../../cluster/base/result.ts';
 import { decodeBytes, strictUtf8 } from '../../format/bytes.ts';
 import { noon } from '../../store/testing/samples.ts';

@@ -1,8 +1,8 @@
 /** An in-memory znode tree that mimics the server's responses and errors. */
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
-import type { ChildrenWatch, ZnodeStat, ZnodeValue, ZnodeWatch } from '../../../cluster/api/znode.ts';
-import type { ChangesScope, ChangesWatch, ObservedValue } from '../../../cluster/api/znode-changes.ts';
+import type { ChildrenWatch, ZnodeStat, ZnodeValue, ZnodeWatch } from '../../../cluster/api/tree/znode.ts';
+import type { ChangesScope, ChangesWatch, ObservedValue } from '../../../cluster/api/tree/znode-changes.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { fail, ok, type Result } from '../../../cluster/base/result.ts';
 import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';

@@ -1,7 +1,11 @@
 /** A sample recording in which leader 2 is killed and member 1 wins the election. */
-import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
-import type { RecordedState, RecordingOutline, RecordingPart } from '../../../cluster/api/recording.ts';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type {
+  RecordedState,
+  RecordingOutline,
+  RecordingPart,
+} from '../../../cluster/api/history/recording.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { diffJson } from '../../../cluster/base/json-diff.ts';
 import { idleWorkload, noon, sampleEnsemble, sampleEvent, sampleMember, sampleReport } from './samples.ts';
 

@@ -1,11 +1,12 @@
 /** Test data factories. The defaults describe a healthy ensemble. */
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
-import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
-import type { LogEntryView, LogPage } from '../../../cluster/api/log.ts';
-import { defaultSettings, redactSettings } from '../../../cluster/api/settings.ts';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
-import type { WorkloadView } from '../../../cluster/api/workload.ts';
-import type { ZnodeStat, ZnodeValue } from '../../../cluster/api/znode.ts';
+
+import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { defaultSettings, redactSettings } from '../../../cluster/api/ensemble/settings.ts';
+import type { LogEntryView, LogPage } from '../../../cluster/api/history/log.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
+import type { ZnodeStat, ZnodeValue } from '../../../cluster/api/tree/znode.ts';
+import type { WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';
 
 /** The reference wall-clock time for all samples, in milliseconds. */

@@ -1,6 +1,6 @@
 /** The size of the archive, and deletion of selected entries after a preview. */
 import { useState } from 'react';
-import { toArchiveListing } from '../../../cluster/api/archive.ts';
+import { toArchiveListing } from '../../../cluster/api/recovery/archive.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Panel } from '../../ui/panel.tsx';

@@ -1,6 +1,6 @@
 /** Details and actions for the selected backup. */
 import { type ReactNode, useState } from 'react';
-import type { BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,6 +1,6 @@
 /** The Backups screen: the backup list, or the point-in-time restore view. */
 import { History } from 'lucide-react';
-import type { BackupList, BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupList, BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

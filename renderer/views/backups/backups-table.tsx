@@ -1,6 +1,6 @@
 /** Table of backups, newest first, followed by unreadable backup files and their errors. */
 import { CircleAlert } from 'lucide-react';
-import type { BackupList, BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupList, BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';

@@ -1,6 +1,6 @@
 /** Compares a backup with the current tree or with another backup. */
 import { useState } from 'react';
-import type { BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select } from '../../ui/field.tsx';

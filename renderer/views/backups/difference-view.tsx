@@ -1,7 +1,7 @@
 /** A tree diff: counts by change type, the changed znodes, and the value diff of the selected znode. */
 import { Equal, type LucideIcon, Minus, Pencil, Plus, SkipForward } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import type { TreeDifference, TreeSource } from '../../../cluster/api/backups.ts';
+import type { TreeDifference, TreeSource } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Tag, type Tone } from '../../ui/tag.tsx';

@@ -1,6 +1,6 @@
 /** Imports an Apache ZooKeeper data directory as a backup and shows the result. */
 import { useState } from 'react';
-import type { ServerImport } from '../../../cluster/api/backups.ts';
+import type { ServerImport } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';

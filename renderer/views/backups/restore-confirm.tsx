@@ -5,7 +5,7 @@ import {
   type RestorePlan,
   type RestoreRequest,
   restoreReplacesFiles,
-} from '../../../cluster/api/backups.ts';
+} from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble, selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** Links a write in the log to a point-in-time restore just before it. */
 import { History } from 'lucide-react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 

@@ -7,7 +7,7 @@ import type {
   ExistingRule,
   RestoreOutcome,
   RestoreRequest,
-} from '../../../cluster/api/backups.ts';
+} from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

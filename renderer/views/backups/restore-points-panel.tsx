@@ -2,8 +2,8 @@
 
 import { Minus, Pencil, Plus, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
-import type { BackupList } from '../../../cluster/api/backups.ts';
-import type { PastOperation } from '../../../cluster/api/past-operations.ts';
+import type { PastOperation } from '../../../cluster/api/history/past-operations.ts';
+import type { BackupList } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RestoreRouteTarget } from '../../store/route.ts';

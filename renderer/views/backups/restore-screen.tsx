@@ -1,6 +1,6 @@
 /** The point-in-time restore view. The selection is in the URL so that the log and timeline can link to it. */
 import { ArrowLeft } from 'lucide-react';
-import type { BackupList } from '../../../cluster/api/backups.ts';
+import type { BackupList } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type RestoreRouteTarget, routeHash } from '../../store/route.ts';
 import { selectEnsemble } from '../../store/selectors.ts';

@@ -1,6 +1,6 @@
 /** Shows and edits the backup interval and retention. */
 import { useState } from 'react';
-import type { BackupSchedule, BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupSchedule, BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,5 +1,5 @@
 /** Labels for the reason a backup was taken. */
-import type { BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export const triggerLabels = {

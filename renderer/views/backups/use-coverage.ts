@@ -1,7 +1,7 @@
 /** Collects the inputs for restore coverage, including how far back the members' logs go. */
 import { useState } from 'react';
-import type { BackupList } from '../../../cluster/api/backups.ts';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { BackupList } from '../../../cluster/api/recovery/backups.ts';
 import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useQuery } from '../use-query.ts';

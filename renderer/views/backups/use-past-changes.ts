@@ -1,6 +1,6 @@
 /** Pages through past changes to a subtree, reading the members' logs first and then backups. */
 import { useCallback, useEffect, useState } from 'react';
-import type { PastOperation } from '../../../cluster/api/past-operations.ts';
+import type { PastOperation } from '../../../cluster/api/history/past-operations.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

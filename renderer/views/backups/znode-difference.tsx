@@ -1,7 +1,7 @@
 /** Compares one znode's value and ACL across two trees. Binary values show only their sizes. */
 import { useMemo } from 'react';
-import type { TreeSource } from '../../../cluster/api/backups.ts';
-import type { PastZnode } from '../../../cluster/api/past-operations.ts';
+import type { PastZnode } from '../../../cluster/api/history/past-operations.ts';
+import type { TreeSource } from '../../../cluster/api/recovery/backups.ts';
 import { lineDiff } from '../../format/line-diff.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { DiffView } from '../../ui/diff-view.tsx';

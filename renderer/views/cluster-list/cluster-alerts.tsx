@@ -1,7 +1,7 @@
 /** Shows in every top bar the monitored cluster that most needs attention. */
 
-import { isOutage } from '../../../cluster/api/connection-rules.ts';
-import type { MonitoredCluster } from '../../../cluster/api/connections.ts';
+import { isOutage } from '../../../cluster/api/remote/connection-rules.ts';
+import type { MonitoredCluster } from '../../../cluster/api/remote/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,10 +1,10 @@
 /** The rows of the Clusters screen. */
 
 import type { ReactNode } from 'react';
-import type { MonitoredCluster } from '../../../cluster/api/connections.ts';
-import type { IncidentSummary } from '../../../cluster/api/incidents.ts';
-import type { RunningInstance } from '../../../cluster/api/instances.ts';
-import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
+import type { RunningInstance } from '../../../cluster/api/ensemble/instances.ts';
+import type { IncidentSummary } from '../../../cluster/api/outage/incidents.ts';
+import type { RestartCheck } from '../../../cluster/api/outage/restart-check.ts';
+import type { MonitoredCluster } from '../../../cluster/api/remote/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';

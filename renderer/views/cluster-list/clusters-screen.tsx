@@ -1,7 +1,7 @@
 /** The Clusters screen: unfinished repairs, and a row for each saved connection and local ensemble. */
 
 import { Plus } from 'lucide-react';
-import type { IncidentSummary } from '../../../cluster/api/incidents.ts';
+import type { IncidentSummary } from '../../../cluster/api/outage/incidents.ts';
 import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
 import { joinText } from '../../../cluster/i18n/message.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';

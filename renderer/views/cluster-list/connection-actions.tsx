@@ -2,7 +2,7 @@
 
 import { Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { needsPassword } from '../../../cluster/api/connection-rules.ts';
+import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes } from '../../store/route.ts';

@@ -1,7 +1,7 @@
 /** Polls the health of the open connections. */
 
-import { healthAgeMsMax } from '../../../cluster/api/connection-rules.ts';
-import type { MonitoredCluster } from '../../../cluster/api/connections.ts';
+import { healthAgeMsMax } from '../../../cluster/api/remote/connection-rules.ts';
+import type { MonitoredCluster } from '../../../cluster/api/remote/connections.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useQuery } from '../use-query.ts';

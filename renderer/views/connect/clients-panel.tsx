@@ -1,6 +1,6 @@
 /** Clients tab: the ensemble's addresses and a connection example for each client. */
 import { useMemo, useState } from 'react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectConnectString, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

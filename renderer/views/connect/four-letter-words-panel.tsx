@@ -2,9 +2,9 @@
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import { byImplementation } from '../../../cluster/api/engines.ts';
-import { type ReadOnlyWord, readOnlyWords } from '../../../cluster/api/four-letter-words.ts';
-import type { RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
+import { byImplementation } from '../../../cluster/api/engines/engines.ts';
+import { type ReadOnlyWord, readOnlyWords } from '../../../cluster/api/ensemble/four-letter-words.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
 import type { Result } from '../../../cluster/base/result.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,7 +1,7 @@
 /** The backups of a remote ensemble, on its Overview. */
 import { useState } from 'react';
-import type { RemoteBackup } from '../../../cluster/api/backups.ts';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
+import type { RemoteBackup } from '../../../cluster/api/recovery/backups.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes } from '../../store/route.ts';

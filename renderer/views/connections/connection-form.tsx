@@ -2,14 +2,14 @@
 
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import { useState } from 'react';
-import { needsPassword } from '../../../cluster/api/connection-rules.ts';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
+import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
 import {
   type ConnectionSettings,
   environment as environments,
   type Passphrases,
   protection as protections,
-} from '../../../cluster/api/connections.ts';
+} from '../../../cluster/api/remote/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

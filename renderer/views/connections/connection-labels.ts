@@ -1,6 +1,6 @@
 /** Labels and colours for environments, write protection levels and connection errors. */
-import type { Environment, Protection } from '../../../cluster/api/connections.ts';
-import type { UnreachableReason } from '../../../cluster/api/remote-status.ts';
+import type { Environment, Protection } from '../../../cluster/api/remote/connections.ts';
+import type { UnreachableReason } from '../../../cluster/api/remote/remote-status.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 interface EnvironmentStyle {

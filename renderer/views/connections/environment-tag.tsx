@@ -1,5 +1,5 @@
 /** Coloured badge for a connection's environment. */
-import type { Environment } from '../../../cluster/api/connections.ts';
+import type { Environment } from '../../../cluster/api/remote/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { environmentStyles } from './connection-labels.ts';

@@ -1,7 +1,7 @@
 /** Runs the workload on a remote cluster while the user breaks and repairs it, and shows the report. */
 import { Square } from 'lucide-react';
 import { useState } from 'react';
-import type { WorkloadView } from '../../../cluster/api/workload.ts';
+import type { WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

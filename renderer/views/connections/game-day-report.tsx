@@ -1,5 +1,5 @@
 /** The measurements of a game day, and its verdict once it has stopped. */
-import type { GameDayReport } from '../../../cluster/api/workload.ts';
+import type { GameDayReport } from '../../../cluster/api/workload/workload.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';

@@ -1,6 +1,6 @@
 /** Authentication section of the connection form. */
 
-import { needsPassword } from '../../../cluster/api/connection-rules.ts';
+import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { PathField } from '../path-field.tsx';

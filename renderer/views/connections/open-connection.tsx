@@ -1,7 +1,7 @@
 /** Opens a saved connection, prompting for its password and passphrases. */
 import { useEffect, useRef, useState } from 'react';
-import { needsPassword } from '../../../cluster/api/connection-rules.ts';
-import type { Passphrases } from '../../../cluster/api/connections.ts';
+import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
+import type { Passphrases } from '../../../cluster/api/remote/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { Route } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

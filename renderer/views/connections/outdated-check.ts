@@ -1,6 +1,7 @@
 /** Decides whether the last check before a restart still describes a monitored cluster. */
-import type { RemoteHealth } from '../../../cluster/api/remote-status.ts';
-import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
+
+import type { RestartCheck } from '../../../cluster/api/outage/restart-check.ts';
+import type { RemoteHealth } from '../../../cluster/api/remote/remote-status.ts';
 
 /** `health` is undefined for a cluster that is not monitored. */
 export const isOutdated = ({ checkedAtMs }: RestartCheck, health: RemoteHealth | undefined): boolean =>

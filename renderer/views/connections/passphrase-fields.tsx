@@ -1,5 +1,5 @@
 /** Passphrase inputs for a connection's encrypted TLS files. Passphrases are never saved. */
-import type { ConnectionTls, Passphrases } from '../../../cluster/api/connections.ts';
+import type { ConnectionTls, Passphrases } from '../../../cluster/api/remote/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { useQuery } from '../use-query.ts';

@@ -1,7 +1,7 @@
 /** A connection's password. The desktop app can save it, encrypted with the system keyring. */
 import { useEffect, useState } from 'react';
-import { needsPassword } from '../../../cluster/api/connection-rules.ts';
-import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
+import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
+import type { ConnectionSettings } from '../../../cluster/api/remote/connections.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';

@@ -1,7 +1,7 @@
 /** Top-bar menu for a remote ensemble's write protection. Unlocking production requires typing its name. */
 import { ChevronDown, Lock, LockOpen, ShieldQuestion, Wrench } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { type Protection, protection as protections } from '../../../cluster/api/connections.ts';
+import { type Protection, protection as protections } from '../../../cluster/api/remote/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { BlockedProvider } from '../../ui/blocked.tsx';

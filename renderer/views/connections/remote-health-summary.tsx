@@ -1,7 +1,7 @@
 /** The health label of a remote ensemble, and the one in its own top bar, which links to the Overview. */
 import { CircleHelp } from 'lucide-react';
-import { isOutage } from '../../../cluster/api/connection-rules.ts';
-import type { RemoteHealth } from '../../../cluster/api/remote-status.ts';
+import { isOutage } from '../../../cluster/api/remote/connection-rules.ts';
+import type { RemoteHealth } from '../../../cluster/api/remote/remote-status.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';

@@ -1,8 +1,8 @@
 /** Overview of a remote ensemble: server statistics, health findings and connection details. */
 
 import { Pencil, Unplug } from 'lucide-react';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
-import type { RemoteFinding } from '../../../cluster/api/remote-status.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
+import type { RemoteFinding } from '../../../cluster/api/remote/remote-status.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';

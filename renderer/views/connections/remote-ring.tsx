@@ -1,9 +1,9 @@
 /** The ring of a remote ensemble. It has no links or votes, because a client cannot observe them. */
 
 import { useRef } from 'react';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
-import { remoteServerLag } from '../../../cluster/api/lag.ts';
-import type { RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
+import { remoteServerLag } from '../../../cluster/api/ensemble/lag.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';

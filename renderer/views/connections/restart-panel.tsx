@@ -1,9 +1,9 @@
 /** The check before a restart and the rolling restart, on the Overview of a connection with hosts. */
 import { useState } from 'react';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import { forConsole } from '../../../cluster/api/console-wording.ts';
-import type { IncidentQuestion, RestartSelection } from '../../../cluster/api/incidents.ts';
-import type { RestartCheck } from '../../../cluster/api/restart-check.ts';
+import type { IncidentQuestion, RestartSelection } from '../../../cluster/api/outage/incidents.ts';
+import type { RestartCheck } from '../../../cluster/api/outage/restart-check.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { BlockedProvider } from '../../ui/blocked.tsx';

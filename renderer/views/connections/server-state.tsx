@@ -1,5 +1,5 @@
 /** Formats the state of a remote server. */
-import type { RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

@@ -1,7 +1,7 @@
 /** Fills the server table from the `srvr` and `mntr` statistics of each remote server. */
 
-import { remoteServerLag } from '../../../cluster/api/lag.ts';
-import type { RemoteServerStatus, ServerStanding } from '../../../cluster/api/remote-status.ts';
+import { remoteServerLag } from '../../../cluster/api/ensemble/lag.ts';
+import type { RemoteServerStatus, ServerStanding } from '../../../cluster/api/remote/remote-status.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Tag } from '../../ui/tag.tsx';

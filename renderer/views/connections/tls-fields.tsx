@@ -1,5 +1,5 @@
 /** TLS section of the connection form. */
-import type { ConnectionTls } from '../../../cluster/api/connections.ts';
+import type { ConnectionTls } from '../../../cluster/api/remote/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';

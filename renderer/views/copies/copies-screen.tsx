@@ -1,5 +1,5 @@
 /** The Overview of a console that shows copies of data directories. */
-import type { CopiesComparison } from '../../../cluster/api/data-copies.ts';
+import type { CopiesComparison } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,7 +1,7 @@
 /** Shows the history of each copy on one zxid axis, with snapshots, damage, gaps and points of divergence. */
 import { Diamond, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ComparedCopy, CopiesComparison, ZxidRange } from '../../../cluster/api/data-copies.ts';
+import type { ComparedCopy, CopiesComparison, ZxidRange } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import type { CopyRow } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
 import {

@@ -1,8 +1,8 @@
 /** Describes the recovery of the selected state, and saves it. */
 
 import { type FormEvent, useState } from 'react';
-import type { CopiesPlan, CopiesSelection } from '../../../cluster/api/data-copies.ts';
-import type { LogLocator } from '../../../cluster/api/log.ts';
+import type { LogLocator } from '../../../cluster/api/history/log.ts';
+import type { CopiesPlan, CopiesSelection } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId, parseId } from '../../../cluster/base/ids.ts';
 import { parseTimestamp, timestampText } from '../../../cluster/base/timestamp.ts';
 import { rangeText } from '../../../cluster/features/outage/diagnosis/report/zxid-axis.ts';

@@ -1,6 +1,6 @@
 /** Shows the znodes of the opened files as they were before a transaction. */
 import { History } from 'lucide-react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,5 +1,5 @@
 /** A folded list of transactions, each linked to the Log screen. */
-import type { ListedTransaction } from '../../../cluster/api/data-copies.ts';
+import type { ListedTransaction } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { timestampText } from '../../../cluster/base/timestamp.ts';
 import { routeHash } from '../../store/route.ts';

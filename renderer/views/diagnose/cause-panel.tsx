@@ -1,7 +1,11 @@
 /** One cause with its fix, its evidence, its runbook page and its drill. */
 import { BookOpen, ChevronRight, Flag } from 'lucide-react';
-import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
-import { isPageName } from '../../../cluster/api/runbook.ts';
+import type {
+  DiagnosedCause,
+  EvidenceLine,
+  OutageDiagnosis,
+} from '../../../cluster/api/outage/outage-diagnosis.ts';
+import { isPageName } from '../../../cluster/api/runbook/runbook.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { causeFacts, locationText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';

@@ -2,8 +2,8 @@
 
 import { CircleAlert, CircleHelp, History } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
-import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
-import type { PlanStep } from '../../../cluster/api/repair-plan.ts';
+import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
+import type { PlanStep } from '../../../cluster/api/outage/repair-plan.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
 import {
   groupCauses,

@@ -1,5 +1,5 @@
 /** Turns dropped, chosen and pasted input into a list of files with unique names. */
-import { uploadLimits } from '../../../cluster/api/diagnosis-upload.ts';
+import { uploadLimits } from '../../../cluster/api/outage/diagnosis-upload.ts';
 import { letters } from '../../../cluster/base/letters.ts';
 import type { EvidenceFile } from '../../store/diagnosis.ts';
 

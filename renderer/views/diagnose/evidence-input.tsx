@@ -1,7 +1,7 @@
 /** The controls for choosing files or a folder, and for pasting text. */
 import { Upload } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { uploadLimits } from '../../../cluster/api/diagnosis-upload.ts';
+import { uploadLimits } from '../../../cluster/api/outage/diagnosis-upload.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextArea } from '../../ui/field.tsx';

@@ -1,7 +1,7 @@
 /** The messages that show no cause: those with an explanation, and errors with the runbook pages that resemble them. */
 import { BookOpen } from 'lucide-react';
-import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
-import { suggestPages } from '../../../cluster/api/runbook-search.ts';
+import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
+import { suggestPages } from '../../../cluster/api/runbook/runbook-search.ts';
 import { unexplainedLines } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { Button } from '../../ui/button.tsx';

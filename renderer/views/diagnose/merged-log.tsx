@@ -1,8 +1,8 @@
 /** The merged log of a diagnosis in the process log viewer, with the evidence highlighted. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { loggedTime } from '../../../cluster/api/logged-time.ts';
-import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
-import { processLogLevels } from '../../../cluster/api/process-logs.ts';
+import { processLogLevels } from '../../../cluster/api/history/process-logs.ts';
+import { loggedTime } from '../../../cluster/api/outage/logged-time.ts';
+import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { locationText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';

@@ -1,7 +1,11 @@
 /** The chart of each server's roles, epochs and starts over time. */
 
-import { loggedTime, periodText } from '../../../cluster/api/logged-time.ts';
-import { type LoggedRole, loggedRoles, type OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
+import { loggedTime, periodText } from '../../../cluster/api/outage/logged-time.ts';
+import {
+  type LoggedRole,
+  loggedRoles,
+  type OutageDiagnosis,
+} from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { roleText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
 import {

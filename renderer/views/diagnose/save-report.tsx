@@ -2,7 +2,7 @@
 
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import type { OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
+import type { OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { diagnosisHtml } from '../../../cluster/features/outage/diagnosis/report/html.ts';
 import { diagnosisMarkdown } from '../../../cluster/features/outage/diagnosis/report/markdown.ts';
 import type { ReportedIncident } from '../../../cluster/features/outage/diagnosis/report/post-mortem.ts';

@@ -1,10 +1,10 @@
 /** Briefing for a drill, with the form that starts it. */
 import { ArrowLeft, Eye } from 'lucide-react';
 import { useState } from 'react';
-import { causeLabels } from '../../../cluster/api/cause-labels.ts';
-import type { DrillBriefing } from '../../../cluster/api/commands/drill-commands.ts';
-import type { LocalText } from '../../../cluster/api/drills.ts';
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { causeLabels } from '../../../cluster/api/drills/cause-labels.ts';
+import type { DrillBriefing } from '../../../cluster/api/drills/drill-commands.ts';
+import type { LocalText } from '../../../cluster/api/drills/drills.ts';
+import type { EngineName } from '../../../cluster/api/engines/engines.ts';
 import { lessonBefore } from '../../../cluster/drills/course/lessons.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';

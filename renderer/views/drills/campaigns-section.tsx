@@ -1,8 +1,8 @@
 /** The catalogue's section on campaigns: series of drills with a combined score. */
 import { Play, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import type { CampaignView } from '../../../cluster/api/drill-campaigns.ts';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { CampaignView } from '../../../cluster/api/drills/drill-campaigns.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Button, IconButton } from '../../ui/button.tsx';

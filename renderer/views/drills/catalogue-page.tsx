@@ -1,7 +1,7 @@
 /** Drill catalogue: the surprise, campaigns and the table of drills. */
 import { Shuffle } from 'lucide-react';
 import { useState } from 'react';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectEngine, selectNow, selectPreferences } from '../../store/selectors.ts';

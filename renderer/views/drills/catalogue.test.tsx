@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { PastRun } from '../../../cluster/api/drill-report.ts';
-import { currentFormula } from '../../../cluster/api/drill-report.ts';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { PastRun } from '../../../cluster/api/drills/drill-report.ts';
+import { currentFormula } from '../../../cluster/api/drills/drill-report.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { tracks } from '../../../cluster/drills/course/tracks.ts';
 import { noon } from '../../store/testing/samples.ts';
 import { sampleRun } from '../testing/sample-run.ts';

@@ -1,6 +1,6 @@
 /** Top-bar drill indicator: the timer in a drill's console, or a link to it in the console that started it. */
 import { Flag, Hourglass, ShieldCheck, Timer } from 'lucide-react';
-import type { DrillRunView } from '../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';

@@ -1,6 +1,6 @@
 /** Docks the drill panel next to every screen while a drill runs. */
 import { lazy, useEffect } from 'react';
-import type { DrillRunView } from '../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';

@@ -1,6 +1,6 @@
 /** A tab of Drills whose content needs the list of drills and the history. */
 import type { ReactNode } from 'react';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';

@@ -1,6 +1,6 @@
 /** The catalogue as a table with one row per drill. It must not reveal the fault of a drill that was not played. */
 import { CircleCheck, Clock3 } from 'lucide-react';
-import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills.ts';
+import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { routeHash } from '../../store/route.ts';

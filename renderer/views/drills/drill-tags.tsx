@@ -1,6 +1,6 @@
 /** Badges for a drill's difficulty, duration and recovery mode. */
 import { Hand, Sparkles } from 'lucide-react';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { drillLevels } from '../../store/preference-values.ts';

@@ -1,6 +1,6 @@
 /** Renders drill text and links each CLI command in it to the equivalent screen. */
 import { Fragment } from 'react';
-import type { LocalText } from '../../../cluster/api/drills.ts';
+import type { LocalText } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';

@@ -1,6 +1,6 @@
 /** Routes between the drill pages. A drill's own console always shows the current run. */
 
-import type { DrillRunView } from '../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** YAML editor for a custom drill, with live validation. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { DrillProblem } from '../../../cluster/api/drill-authoring.ts';
+import type { DrillProblem } from '../../../cluster/api/drills/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { CodeEditor } from '../../ui/code-editor.tsx';

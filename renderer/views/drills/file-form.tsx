@@ -1,6 +1,6 @@
 /** Form for creating a custom drill from a template. */
 import { type FormEvent, useState } from 'react';
-import { drillFileName } from '../../../cluster/api/drill-authoring.ts';
+import { drillFileName } from '../../../cluster/api/drills/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';

@@ -1,6 +1,6 @@
 /** Validation errors of a drill file, each linking to its line. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
-import type { DrillProblem } from '../../../cluster/api/drill-authoring.ts';
+import type { DrillProblem } from '../../../cluster/api/drills/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
 

@@ -1,7 +1,11 @@
 /** Custom drills page: file list and editor. */
 import { FileUp, Plus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { drillFileName, drillLengthMax, type UserDrillFile } from '../../../cluster/api/drill-authoring.ts';
+import {
+  drillFileName,
+  drillLengthMax,
+  type UserDrillFile,
+} from '../../../cluster/api/drills/drill-authoring.ts';
 import { readTextFile } from '../../format/text-file.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';

@@ -7,8 +7,8 @@ import {
   type Headline,
   headlineOf,
   type PastRun,
-} from '../../../cluster/api/drill-report.ts';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+} from '../../../cluster/api/drills/drill-report.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** The card with the one step to take next. After the course, that is the drill that the History recommends first. */
 import { ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Route } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,6 +1,11 @@
 /** Recent runs of one drill in one mode, with a score trend and links to the reports. */
-import { currentFormula, engineOf, headlineOf, type PastRun } from '../../../cluster/api/drill-report.ts';
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import {
+  currentFormula,
+  engineOf,
+  headlineOf,
+  type PastRun,
+} from '../../../cluster/api/drills/drill-report.ts';
+import type { EngineName } from '../../../cluster/api/engines/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Panel } from '../../ui/panel.tsx';

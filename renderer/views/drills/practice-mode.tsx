@@ -1,7 +1,7 @@
 /** The choice between guided and unassisted mode, and a drill's results in each. */
 
-import type { PastRun } from '../../../cluster/api/drill-report.ts';
-import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills.ts';
+import type { PastRun } from '../../../cluster/api/drills/drill-report.ts';
+import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Segmented } from '../../ui/segmented.tsx';

@@ -1,7 +1,7 @@
 /** Embeds the standalone HTML report. A shadow root isolates its styles from the console's. */
 import { Portal } from 'radix-ui';
 import { useLayoutEffect, useRef, useState } from 'react';
-import { isPageName, type PageName } from '../../../cluster/api/runbook.ts';
+import { isPageName, type PageName } from '../../../cluster/api/runbook/runbook.ts';
 import { useLanguageTag } from '../../i18n/language-context.tsx';
 import { selectTheme } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -4,7 +4,7 @@ import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { Portal } from 'radix-ui';
 import { useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import { currentFormula, engineOf } from '../../../cluster/api/drill-report.ts';
+import { currentFormula, engineOf } from '../../../cluster/api/drills/drill-report.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';

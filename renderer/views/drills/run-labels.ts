@@ -1,7 +1,7 @@
 /** Labels for the result and operator of a drill run. */
 
 import { Check, Minus, TriangleAlert, X } from 'lucide-react';
-import type { Headline, PastRun } from '../../../cluster/api/drill-report.ts';
+import type { Headline, PastRun } from '../../../cluster/api/drills/drill-report.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 
 export const resultLabels: Readonly<Record<Headline, LabelKey>> = {

@@ -1,5 +1,5 @@
 /** Selectors for the active drill run. */
-import type { DrillRunView } from '../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
 import type { AppState } from '../../store/state.ts';
 
 /** The run that this console's ensemble was created for, if any. */

@@ -1,5 +1,5 @@
 /** Sparkline of recent scores, with a dot on the latest. */
-import { isPracticeRun, type PastRun } from '../../../cluster/api/drill-report.ts';
+import { isPracticeRun, type PastRun } from '../../../cluster/api/drills/drill-report.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 
 const width = 200;

@@ -1,6 +1,10 @@
-import { headlineOf, type PastRun } from '../../../cluster/api/drill-report.ts';
-import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { progressBySkill, type Recommendation, type SkillProgress } from '../../../cluster/api/skills.ts';
+import { headlineOf, type PastRun } from '../../../cluster/api/drills/drill-report.ts';
+import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
+import {
+  progressBySkill,
+  type Recommendation,
+  type SkillProgress,
+} from '../../../cluster/api/drills/skills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { routeHash } from '../../store/route.ts';

@@ -1,7 +1,7 @@
 /** Form that starts a drill, with mode, operator, autopilot, seed and stabilization options. */
 import { Play } from 'lucide-react';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
-import type { DrillBriefing } from '../../../cluster/api/commands/drill-commands.ts';
+import type { DrillBriefing } from '../../../cluster/api/drills/drill-commands.ts';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';

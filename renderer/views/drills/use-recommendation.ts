@@ -1,6 +1,6 @@
 /** The drill to practise next; null while the history loads. */
 
-import { nextDrill, progressBySkill, type Recommendation } from '../../../cluster/api/skills.ts';
+import { nextDrill, progressBySkill, type Recommendation } from '../../../cluster/api/drills/skills.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useQuery } from '../use-query.ts';

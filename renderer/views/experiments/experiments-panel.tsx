@@ -1,6 +1,6 @@
 /** The four experiments of the Overview, each of which starts with one click. */
 import { HardDrive, type LucideIcon, PowerOff, Skull, Snail, Split } from 'lucide-react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { experimentObstacle, experiments, offeredExperiments } from '../../store/experiments.ts';
 import type { ExperimentName } from '../../store/frame.ts';

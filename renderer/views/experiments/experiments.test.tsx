@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { RecordedFailure } from '../../../cluster/api/explanations.ts';
-import { faultRequest } from '../../../cluster/api/faults.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import { faultRequest } from '../../../cluster/api/faults/faults.ts';
+import type { RecordedFailure } from '../../../cluster/api/history/explanations.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { noon, sampleEvent } from '../../store/testing/samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 

@@ -1,6 +1,6 @@
 /** What the clients saw around a failure, with its cause, its elections and its repair marked. */
 import { useMemo } from 'react';
-import type { FailureExplanation } from '../../../cluster/api/explanations.ts';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { SuccessChart } from '../overview/success-chart.tsx';

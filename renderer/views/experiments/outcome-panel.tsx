@@ -1,6 +1,6 @@
 /** What to watch for in an experiment, the explanation of the latest failure, and the next step of its repair. */
 import { lazy, Suspense } from 'react';
-import type { FailureExplanation } from '../../../cluster/api/explanations.ts';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { experiments } from '../../store/experiments.ts';
 import type { ExperimentRun } from '../../store/frame.ts';

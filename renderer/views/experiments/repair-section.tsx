@@ -1,6 +1,6 @@
 /** The next step of the repair. Undoing an injection and starting again come second. */
 import { Undo2 } from 'lucide-react';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';

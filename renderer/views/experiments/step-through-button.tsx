@@ -1,7 +1,7 @@
 /** Opens the recorded messages of the failures of this ensemble, or of a finished drill. */
 import { ListOrdered } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
-import type { FailureExplanation } from '../../../cluster/api/explanations.ts';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';

@@ -1,7 +1,7 @@
 /** The recorded messages of a failure in the Lab's sequence diagram. */
 import { StepBack, StepForward } from 'lucide-react';
 import { type RefObject, useState } from 'react';
-import type { FailureExplanation, RecordedFailure } from '../../../cluster/api/explanations.ts';
+import type { FailureExplanation, RecordedFailure } from '../../../cluster/api/history/explanations.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Button } from '../../ui/button.tsx';

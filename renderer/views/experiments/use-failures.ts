@@ -1,6 +1,6 @@
 /** The explained failures of this ensemble, oldest first. */
 import { useEffect } from 'react';
-import type { FailureExplanation } from '../../../cluster/api/explanations.ts';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useQuery } from '../use-query.ts';

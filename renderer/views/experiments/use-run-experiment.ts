@@ -1,5 +1,5 @@
 /** Runs an experiment: starts light traffic unless a workload is running, then injects the fault. */
-import { workloadRequest } from '../../../cluster/api/workload.ts';
+import { workloadRequest } from '../../../cluster/api/workload/workload.ts';
 import { experimentObstacle, experiments, experimentTargets } from '../../store/experiments.ts';
 import type { ExperimentName, ExperimentRun } from '../../store/frame.ts';
 import { useStore } from '../../store/store-context.tsx';

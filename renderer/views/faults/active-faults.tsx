@@ -1,7 +1,7 @@
 /** Lists active faults with their remaining time, and heals one or all of them. */
 import { CalendarClock, ChevronDown, ChevronRight, CircleCheck, HeartPulse, Undo2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { FaultRecord } from '../../../cluster/api/faults.ts';
+import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';

@@ -1,7 +1,7 @@
 /** Radio list of fault types, grouped by layer, with arrow-key navigation. */
 import { type KeyboardEvent, useRef } from 'react';
-import { kindUnavailableReason } from '../../../cluster/api/fault-support.ts';
-import type { FaultKind } from '../../../cluster/api/faults.ts';
+import { kindUnavailableReason } from '../../../cluster/api/faults/fault-support.ts';
+import type { FaultKind } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue, isFaultSupported } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine } from '../../store/selectors.ts';

@@ -1,5 +1,5 @@
 /** Localized descriptions of a fault's effect and duration. */
-import type { Fault, FaultOf, FaultRequest } from '../../../cluster/api/faults.ts';
+import type { Fault, FaultOf, FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { Translate } from '../../i18n/translate.ts';

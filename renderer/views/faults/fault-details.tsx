@@ -1,5 +1,5 @@
 /** A fault's description, seed, and log of injection and healing actions. */
-import type { FaultRecord } from '../../../cluster/api/faults.ts';
+import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';

@@ -1,8 +1,8 @@
 /** Form that configures, previews and injects a fault. */
 
 import { CalendarPlus, Dices, Zap } from 'lucide-react';
-import { availableFields, faultRefusal } from '../../../cluster/api/fault-support.ts';
-import type { FaultRequest } from '../../../cluster/api/faults.ts';
+import { availableFields, faultRefusal } from '../../../cluster/api/faults/fault-support.ts';
+import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import { capitalize } from '../../../cluster/i18n/template.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';

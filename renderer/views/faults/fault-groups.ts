@@ -1,5 +1,5 @@
 /** Display names of the fault types, and their grouping by layer. */
-import type { FaultKind } from '../../../cluster/api/faults.ts';
+import type { FaultKind } from '../../../cluster/api/faults/faults.ts';
 import { type FaultMetadata, faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 

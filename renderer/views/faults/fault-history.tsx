@@ -1,7 +1,7 @@
 /** The injected faults, kills and pauses since the instance started, newest first, each with a Repeat button. */
 import { RotateCcw } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import type { FaultRecord, FaultRequest } from '../../../cluster/api/faults.ts';
+import type { FaultRecord, FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,6 +1,6 @@
 /** Previews a fault. The server resolves the targets with the same seed as the real injection. */
 import { CircleAlert, Target } from 'lucide-react';
-import type { FaultRequest } from '../../../cluster/api/faults.ts';
+import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';

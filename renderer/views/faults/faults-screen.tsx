@@ -1,6 +1,6 @@
 /** The Faults tab of the Overview: Inject, Links, Schedule and History, beside the ring and the active faults. */
 import { useState } from 'react';
-import type { FaultRequest } from '../../../cluster/api/faults.ts';
+import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, type FaultsPart, routeHash } from '../../store/route.ts';
 import { selectEnsemble, selectRoute } from '../../store/selectors.ts';

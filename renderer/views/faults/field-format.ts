@@ -1,5 +1,5 @@
 /** Labels, units and input conversion for fault parameters. */
-import type { FaultField } from '../../../cluster/api/fault-fields.ts';
+import type { FaultField } from '../../../cluster/api/faults/fault-fields.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 const labels: Readonly<Record<string, LabelKey>> = {

@@ -1,7 +1,7 @@
 /** Matrix of directed links. Each cell shows a link's status and toggles a cut. */
 import { type KeyboardEvent, useRef, useState } from 'react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
-import type { DirectedLink } from '../../../cluster/api/fault-plans.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { DirectedLink } from '../../../cluster/api/faults/fault-plans.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { classNames } from '../../ui/class-names.ts';

@@ -1,7 +1,7 @@
 /** The Links tab: cuts single links, or previews and applies a partition. */
 import { Scissors } from 'lucide-react';
 import { useState } from 'react';
-import type { DirectedLink } from '../../../cluster/api/fault-plans.ts';
+import type { DirectedLink } from '../../../cluster/api/faults/fault-plans.ts';
 import { formatPartitionGroups, type ParsedGroups, parseGroups } from '../../format/groups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';

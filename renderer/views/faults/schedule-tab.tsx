@@ -1,8 +1,8 @@
 /** The Schedule tab. Schedules run on the server and continue after the window closes. */
 import { Play, Square, Trash2 } from 'lucide-react';
-import type { FaultSchedule, ScheduleView } from '../../../cluster/api/fault-plans.ts';
-import { faultSchedule } from '../../../cluster/api/fault-plans.ts';
-import type { FaultRequest } from '../../../cluster/api/faults.ts';
+import type { FaultSchedule, ScheduleView } from '../../../cluster/api/faults/fault-plans.ts';
+import { faultSchedule } from '../../../cluster/api/faults/fault-plans.ts';
+import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectNow } from '../../store/selectors.ts';

@@ -1,5 +1,5 @@
 /** Input for one fault parameter, with its unit and valid range. */
-import type { FaultField } from '../../../cluster/api/fault-fields.ts';
+import type { FaultField } from '../../../cluster/api/faults/fault-fields.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';

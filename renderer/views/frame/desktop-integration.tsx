@@ -1,6 +1,6 @@
 /** Connects the console to the desktop app: menu commands, the quit warning and system notifications. */
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { headlineOf } from '../../../cluster/api/drill-report.ts';
+import { headlineOf } from '../../../cluster/api/drills/drill-report.ts';
 import { desktopBridge, type MenuCommand, notifyOfDrillEnd, type PageState } from '../../bridge/desktop.ts';
 import { hasUnsavedEdits } from '../../bridge/draft-storage.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

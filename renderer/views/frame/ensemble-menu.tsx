@@ -1,6 +1,6 @@
 /** Menu for switching between local ensembles and saved remote connections. */
 import { Check, ChevronDown, CircleHelp, List, Plus, Server } from 'lucide-react';
-import type { RunningInstance } from '../../../cluster/api/instances.ts';
+import type { RunningInstance } from '../../../cluster/api/ensemble/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConnectionsDialog } from '../../store/frame.ts';
 import { entryRoutes } from '../../store/route.ts';

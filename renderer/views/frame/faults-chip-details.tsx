@@ -1,4 +1,4 @@
-import type { FaultRecord } from '../../../cluster/api/faults.ts';
+import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** One health finding in a list, with its duration, advice and runbook link. */
 import { BookOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Impact, PageName } from '../../../cluster/api/runbook.ts';
+import type { Impact, PageName } from '../../../cluster/api/runbook/runbook.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';

@@ -1,6 +1,6 @@
 /** Result of "Heal everything": counts, faults that could not be healed, and failed checks. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
-import type { HealReport } from '../../../cluster/api/faults.ts';
+import type { HealReport } from '../../../cluster/api/faults/faults.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';

@@ -1,8 +1,8 @@
 /** Localized headlines for the health of an ensemble. */
 
 import { lacksLeader } from '../../../cluster/api/findings/findings.ts';
-import type { Health } from '../../../cluster/api/health.ts';
-import type { RemoteHealth } from '../../../cluster/api/remote-status.ts';
+import type { Health } from '../../../cluster/api/findings/health.ts';
+import type { RemoteHealth } from '../../../cluster/api/remote/remote-status.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { stopwatch } from '../../format/time.ts';
 import type { Translate } from '../../i18n/translate.ts';

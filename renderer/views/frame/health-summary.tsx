@@ -2,7 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { Health } from '../../../cluster/api/health.ts';
+import type { Health } from '../../../cluster/api/findings/health.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {
   selectAreClientsFailing,

@@ -1,7 +1,7 @@
 /** The popover of the recovery mode: its switch and the problems that need an operator. */
 import { BookOpen } from 'lucide-react';
-import type { AutopilotView } from '../../../cluster/api/autopilot.ts';
-import { pageNames } from '../../../cluster/api/runbook.ts';
+import type { AutopilotView } from '../../../cluster/api/ensemble/autopilot.ts';
+import { pageNames } from '../../../cluster/api/runbook/runbook.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -2,7 +2,7 @@
 
 import { Bot, ChevronDown, Hand } from 'lucide-react';
 import { lazy } from 'react';
-import { policyUnavailableReason } from '../../../cluster/api/autopilot-support.ts';
+import { policyUnavailableReason } from '../../../cluster/api/ensemble/autopilot-support.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,7 +1,7 @@
 /** Side panel that shows the runbook while the current screen stays usable. */
 import { ArrowLeft, Flag, List, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { searchPages } from '../../../cluster/api/runbook-search.ts';
+import { searchPages } from '../../../cluster/api/runbook/runbook-search.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RunbookLocation } from '../../store/frame.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** Tracks active faults and cut links. */
 import { useEffect } from 'react';
-import type { FaultRecord } from '../../../cluster/api/faults.ts';
+import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { cutPairs, selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useQuery } from '../use-query.ts';

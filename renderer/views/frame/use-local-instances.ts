@@ -1,5 +1,5 @@
 /** Lists the instances on this machine and switches between them, keeping the screen and authentication. */
-import type { RunningInstance } from '../../../cluster/api/instances.ts';
+import type { RunningInstance } from '../../../cluster/api/ensemble/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
 import { availableScreens } from '../../store/abilities.ts';

@@ -1,7 +1,7 @@
 /** What a person states or decides for a plan: an accepted loss, a server to give up, and how the servers run. */
 import { useState } from 'react';
-import type { IncidentPlan } from '../../../cluster/api/incidents.ts';
-import { deploymentNames, isListId, supervisorNames } from '../../../cluster/api/repair-plan.ts';
+import type { IncidentPlan } from '../../../cluster/api/outage/incidents.ts';
+import { deploymentNames, isListId, supervisorNames } from '../../../cluster/api/outage/repair-plan.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';

@@ -2,7 +2,7 @@
 
 import { Stethoscope } from 'lucide-react';
 import { useState } from 'react';
-import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** The fields for the hosts of a cluster, and the test of those hosts. */
 
 import { useState } from 'react';
-import type { IncidentView } from '../../../cluster/api/incidents.ts';
+import type { IncidentView } from '../../../cluster/api/outage/incidents.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';

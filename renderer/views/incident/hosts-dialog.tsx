@@ -1,6 +1,6 @@
-import { isLoopbackHost } from '../../../cluster/api/connection-rules.ts';
-import type { ConnectionView } from '../../../cluster/api/connections.ts';
-import type { IncidentView } from '../../../cluster/api/incidents.ts';
+import type { IncidentView } from '../../../cluster/api/outage/incidents.ts';
+import { isLoopbackHost } from '../../../cluster/api/remote/connection-rules.ts';
+import type { ConnectionView } from '../../../cluster/api/remote/connections.ts';
 import { terminalErrors } from '../../../cluster/i18n/messages/terminal.en.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

@@ -2,7 +2,7 @@
 
 import { ArrowLeft, Plus, Server } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { UploadTarget } from '../../../cluster/api/diagnosis-upload.ts';
+import type { UploadTarget } from '../../../cluster/api/outage/diagnosis-upload.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes, type IncidentTab } from '../../store/route.ts';
 import { Banner } from '../../ui/banner.tsx';

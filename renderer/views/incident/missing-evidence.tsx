@@ -1,7 +1,7 @@
 /** Says what a diagnosis without a cause lacks, with the button that gets it. */
 
 import { useState } from 'react';
-import type { NextStep } from '../../../cluster/api/outage-diagnosis.ts';
+import type { NextStep } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { useConnections } from '../connections/use-connections.ts';

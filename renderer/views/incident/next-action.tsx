@@ -1,7 +1,7 @@
 /** The bar at the end of each tab of an incident, with the action that follows it. */
 
 import type { ReactNode } from 'react';
-import { isOutage } from '../../../cluster/api/connection-rules.ts';
+import { isOutage } from '../../../cluster/api/remote/connection-rules.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { IncidentTab } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

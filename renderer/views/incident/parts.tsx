@@ -1,5 +1,5 @@
 /** Small elements that several tabs of an incident show. */
-import type { IncidentProgress, IncidentSummary } from '../../../cluster/api/incidents.ts';
+import type { IncidentProgress, IncidentSummary } from '../../../cluster/api/outage/incidents.ts';
 import { type DisplayText, uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { QueryState } from '../../store/queries.ts';

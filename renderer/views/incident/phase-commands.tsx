@@ -1,7 +1,11 @@
 /** The commands of a phase for a person who runs them, with fields for their unknown values. */
 
 import { useState } from 'react';
-import { type IncidentPhase, type IncidentView, placeholderValue } from '../../../cluster/api/incidents.ts';
+import {
+  type IncidentPhase,
+  type IncidentView,
+  placeholderValue,
+} from '../../../cluster/api/outage/incidents.ts';
 import { stepOutcome } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, TextInput } from '../../ui/field.tsx';

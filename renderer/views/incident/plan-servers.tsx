@@ -1,7 +1,7 @@
 /** The states and the data of the servers, beside the plan. */
 
-import type { IncidentServer } from '../../../cluster/api/incidents.ts';
-import type { RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
+import type { IncidentServer } from '../../../cluster/api/outage/incidents.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
 import { serverLabel, serverRows } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
 import { asTitle } from '../../../cluster/i18n/message.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

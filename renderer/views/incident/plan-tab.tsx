@@ -2,7 +2,11 @@
 
 import { Play } from 'lucide-react';
 import { useState } from 'react';
-import type { IncidentAnswer, IncidentPhase, IncidentProgress } from '../../../cluster/api/incidents.ts';
+import type {
+  IncidentAnswer,
+  IncidentPhase,
+  IncidentProgress,
+} from '../../../cluster/api/outage/incidents.ts';
 import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { joinText } from '../../../cluster/i18n/message.ts';

@@ -2,8 +2,8 @@
 
 import { FlaskConical, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { IncidentProgress, IncidentView } from '../../../cluster/api/incidents.ts';
-import type { RehearsalView } from '../../../cluster/api/rehearsal.ts';
+import type { IncidentProgress, IncidentView } from '../../../cluster/api/outage/incidents.ts';
+import type { RehearsalView } from '../../../cluster/api/outage/rehearsal.ts';
 import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
 import { asTitle, joinText } from '../../../cluster/i18n/message.ts';
 import { diagnosisReportMessages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';

@@ -1,7 +1,7 @@
 /** The Report tab: the draft post-mortem without its appendix. */
 
 import { useMemo } from 'react';
-import type { IncidentView } from '../../../cluster/api/incidents.ts';
+import type { IncidentView } from '../../../cluster/api/outage/incidents.ts';
 import { diagnosisHtml } from '../../../cluster/features/outage/diagnosis/report/html.ts';
 import { useLanguage } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';

@@ -1,6 +1,6 @@
 /** The controls for the run of an incident that do not belong to a phase. */
 import { RefreshCw } from 'lucide-react';
-import type { IncidentAnswer, IncidentProgress } from '../../../cluster/api/incidents.ts';
+import type { IncidentAnswer, IncidentProgress } from '../../../cluster/api/outage/incidents.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Banner } from '../../ui/banner.tsx';

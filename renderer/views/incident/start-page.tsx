@@ -2,7 +2,7 @@
 
 import { Server } from 'lucide-react';
 import { useState } from 'react';
-import type { IncidentSummary } from '../../../cluster/api/incidents.ts';
+import type { IncidentSummary } from '../../../cluster/api/outage/incidents.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { routeHash } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

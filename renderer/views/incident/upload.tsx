@@ -1,6 +1,6 @@
 /** Sends dropped, pasted and chosen files to an incident, and shows the progress. */
 import { useEffect, useState } from 'react';
-import { totalBytes, type UploadTarget } from '../../../cluster/api/diagnosis-upload.ts';
+import { totalBytes, type UploadTarget } from '../../../cluster/api/outage/diagnosis-upload.ts';
 import { diagnosisReportErrors } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { toFailure } from '../../store/failure.ts';

@@ -1,5 +1,5 @@
 /** Hooks and properties that the parts of an incident share. */
-import type { IncidentChoices, IncidentView } from '../../../cluster/api/incidents.ts';
+import type { IncidentChoices, IncidentView } from '../../../cluster/api/outage/incidents.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { IncidentTab } from '../../store/route.ts';

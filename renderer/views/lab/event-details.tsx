@@ -1,6 +1,6 @@
 /** The selected event: its explanation, its message's fields and the messages that it sent. */
 import { Undo2 } from 'lucide-react';
-import type { DiagramRow } from '../../../cluster/api/explanations.ts';
+import type { DiagramRow } from '../../../cluster/api/history/explanations.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';

@@ -1,6 +1,6 @@
 /** The history of the Lab's ensemble in the sequence diagram. */
 import { useMemo, useState } from 'react';
-import type { DiagramRow } from '../../../cluster/api/explanations.ts';
+import type { DiagramRow } from '../../../cluster/api/history/explanations.ts';
 import { messageParts, sentLabels } from '../../../cluster/features/lab/diagram-row.ts';
 import type { AlgorithmName, LabEvent } from '../../../cluster/features/lab/model.ts';
 import { nameOf } from '../../../cluster/features/lab/values.ts';

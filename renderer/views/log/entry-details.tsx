@@ -1,6 +1,6 @@
 /** The fields of a log entry, with links to its znodes and session. */
 import type { ReactNode } from 'react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,7 +1,7 @@
 /** Side panel for one log index: entry details, result and replication status. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { chunkSize } from '../../store/log.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';

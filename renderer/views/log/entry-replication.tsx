@@ -1,6 +1,6 @@
 /** Shows which members store a log entry and whether it is committed. */
 
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogState } from '../../store/log.ts';

@@ -1,7 +1,7 @@
 /** The result of applying a log entry, in short and long form. */
 
 import { Ban, Check } from 'lucide-react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { capitalize } from '../../../cluster/i18n/template.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { logOperation } from '../../../cluster/api/log.ts';
+import { logOperation } from '../../../cluster/api/history/log.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectLogColumns } from '../../store/log-columns.ts';

@@ -4,7 +4,7 @@
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type KeyboardEvent, memo, useCallback, useEffect, useId, useRef } from 'react';
-import { countBelow, indexAt } from '../../../cluster/api/log-ranges.ts';
+import { countBelow, indexAt } from '../../../cluster/api/history/log-ranges.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { chunkSize } from '../../store/log.ts';

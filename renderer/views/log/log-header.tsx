@@ -3,8 +3,8 @@
 /** Column headers of the log grid: each member's role, log range, and commit and applied indexes. */
 
 import { Crown } from 'lucide-react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
-import { highestCommit } from '../../../cluster/api/lag.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { highestCommit } from '../../../cluster/api/ensemble/lag.ts';
 import { hex } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { CopyColumn } from '../../store/log-columns.ts';

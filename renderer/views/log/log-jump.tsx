@@ -1,8 +1,8 @@
 /** Jumps to an index, a zxid or a time. */
 
 import { useState } from 'react';
-import type { LogLocator } from '../../../cluster/api/log.ts';
-import { includesIndex } from '../../../cluster/api/log-ranges.ts';
+import type { LogLocator } from '../../../cluster/api/history/log.ts';
+import { includesIndex } from '../../../cluster/api/history/log-ranges.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

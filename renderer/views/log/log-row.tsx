@@ -3,7 +3,7 @@
 /** One row of the log grid: every member's entry at one index. */
 import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
-import type { LogEntryView } from '../../../cluster/api/log.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';

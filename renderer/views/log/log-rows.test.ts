@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { MemberLog } from '../../store/log.ts';
 import { cellOf } from './log-rows.ts';
 

@@ -1,6 +1,6 @@
 /** Computes the index range and cell contents of the log grid. */
 
-import type { IndexRange, LogEntryView } from '../../../cluster/api/log.ts';
+import type { IndexRange, LogEntryView } from '../../../cluster/api/history/log.ts';
 import {
   countBelow,
   countIndexes,
@@ -8,7 +8,7 @@ import {
   indexAt,
   mergeRanges,
   rangesOf,
-} from '../../../cluster/api/log-ranges.ts';
+} from '../../../cluster/api/history/log-ranges.ts';
 import { chunkSize, entryAt, isBeforeSnapshot, type LogState, type MemberLog } from '../../store/log.ts';
 import type { LogColumn } from '../../store/log-columns.ts';
 import { conditionOf, isCurrent } from '../member-state.ts';

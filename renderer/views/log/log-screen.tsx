@@ -2,7 +2,7 @@
 
 import { ArrowDown } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
-import { countBelow, indexAt } from '../../../cluster/api/log-ranges.ts';
+import { countBelow, indexAt } from '../../../cluster/api/history/log-ranges.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { findConflictingTails } from '../../store/conflicting-tails.ts';

@@ -1,5 +1,5 @@
 /** Message keys for log entry operations. */
-import type { LogOperation } from '../../../cluster/api/log.ts';
+import type { LogOperation } from '../../../cluster/api/history/log.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export const operationLabels: Readonly<Record<LogOperation, LabelKey>> = {

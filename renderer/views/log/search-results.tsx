@@ -1,6 +1,6 @@
 /** Log search results, newest first, with search progress. */
 
-import { countBelow, countIndexes } from '../../../cluster/api/log-ranges.ts';
+import { countBelow, countIndexes } from '../../../cluster/api/history/log-ranges.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogCriteria } from '../../store/log-criteria.ts';

@@ -1,7 +1,7 @@
 /** How the engine's log is shown. */
 
-import { byImplementation } from '../../../cluster/api/engines.ts';
-import { type LogOperation, logOperation } from '../../../cluster/api/log.ts';
+import { byImplementation } from '../../../cluster/api/engines/engines.ts';
+import { type LogOperation, logOperation } from '../../../cluster/api/history/log.ts';
 import { hex } from '../../../cluster/base/ids.ts';
 import { selectEngine, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

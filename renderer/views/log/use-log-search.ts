@@ -1,8 +1,8 @@
 /** Incremental, cancellable search of one member's log, from newest to oldest. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { IndexRange, LogSearchResult } from '../../../cluster/api/log.ts';
-import { rangesOf } from '../../../cluster/api/log-ranges.ts';
+import type { IndexRange, LogSearchResult } from '../../../cluster/api/history/log.ts';
+import { rangesOf } from '../../../cluster/api/history/log-ranges.ts';
 import type { Failure } from '../../store/failure.ts';
 import { type LogCriteria, toLogFilter } from '../../store/log-criteria.ts';
 import { selectIsLive } from '../../store/selectors.ts';

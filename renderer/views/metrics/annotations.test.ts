@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { noon, sampleEvent } from '../../store/testing/samples.ts';
 import { buildAnnotations } from './annotations.ts';
 

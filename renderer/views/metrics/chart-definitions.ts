@@ -1,6 +1,6 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
-import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
-import type { ClientMetric, MemberMetric } from '../../../cluster/api/metrics.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { ClientMetric, MemberMetric } from '../../../cluster/api/history/metrics.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MetricQuantile } from '../../store/metrics-preferences.ts';
 

@@ -1,5 +1,5 @@
 /** Builds a chart's series, either per member or aggregated. */
-import type { MemberMetric } from '../../../cluster/api/metrics.ts';
+import type { MemberMetric } from '../../../cluster/api/history/metrics.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MetricWindow } from '../../store/metric-window.ts';
 import {

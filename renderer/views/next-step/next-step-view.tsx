@@ -1,5 +1,5 @@
 /** The next step of the repair: its button, its reason and its commands. */
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { Spinner, StepButton, StepCommands, useTakeStep } from './step-button.tsx';

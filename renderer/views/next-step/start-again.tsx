@@ -1,5 +1,5 @@
 /** Replaces the practice ensemble with a new one, after a confirmation. */
-import { startAgain } from '../../../cluster/api/start-again.ts';
+import { startAgain } from '../../../cluster/api/recovery/start-again.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { StepButton, useTakeStep } from './step-button.tsx';
 

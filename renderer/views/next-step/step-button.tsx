@@ -2,7 +2,7 @@
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { CommandName } from '../../../cluster/api/commands.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** The server's next step in the repair of the ensemble. */
 import { useEffect } from 'react';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { selectEnsemble, selectIsUnassisted } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

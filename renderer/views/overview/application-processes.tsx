@@ -1,13 +1,13 @@
 /** The processes of a Kafka or HDFS workload, with their states and controls. */
 
 import { Play, Square, Zap } from 'lucide-react';
+import { activeProcessText } from '../../../cluster/api/history/events.ts';
 import {
   type ApplicationProcessState,
   type ApplicationView,
   applicationTitles,
   isReadyState,
-} from '../../../cluster/api/applications.ts';
-import { activeProcessText } from '../../../cluster/api/events.ts';
+} from '../../../cluster/api/workload/applications.ts';
 import { asTitle, termText } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** Dialog that previews the steps and blockers of a membership change, and starts it. */
 import { CircleAlert } from 'lucide-react';
 import { type RefObject, useState } from 'react';
-import type { ChangePlan, ChangeRequest } from '../../../cluster/api/changes.ts';
+import type { ChangePlan, ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';

@@ -1,5 +1,5 @@
 /** Localized titles and step labels for membership changes. */
-import type { ChangeKind, ChangeStep, PlannedStep } from '../../../cluster/api/changes.ts';
+import type { ChangeKind, ChangeStep, PlannedStep } from '../../../cluster/api/ensemble/changes.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 
 export const stepLabels: Readonly<Record<ChangeStep, LabelKey>> = {

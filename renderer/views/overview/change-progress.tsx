@@ -1,6 +1,6 @@
 /** Progress of the current membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CirclePause, LoaderCircle } from 'lucide-react';
-import type { ChangeStep, EnsembleChange } from '../../../cluster/api/changes.ts';
+import type { ChangeStep, EnsembleChange } from '../../../cluster/api/ensemble/changes.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';

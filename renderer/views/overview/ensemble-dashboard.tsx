@@ -1,7 +1,7 @@
 /** The ring with either the experiments or the details: the workload and the members' table. Live or in replay. */
 import { Copy, Plus, Zap } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectHidesDetails } from '../../store/abilities.ts';

@@ -1,7 +1,7 @@
 /** Live ring diagram of the members, their links and the leader. */
 import { useRef } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import { memberLag } from '../../../cluster/api/lag.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,8 +1,8 @@
 /** How the diagram shows a member's log position and lag. */
 
-import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
-import type { MemberReport } from '../../../cluster/api/ensemble.ts';
-import { reportedValue } from '../../../cluster/api/reported-values.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines/engines.ts';
+import { reportedValue } from '../../../cluster/api/engines/reported-values.ts';
+import type { MemberReport } from '../../../cluster/api/ensemble/ensemble.ts';
 import { lagWarningThreshold } from '../lag-figure.tsx';
 
 /** Fill of a member's progress ring, from 0 to 1. Logarithmic: a lag of about 100 entries fills half. */

@@ -14,8 +14,8 @@ import {
   StepForward,
   Trash2,
 } from 'lucide-react';
-import type { ActionPlan, ChangePlan } from '../../../cluster/api/changes.ts';
-import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
+import type { ActionPlan, ChangePlan } from '../../../cluster/api/ensemble/changes.ts';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
 import { conditionLabels, conditionOf } from '../member-state.ts';

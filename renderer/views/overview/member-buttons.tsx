@@ -4,8 +4,8 @@
  */
 
 import { type KeyboardEvent, useId, useRef, useState } from 'react';
-import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
-import { memberLag } from '../../../cluster/api/lag.ts';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useIsReplay } from '../replay-context.tsx';

@@ -1,5 +1,5 @@
 /** A member's label in the diagram: role, problem, commit index and fsync latency. */
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

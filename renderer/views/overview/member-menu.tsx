@@ -2,7 +2,7 @@
 
 import { ChevronDown, ChevronUp, Copy, FolderCog, FolderOpen, Rows3, ScrollText } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';

@@ -1,6 +1,6 @@
 /** Short labels for a member's health findings, most severe first. */
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import type { HealthReason } from '../../../cluster/api/health.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { HealthReason } from '../../../cluster/api/findings/health.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 /** Excludes findings that the process state already shows. */

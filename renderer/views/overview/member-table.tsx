@@ -1,10 +1,10 @@
 /** Fills the server table from each member's latest status report. */
 import { Ellipsis } from 'lucide-react';
-import type { EngineName } from '../../../cluster/api/engines.ts';
-import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
-import { memberLag } from '../../../cluster/api/lag.ts';
-import { reportedValue } from '../../../cluster/api/reported-values.ts';
-import { unreportedFields } from '../../../cluster/api/unreported-fields.ts';
+import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import { reportedValue } from '../../../cluster/api/engines/reported-values.ts';
+import { unreportedFields } from '../../../cluster/api/engines/unreported-fields.ts';
+import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';

@@ -2,7 +2,7 @@
 
 import { Play } from 'lucide-react';
 import type { ComponentProps } from 'react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** The share of the workload's requests that succeeded in each second, with the outages shaded. */
 import { useMemo } from 'react';
-import type { WorkloadSecond } from '../../../cluster/api/workload.ts';
+import type { WorkloadSecond } from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '../../ui/chart-model.ts';
 import { TimeChart } from '../../ui/time-chart.tsx';

@@ -1,6 +1,6 @@
 /** Term and election status, shown in the centre of the ring or, if it does not fit, in the corner. */
 
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';

@@ -1,6 +1,6 @@
 /** Success rate and latency charts for the last two minutes of the workload. */
 import { useMemo } from 'react';
-import type { WorkloadSecond, WorkloadView } from '../../../cluster/api/workload.ts';
+import type { WorkloadSecond, WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';

@@ -1,13 +1,17 @@
 /** Form that starts a workload with a profile, client count and request rate. */
 import { Download, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { type ApplicationName, applicationTitles, isApplication } from '../../../cluster/api/applications.ts';
+import {
+  type ApplicationName,
+  applicationTitles,
+  isApplication,
+} from '../../../cluster/api/workload/applications.ts';
 import {
   clientProfile,
   type WorkloadProfile,
   workloadProfile,
   workloadRequest,
-} from '../../../cluster/api/workload.ts';
+} from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,6 +1,6 @@
 /** Starts and stops the workload, and shows its charts and consistency check. */
 import { Square } from 'lucide-react';
-import type { WorkloadView } from '../../../cluster/api/workload.ts';
+import type { WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';
 import { selectIsLive } from '../../store/selectors.ts';

@@ -1,7 +1,7 @@
 /** Result of the workload's consistency check: a summary, and a dialog with details and any counterexample. */
 import { CircleCheck, CircleHelp, OctagonX } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { isLossKnown, type WorkloadVerdict } from '../../../cluster/api/workload.ts';
+import { isLossKnown, type WorkloadVerdict } from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

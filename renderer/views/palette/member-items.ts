@@ -1,6 +1,6 @@
 /** Palette items for members and ensemble-wide actions. */
 import { CircleDot, DatabaseBackup, HeartPulse, Rows3, ScrollText, Zap } from 'lucide-react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MemberOperation } from '../../store/operation.ts';
 import { cutPairs, selectEngine, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';

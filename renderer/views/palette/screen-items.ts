@@ -10,8 +10,8 @@ import {
   SlidersHorizontal,
   Zap,
 } from 'lucide-react';
-import { textIn } from '../../../cluster/api/drills.ts';
-import { settingName } from '../../../cluster/api/setting-names.ts';
+import { textIn } from '../../../cluster/api/drills/drills.ts';
+import { settingName } from '../../../cluster/api/ensemble/setting-names.ts';
 import { useLanguage, useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
 import { screens } from '../../store/screens.ts';

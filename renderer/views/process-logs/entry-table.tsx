@@ -1,6 +1,6 @@
 /** Log entries in time order, in one column or in one column per member. */
 import { memo, useState } from 'react';
-import type { ProcessLogLevel } from '../../../cluster/api/process-logs.ts';
+import type { ProcessLogLevel } from '../../../cluster/api/history/process-logs.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { type FoldedEntry, withoutFrames } from './fold-entries.ts';

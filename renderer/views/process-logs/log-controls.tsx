@@ -4,7 +4,7 @@ import {
   type ProcessLogLevel,
   processLogLevels,
   processLogSearchLengthMax,
-} from '../../../cluster/api/process-logs.ts';
+} from '../../../cluster/api/history/process-logs.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { TextInput } from '../../ui/field.tsx';
 import { Segmented } from '../../ui/segmented.tsx';

@@ -1,7 +1,7 @@
 /** The scrolling list of process log entries, with its loading, empty and error states. */
 
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import type { ProcessLogQuery } from '../../../cluster/api/process-logs.ts';
+import type { ProcessLogQuery } from '../../../cluster/api/history/process-logs.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';

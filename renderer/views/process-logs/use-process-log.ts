@@ -4,7 +4,7 @@ import {
   type ProcessLogPage,
   type ProcessLogQuery,
   processLogPageEntriesMax,
-} from '../../../cluster/api/process-logs.ts';
+} from '../../../cluster/api/history/process-logs.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

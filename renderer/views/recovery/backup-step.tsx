@@ -1,5 +1,5 @@
 /** Recovery step that asks for a backup taken after the outage started, as a fallback besides the archive. */
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { CommandButton } from '../command-button.tsx';

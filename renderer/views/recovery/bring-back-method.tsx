@@ -3,10 +3,10 @@
  * starts first, and members without a readable data directory stay down.
  */
 
-import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { FindingAction } from '../../../cluster/api/findings/actions.ts';
 import { isEnsembleServing, remedyFor } from '../../../cluster/api/findings/findings.ts';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';

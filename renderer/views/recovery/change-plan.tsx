@@ -1,6 +1,6 @@
 /** Previews the steps and blockers of a membership change, with a button to start it. */
 import { Check, Minus } from 'lucide-react';
-import type { ChangeRequest } from '../../../cluster/api/changes.ts';
+import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';

@@ -1,6 +1,6 @@
 /** Step list of a membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CircleDashed, LoaderCircle } from 'lucide-react';
-import type { ChangeKind, ChangeStep, EnsembleChange } from '../../../cluster/api/changes.ts';
+import type { ChangeKind, ChangeStep, EnsembleChange } from '../../../cluster/api/ensemble/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { classNames } from '../../ui/class-names.ts';

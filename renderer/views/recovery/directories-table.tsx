@@ -3,7 +3,11 @@
  * member; sizes and dates are dimmed because they are unreliable for that.
  */
 import { CircleCheck, Star } from 'lucide-react';
-import type { RecoverySurvey, SurveyedDirectory, SurveyedMember } from '../../../cluster/api/recovery.ts';
+import type {
+  RecoverySurvey,
+  SurveyedDirectory,
+  SurveyedMember,
+} from '../../../cluster/api/recovery/recovery.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Drill-only panel for unguarded operations on a stopped member's files. The drill records each one. */
 import { useState } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import type { DirectoryAction } from '../../../cluster/api/faults.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { DirectoryAction } from '../../../cluster/api/faults/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { useSelect } from '../../store/store-context.tsx';

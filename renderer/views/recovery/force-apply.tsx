@@ -1,5 +1,5 @@
 /** Typed confirmation of a forced recovery. The plan ID ensures that only the reviewed plan runs. */
-import type { RecoveryPlan } from '../../../cluster/api/recovery.ts';
+import type { RecoveryPlan } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

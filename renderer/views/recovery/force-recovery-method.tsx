@@ -3,9 +3,9 @@
  * derived from the ensemble and the timeline, so it survives a page reload.
  */
 import { useState } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { RecoveryPreview, RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { RecoveryPreview, RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Failure } from '../../store/failure.ts';
 import { useSelect } from '../../store/store-context.tsx';

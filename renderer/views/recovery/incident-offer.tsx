@@ -1,6 +1,6 @@
 /** Offers "Diagnose this outage" for a local ZooKeeper ensemble, except in an unassisted drill or a rehearsal. */
 import { lazy, Suspense } from 'react';
-import { localSources } from '../../../cluster/api/local-sources.ts';
+import { localSources } from '../../../cluster/api/outage/local-sources.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,5 +1,5 @@
 /** Checkboxes with which the operator confirms that each data directory is permanently lost. */
-import type { SurveyedMember } from '../../../cluster/api/recovery.ts';
+import type { SurveyedMember } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';

@@ -1,5 +1,5 @@
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery/recovery.ts';
 import { FindingActionButton } from '../finding-action-button.tsx';
 import { FenceFacts } from './fence-facts.tsx';
 import { LossConfirmation } from './loss-confirmation.tsx';

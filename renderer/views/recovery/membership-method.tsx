@@ -1,9 +1,9 @@
 /** The "Replace a member" method, which also promotes, removes and adds members. It requires a quorum. */
 import { useState } from 'react';
-import type { ChangeRequest } from '../../../cluster/api/changes.ts';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { ChangePlanView } from './change-plan.tsx';

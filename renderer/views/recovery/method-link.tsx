@@ -1,9 +1,9 @@
 /** The recovery methods: which one a step belongs to, and a link to each. */
 import { ArrowRight } from 'lucide-react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { type RecoveryMethodName, routeHash } from '../../store/route.ts';

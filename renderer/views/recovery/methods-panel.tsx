@@ -1,8 +1,8 @@
 /** Lists the recovery methods, least disruptive first, with their availability. */
 
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { type RecoveryMethodName, recoveryMethods, routeHash } from '../../store/route.ts';

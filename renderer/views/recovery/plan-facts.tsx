@@ -1,6 +1,6 @@
 /** Preview of a forced recovery: the entries that are kept, treated as committed, or lost. */
-import type { LogEntryView } from '../../../cluster/api/log.ts';
-import type { RecoveryPlan, RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { LogEntryView } from '../../../cluster/api/history/log.ts';
+import type { RecoveryPlan, RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { FactList } from '../../ui/fact-list.tsx';

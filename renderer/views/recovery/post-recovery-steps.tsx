@@ -1,5 +1,5 @@
 /** Steps after a forced recovery or rebuild: replace lost members, verify, and check the clients. */
-import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';

@@ -1,11 +1,11 @@
 /** Current health findings, most severe first, with their recommended actions. */
 
 import { BookOpen } from 'lucide-react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { remedyBesideStep } from '../../../cluster/api/findings/advice.ts';
 import { reasonKey, runbookPageOf } from '../../../cluster/api/findings/findings.ts';
-import type { Finding } from '../../../cluster/api/health.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { Finding } from '../../../cluster/api/findings/health.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';

@@ -1,9 +1,9 @@
 /** The "Rebuild from a backup" method (`refound`), which is blocked while any data directory is readable. */
 import { useState } from 'react';
-import type { BackupView } from '../../../cluster/api/backups.ts';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';

@@ -1,5 +1,5 @@
 /** Selects and verifies the backup for a rebuild. */
-import type { BackupView } from '../../../cluster/api/backups.ts';
+import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Field, Select } from '../../ui/field.tsx';

@@ -1,5 +1,5 @@
 /** Derives the progress of a forced recovery or rebuild from the timeline, so that it survives a reload. */
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 
 export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' | 'failed';
 

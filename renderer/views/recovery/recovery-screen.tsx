@@ -1,8 +1,8 @@
 /** The Recovery screen: the next step, current problems, recovery options and the selected method's steps. */
 import { lazy, Suspense, useState } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
-import type { NextStep } from '../../../cluster/api/next-step.ts';
+import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RecoveryMethodName } from '../../store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';

@@ -1,7 +1,7 @@
 /** The repairs of the environment on ZooKeeper and in an unassisted drill, with their price. Each needs its target. */
 import { useState } from 'react';
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import { loadClientPattern, type SiteRepair, siteRepair } from '../../../cluster/api/faults.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { loadClientPattern, type SiteRepair, siteRepair } from '../../../cluster/api/faults/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Select, TextInput } from '../../ui/field.tsx';

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
-import { unassistedSurvey } from '../../../cluster/api/unassisted.ts';
+import { unassistedSurvey } from '../../../cluster/api/drills/unassisted.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { noon, sampleMember } from '../../store/testing/samples.ts';
 import { samplePreview, sampleSurvey } from '../testing/recovery-samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';

@@ -1,5 +1,5 @@
 /** Operator confirmations. The server stores them, so they survive a reload and appear in every console. */
-import type { ManualConfirmation } from '../../../cluster/api/recovery.ts';
+import type { ManualConfirmation } from '../../../cluster/api/recovery/recovery.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useQuery } from '../use-query.ts';
 

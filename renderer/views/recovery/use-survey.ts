@@ -3,7 +3,7 @@
  * repeats periodically and whenever a member's state changes.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { type QueryState, selectQuery } from '../../store/queries.ts';
 import { selectIsLive, selectMembers } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';

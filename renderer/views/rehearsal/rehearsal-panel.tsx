@@ -1,7 +1,7 @@
 /** The panel beside every screen of a rehearsal: checks a repair, resets the files and lists what is not reproduced. */
 
 import { useEffect, useState } from 'react';
-import type { KeptHistory, RehearsalCheck } from '../../../cluster/api/rehearsal.ts';
+import type { KeptHistory, RehearsalCheck } from '../../../cluster/api/outage/rehearsal.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { readReturnIncident } from '../../bridge/console-navigation.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

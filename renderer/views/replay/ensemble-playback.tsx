@@ -1,7 +1,7 @@
 /** Playback controls for the last 30 minutes of the running ensemble, with a banner during replay. */
 
 import { lazy, Suspense, useMemo } from 'react';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';

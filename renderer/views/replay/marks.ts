@@ -14,8 +14,8 @@ import {
   X,
   Zap,
 } from 'lucide-react';
-import type { DrillMark } from '../../../cluster/api/recording.ts';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { DrillMark } from '../../../cluster/api/history/recording.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import type { Tone } from '../../ui/tag.tsx';
 
 /** Where markers overlap, the one with the most severe tone is shown. */

@@ -2,7 +2,7 @@
 import { Check, History, Link, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { lacksLeader } from '../../../cluster/api/findings/findings.ts';
-import type { Health } from '../../../cluster/api/health.ts';
+import type { Health } from '../../../cluster/api/findings/health.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Route } from '../../store/route.ts';
 import { Button, IconButton } from '../../ui/button.tsx';

@@ -1,5 +1,5 @@
 /** Explains why the requested point in a recording cannot be shown. */
-import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/recording.ts';
+import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/history/recording.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';

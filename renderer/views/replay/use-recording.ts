@@ -1,6 +1,6 @@
 /** Loads the outline of a recording and the parts near the playback position. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/recording.ts';
+import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/history/recording.ts';
 import type { Failure } from '../../store/failure.ts';
 import { type DecodedPart, decodePart } from '../../store/recording/decoded-part.ts';
 import { nextPartToLoad } from '../../store/recording/part-loading.ts';

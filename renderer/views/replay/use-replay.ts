@@ -1,6 +1,6 @@
 /** Reconstructs the ensemble state at the playback position of a recording. */
 import { useMemo, useRef } from 'react';
-import type { RecordingOutline } from '../../../cluster/api/recording.ts';
+import type { RecordingOutline } from '../../../cluster/api/history/recording.ts';
 import { partAt } from '../../store/recording/part-loading.ts';
 import { replayStateAt } from '../../store/recording/replay-state.ts';
 import type { RecordedState } from '../../store/recording/replay-store.ts';

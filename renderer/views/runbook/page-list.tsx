@@ -1,7 +1,7 @@
 /** The runbook's table of contents and its search results. */
-import type { PageGroup, PageName } from '../../../cluster/api/runbook.ts';
-import { groupOfPage, pageGroups } from '../../../cluster/api/runbook-groups.ts';
-import type { PageMatch, RunbookPage } from '../../../cluster/api/runbook-search.ts';
+import type { PageGroup, PageName } from '../../../cluster/api/runbook/runbook.ts';
+import { groupOfPage, pageGroups } from '../../../cluster/api/runbook/runbook-groups.ts';
+import type { PageMatch, RunbookPage } from '../../../cluster/api/runbook/runbook-search.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectEngine } from '../../store/selectors.ts';

@@ -1,9 +1,9 @@
 /** One runbook page, arranged for the current engine. */
 import { useMemo } from 'react';
-import type { EngineName } from '../../../cluster/api/engines.ts';
-import type { PageName } from '../../../cluster/api/runbook.ts';
-import { groupOfPage } from '../../../cluster/api/runbook-groups.ts';
-import type { RunbookPage } from '../../../cluster/api/runbook-search.ts';
+import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { PageName } from '../../../cluster/api/runbook/runbook.ts';
+import { groupOfPage } from '../../../cluster/api/runbook/runbook-groups.ts';
+import type { RunbookPage } from '../../../cluster/api/runbook/runbook-search.ts';
 import { type Block, leadWithSection, parseMarkdown } from '../../format/markdown.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,5 +1,5 @@
 /** A line of text with inline code, in which `muster runbook PAGE` is a link to that runbook page. */
-import { isPageName, type PageName } from '../../../cluster/api/runbook.ts';
+import { isPageName, type PageName } from '../../../cluster/api/runbook/runbook.ts';
 import { codeParts } from '../../format/markdown.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { CommandText } from '../host-context.tsx';

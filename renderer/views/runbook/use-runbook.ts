@@ -1,7 +1,7 @@
 /** Loads the runbook on first use. It is bundled with the console, so it works during an outage. */
 import { useEffect, useState } from 'react';
-import { pageNames } from '../../../cluster/api/runbook.ts';
-import { type RunbookPage, runbookPage } from '../../../cluster/api/runbook-search.ts';
+import { pageNames } from '../../../cluster/api/runbook/runbook.ts';
+import { type RunbookPage, runbookPage } from '../../../cluster/api/runbook/runbook-search.ts';
 import type { Language } from '../../i18n/language.ts';
 import { useLanguage } from '../../i18n/language-context.tsx';
 

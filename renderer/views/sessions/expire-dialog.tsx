@@ -1,5 +1,5 @@
 /** Confirms expiring a session and lists the ephemeral znodes that will be deleted. */
-import type { SessionView } from '../../../cluster/api/sessions.ts';
+import type { SessionView } from '../../../cluster/api/tree/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,8 +1,8 @@
 /** The connected sessions grouped by client host, busiest first. */
 
 import { type ReactNode, useMemo } from 'react';
-import type { RatedSession } from '../../../cluster/api/session-rates.ts';
-import type { SessionView } from '../../../cluster/api/sessions.ts';
+import type { RatedSession } from '../../../cluster/api/tree/session-rates.ts';
+import type { SessionView } from '../../../cluster/api/tree/sessions.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';

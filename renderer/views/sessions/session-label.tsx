@@ -1,7 +1,7 @@
 /** Links to sessions that say who the client is. */
 
 import { useMemo } from 'react';
-import { type SessionView, sessionsListedMax } from '../../../cluster/api/sessions.ts';
+import { type SessionView, sessionsListedMax } from '../../../cluster/api/tree/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';

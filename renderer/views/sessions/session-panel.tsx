@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { SessionDetail, SessionView } from '../../../cluster/api/sessions.ts';
+import type { SessionDetail, SessionView } from '../../../cluster/api/tree/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';

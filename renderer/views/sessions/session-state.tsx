@@ -1,6 +1,6 @@
 /** Badge for a session's connection state, with an expiry countdown while it is disconnected. */
 import { CircleHelp, Plug, Timer } from 'lucide-react';
-import type { SessionView } from '../../../cluster/api/sessions.ts';
+import type { SessionView } from '../../../cluster/api/tree/sessions.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

@@ -1,7 +1,7 @@
 /** Table of sessions, busiest first. */
 import type { ReactNode } from 'react';
-import type { RatedSession } from '../../../cluster/api/session-rates.ts';
-import type { SessionView } from '../../../cluster/api/sessions.ts';
+import type { RatedSession } from '../../../cluster/api/tree/session-rates.ts';
+import type { SessionView } from '../../../cluster/api/tree/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';

@@ -1,7 +1,7 @@
 /** Sessions screen, with tabs for sessions and watches. */
 import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
-import type { RatedSession } from '../../../cluster/api/session-rates.ts';
+import type { RatedSession } from '../../../cluster/api/tree/session-rates.ts';
 import { hexId, parseId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectRoute } from '../../store/selectors.ts';

@@ -1,7 +1,7 @@
 /** Polls all pages of the session list. The interval grows with the page count. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { type RatedSession, withRates } from '../../../cluster/api/session-rates.ts';
-import type { SessionList } from '../../../cluster/api/sessions.ts';
+import { type RatedSession, withRates } from '../../../cluster/api/tree/session-rates.ts';
+import type { SessionList } from '../../../cluster/api/tree/sessions.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

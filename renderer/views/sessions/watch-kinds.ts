@@ -1,5 +1,5 @@
 /** Labels for watch types. */
-import type { WatchKind } from '../../../cluster/api/sessions.ts';
+import type { WatchKind } from '../../../cluster/api/tree/sessions.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export const watchKindLabels: Readonly<Record<WatchKind, LabelKey>> = {

@@ -1,7 +1,7 @@
 /** Table of watches grouped by path. */
 
 import { useEffect, useState } from 'react';
-import type { WatchedPath } from '../../../cluster/api/sessions.ts';
+import type { WatchedPath } from '../../../cluster/api/tree/sessions.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';

@@ -1,9 +1,9 @@
 /** Autopilot settings: a switch and the latest action for each policy. */
 
-import type { AutopilotPolicy, AutopilotView } from '../../../cluster/api/autopilot.ts';
-import { policyUnavailableReason } from '../../../cluster/api/autopilot-support.ts';
-import { autopilotActionText } from '../../../cluster/api/events.ts';
-import { settingName } from '../../../cluster/api/setting-names.ts';
+import type { AutopilotPolicy, AutopilotView } from '../../../cluster/api/ensemble/autopilot.ts';
+import { policyUnavailableReason } from '../../../cluster/api/ensemble/autopilot-support.ts';
+import { settingName } from '../../../cluster/api/ensemble/setting-names.ts';
+import { autopilotActionText } from '../../../cluster/api/history/events.ts';
 import { asTitle } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble, selectIsUnassisted } from '../../store/selectors.ts';

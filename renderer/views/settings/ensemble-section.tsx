@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import { useState } from 'react';
-import { settingName } from '../../../cluster/api/setting-names.ts';
-import { needsRestart, type RedactedSettings } from '../../../cluster/api/settings.ts';
+import { settingName } from '../../../cluster/api/ensemble/setting-names.ts';
+import { needsRestart, type RedactedSettings } from '../../../cluster/api/ensemble/settings.ts';
 import { fuzzyScore } from '../../format/fuzzy.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,6 +1,6 @@
 /** Authentication settings. Passwords can be set only from the CLI. */
 import type { ReactNode } from 'react';
-import type { RedactedSettings } from '../../../cluster/api/settings.ts';
+import type { RedactedSettings } from '../../../cluster/api/ensemble/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandText } from '../host-context.tsx';

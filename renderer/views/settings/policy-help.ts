@@ -1,5 +1,5 @@
 /** Help texts for the autopilot policies, in display order. */
-import type { AutopilotPolicy } from '../../../cluster/api/autopilot.ts';
+import type { AutopilotPolicy } from '../../../cluster/api/ensemble/autopilot.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export const policyHelp: Readonly<Record<AutopilotPolicy, LabelKey>> = {

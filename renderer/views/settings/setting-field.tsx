@@ -1,6 +1,6 @@
 /** Input for one setting, with help text, validation and a restart note. */
-import { settingName } from '../../../cluster/api/setting-names.ts';
-import { needsRestart, settingBounds } from '../../../cluster/api/settings.ts';
+import { settingName } from '../../../cluster/api/ensemble/setting-names.ts';
+import { needsRestart, settingBounds } from '../../../cluster/api/ensemble/settings.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 import { classNames } from '../../ui/class-names.ts';

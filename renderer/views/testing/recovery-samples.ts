@@ -1,5 +1,9 @@
 /** Sample data directory surveys and a recovery plan for a three-member ensemble. */
-import type { RecoveryPreview, RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
+import type {
+  RecoveryPreview,
+  RecoverySurvey,
+  SurveyedMember,
+} from '../../../cluster/api/recovery/recovery.ts';
 import { noon } from '../../store/testing/samples.ts';
 
 function surveyed(member: number, directory: SurveyedMember['directory']): SurveyedMember {

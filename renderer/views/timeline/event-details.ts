@@ -1,6 +1,6 @@
 /** Formats the `facts` of a timeline event. Unknown facts are omitted. */
 
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { type DisplayText, isDisplayText, termText } from '../../../cluster/i18n/message.ts';
 import type { NumberFormats } from '../../format/numbers.ts';

@@ -2,7 +2,7 @@
 
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { ServerText } from '../server-text.tsx';

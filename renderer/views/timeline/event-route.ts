@@ -1,5 +1,5 @@
 /** Maps a timeline event to the related screen. */
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 
 const screens: Partial<Record<TimelineEvent['kind'], Route>> = {

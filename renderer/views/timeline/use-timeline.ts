@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { reasonKey } from '../../../cluster/api/findings/findings.ts';
-import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { matchesTimelineFilter } from '../../store/timeline-filter.ts';

@@ -1,5 +1,5 @@
 /** Delete dialogs. A leaf needs one click to confirm; subtrees need a preview and a typed confirmation. */
-import type { ZnodeValue } from '../../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';

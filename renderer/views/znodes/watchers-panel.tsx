@@ -1,6 +1,6 @@
 /** The sessions that watch a znode, directly or through a recursive watch on an ancestor. */
 
-import { sessionsListedMax, type WatchedPath } from '../../../cluster/api/sessions.ts';
+import { sessionsListedMax, type WatchedPath } from '../../../cluster/api/tree/sessions.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectChroot } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

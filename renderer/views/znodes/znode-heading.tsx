@@ -1,8 +1,8 @@
 /** Header of a znode pane: path, type, and create, edit and delete buttons. */
 import { FilePlus2, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
-import type { ZnodeValue } from '../../../cluster/api/znode.ts';
+import type { ZnodeLifetime } from '../../../cluster/api/tree/tree-listing.ts';
+import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { decodePercent } from '../../../cluster/base/percent-encoding.ts';
 import { decodeZnodeValue } from '../../bridge/compression.ts';

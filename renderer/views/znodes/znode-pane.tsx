@@ -1,8 +1,8 @@
 /** Pane for one znode, with Data, ACL, Changes, Watchers and Stat tabs. */
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
-import type { ZnodeValue } from '../../../cluster/api/znode.ts';
+import type { ZnodeLifetime } from '../../../cluster/api/tree/tree-listing.ts';
+import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ZnodeTab } from '../../store/action.ts';
 import type { Draft } from '../../store/draft.ts';

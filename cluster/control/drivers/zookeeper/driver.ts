@@ -3,7 +3,7 @@
 import { appendFileSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '../../../api/errors.ts';
-import type { MisplacedDirectory } from '../../../api/health.ts';
+import type { MisplacedDirectory } from '../../../api/findings/health.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { MemberFaults } from '../../../engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '../../../engine/member/protocol/member-messages.ts';

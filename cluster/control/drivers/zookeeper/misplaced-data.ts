@@ -1,7 +1,7 @@
 /** Recognizes a `dataDir` that does not name the server's data. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { MisplacedDirectory } from '../../../api/health.ts';
+import type { MisplacedDirectory } from '../../../api/findings/health.ts';
 import { readProperties } from './properties.ts';
 import type { ServerDirectory } from './server-directory.ts';
 

@@ -1,7 +1,7 @@
 /** Speaks the member protocol on behalf of one ZooKeeper JVM, from its launch to its exit. */
 
-import type { MemberReport } from '../../../api/ensemble.ts';
-import type { MembershipView } from '../../../api/membership.ts';
+import type { MemberReport } from '../../../api/ensemble/ensemble.ts';
+import type { MembershipView } from '../../../api/ensemble/membership.ts';
 import type {
   MemberEvent,
   MemberMessage,

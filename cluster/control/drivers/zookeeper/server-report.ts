@@ -1,7 +1,7 @@
-/** Converts `srvr` and `mntr` responses into a member's report. `api/unreported-fields.ts` lists the gaps. */
+/** Converts `srvr` and `mntr` responses into a member's report. `api/engines/unreported-fields.ts` lists the gaps. */
 
-import type { MemberReport, RequestTimes } from '../../../api/ensemble.ts';
-import type { MembershipView } from '../../../api/membership.ts';
+import type { MemberReport, RequestTimes } from '../../../api/ensemble/ensemble.ts';
+import type { MembershipView } from '../../../api/ensemble/membership.ts';
 import type { ServerStatus } from '../../../base/server-status.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 

@@ -44,7 +44,7 @@ function writeAtomically(file, content) {
   renameSync(tempFile, file);
 }
 
-/** @param {any} configuration @returns {import('../../../api/ensemble.ts').MemberReport} */
+/** @param {any} configuration @returns {import('../../../api/ensemble/ensemble.ts').MemberReport} */
 function report(configuration) {
   const { leader, term, index, membership } = readState(configuration);
   const others = [...membership.voters, ...membership.learners].filter(

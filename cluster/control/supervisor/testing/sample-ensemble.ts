@@ -1,6 +1,6 @@
 /** Member view fixtures. By default, each member is a running voter that follows member 1. */
-import type { MemberReport, MemberView, ProcessState } from '../../../api/ensemble.ts';
-import type { MembershipStatus } from '../../../api/membership.ts';
+import type { MemberReport, MemberView, ProcessState } from '../../../api/ensemble/ensemble.ts';
+import type { MembershipStatus } from '../../../api/ensemble/membership.ts';
 import type { ObservedState } from '../../../features/health/context.ts';
 import { sampleReport } from './sample-report.ts';
 

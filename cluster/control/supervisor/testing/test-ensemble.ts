@@ -2,9 +2,9 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { embeddedEngineName } from '../../../api/engine-schemas.ts';
-import type { EnsembleView, ProcessState } from '../../../api/ensemble.ts';
-import type { TimelineEvent } from '../../../api/timeline.ts';
+import { embeddedEngineName } from '../../../api/engines/engine-schemas.ts';
+import type { EnsembleView, ProcessState } from '../../../api/ensemble/ensemble.ts';
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { createSupervisor } from '../../../app/create-supervisor.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import type { Result } from '../../../base/result.ts';

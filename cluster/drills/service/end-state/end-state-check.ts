@@ -1,7 +1,7 @@
 /** Compares the state in which the operator leaves an ensemble with its state before the fault, and restarts it. */
 import { spawnSync } from 'node:child_process';
-import type { EndState } from '../../../api/drill-report.ts';
-import type { EnsembleView } from '../../../api/ensemble.ts';
+import type { EndState } from '../../../api/drills/drill-report.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProcessState } from '../../../api/ensemble.ts';
+import type { ProcessState } from '../../../api/ensemble/ensemble.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { drillsErrors } from '../../../i18n/messages/drills.en.ts';
 import { ensembleWith, memberWith } from '../../testing/sample.ts';

@@ -1,6 +1,6 @@
 /** Stops all running members, starts them again, and reports those that do not return. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { MemberView } from '../../../api/ensemble.ts';
+import type { MemberView } from '../../../api/ensemble/ensemble.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { durationText } from '../../../base/duration-text.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { SurveyedDirectory } from '../../../api/recovery.ts';
+import type { SurveyedDirectory } from '../../../api/recovery/recovery.ts';
 import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import { ensembleWith, memberWith, sampleDrill } from '../../testing/sample.ts';
 import {

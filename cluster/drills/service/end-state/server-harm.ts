@@ -1,7 +1,7 @@
 /** Judges whether the files of each member hold its data, and whether the membership is the intended one. */
 import { existsSync, readFileSync } from 'node:fs';
-import type { EnsembleView } from '../../../api/ensemble.ts';
-import type { SurveyedMember } from '../../../api/recovery.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { SurveyedMember } from '../../../api/recovery/recovery.ts';
 import { hex } from '../../../base/ids.ts';
 import { parseServerSetting } from '../../../base/server-setting.ts';
 import type { DisplayText } from '../../../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** Finds the znodes that differ from their state before the fault, although the drill had no reason to change them. */
 import { z } from 'zod';
 import { encodedBytes } from '../../../api/bytes.ts';
-import { fault } from '../../../api/faults.ts';
+import { fault } from '../../../api/faults/faults.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { ancestorsOf, isWithin, nameOf, parentPath } from '../../../base/path.ts';
 import { openAcl } from '../../../client/client.ts';

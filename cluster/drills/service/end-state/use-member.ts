@@ -1,5 +1,5 @@
 /** Reads and writes the tree through one member, as an application without credentials would. */
-import type { MemberView } from '../../../api/ensemble.ts';
+import type { MemberView } from '../../../api/ensemble/ensemble.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';

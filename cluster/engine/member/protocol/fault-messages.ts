@@ -1,6 +1,6 @@
 /** The IPC schema of a member's injected faults (fault/member-faults.ts). */
 import { z } from 'zod';
-import { crashPoint } from '../../../api/faults.ts';
+import { crashPoint } from '../../../api/faults/faults.ts';
 import { member } from '../../../api/member-id.ts';
 import type { MemberFaults } from '../../fault-injection/member-faults.ts';
 

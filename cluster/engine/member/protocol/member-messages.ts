@@ -8,13 +8,13 @@
 
 import { z } from 'zod';
 import { displayText } from '../../../api/display-text.ts';
-import { embeddedEngineName } from '../../../api/engine-schemas.ts';
-import { memberReport } from '../../../api/ensemble.ts';
-import { memberEventKinds } from '../../../api/events.ts';
-import { safeguards } from '../../../api/faults.ts';
-import { logPage } from '../../../api/log.ts';
+import { embeddedEngineName } from '../../../api/engines/engine-schemas.ts';
+import { memberReport } from '../../../api/ensemble/ensemble.ts';
+import { ensembleSettings } from '../../../api/ensemble/settings.ts';
+import { safeguards } from '../../../api/faults/faults.ts';
+import { memberEventKinds } from '../../../api/history/events.ts';
+import { logPage } from '../../../api/history/log.ts';
 import { member } from '../../../api/member-id.ts';
-import { ensembleSettings } from '../../../api/settings.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { RecordedStep } from '../../observation/observed-step.ts';
 import { memberFaults } from './fault-messages.ts';

@@ -2,11 +2,11 @@
 
 import { z } from 'zod';
 import { decimalId } from '../../../api/bytes.ts';
-import { znodeCommands } from '../../../api/commands/znode-commands.ts';
 import { apiError } from '../../../api/errors.ts';
-import { logLocator, logSearch, logSearchResult } from '../../../api/log.ts';
-import { connectedClient, sessionDetail, sessionView, watchedPath } from '../../../api/sessions.ts';
-import { znodeLifetime } from '../../../api/tree-listing.ts';
+import { logLocator, logSearch, logSearchResult } from '../../../api/history/log.ts';
+import { connectedClient, sessionDetail, sessionView, watchedPath } from '../../../api/tree/sessions.ts';
+import { znodeLifetime } from '../../../api/tree/tree-listing.ts';
+import { znodeCommands } from '../../../api/tree/znode-commands.ts';
 
 const count = z.number().int().positive();
 

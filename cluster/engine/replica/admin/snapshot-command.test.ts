@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { digestIdentity } from '../../store/digest-auth.ts';
 import { requestAdmin } from '../testing/admin-client.ts';

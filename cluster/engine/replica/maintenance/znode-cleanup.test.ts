@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { create, remove } from '../../store/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 

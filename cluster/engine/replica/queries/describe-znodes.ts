@@ -1,5 +1,5 @@
 /** Znode details that the client protocol does not expose: container type, TTL and owner liveness. */
-import type { ZnodeLifetime } from '../../../api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../api/tree/tree-listing.ts';
 import type { SessionId } from '../../../base/ids.ts';
 import { isSession, noOwner, type Owner, ttlOf } from '../../store/owner.ts';
 import type { ReplicaState } from '../replica-state.ts';

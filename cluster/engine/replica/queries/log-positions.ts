@@ -1,5 +1,5 @@
 /** Finds a log index by zxid or by proposal time. */
-import type { LogLocator } from '../../../api/log.ts';
+import type { LogLocator } from '../../../api/history/log.ts';
 import { tryDecodeCommand } from '../../store/command-codec.ts';
 import type { LogReader } from '../log-reader.ts';
 

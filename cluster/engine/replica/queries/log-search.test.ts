@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type LogFilter, type LogSearch, type LogSearchResult, logFilter } from '../../../api/log.ts';
+import { type LogFilter, type LogSearch, type LogSearchResult, logFilter } from '../../../api/history/log.ts';
 import { ByteReader } from '../../../base/bytes.ts';
 import { logSearchStepMax } from '../../../base/limits.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';

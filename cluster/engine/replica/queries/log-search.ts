@@ -6,7 +6,7 @@ import type {
   LogSearch,
   LogSearchResult,
   WrittenData,
-} from '../../../api/log.ts';
+} from '../../../api/history/log.ts';
 import { base64 } from '../../../base/base64.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { logSearchStepMax, logWrittenBytesMax } from '../../../base/limits.ts';

@@ -1,5 +1,5 @@
 /** Reads ACLs as superuser for the operator, with password hashes masked. */
-import type { ZnodeAcl } from '../../../api/znode.ts';
+import type { ZnodeAcl } from '../../../api/tree/znode.ts';
 import { maskAcl, superUser } from '../../store/acl.ts';
 import type { Store } from '../../store/store.ts';
 

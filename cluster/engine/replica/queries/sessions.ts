@@ -1,8 +1,8 @@
 /** Queries for the ensemble's sessions and the clients connected to this member. */
 
 import type { CommandInput } from '../../../api/commands.ts';
-import type { ConnectedClient, WatchKind } from '../../../api/sessions.ts';
-import { namingPathsMax } from '../../../api/sessions.ts';
+import type { ConnectedClient, WatchKind } from '../../../api/tree/sessions.ts';
+import { namingPathsMax } from '../../../api/tree/sessions.ts';
 import { type SessionId, sessionId } from '../../../base/ids.ts';
 import { maskIdentity } from '../../store/digest-auth.ts';
 import type { Store } from '../../store/store.ts';

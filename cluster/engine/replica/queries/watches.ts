@@ -1,7 +1,7 @@
 /** Queries for a member's watches, by path or by session. */
 
 import type { CommandInput } from '../../../api/commands.ts';
-import { type SessionDetail, type WatchedPath, watchersListedMax } from '../../../api/sessions.ts';
+import { type SessionDetail, type WatchedPath, watchersListedMax } from '../../../api/tree/sessions.ts';
 import { ancestorsOf } from '../../../base/path.ts';
 import { take } from '../../../base/take.ts';
 import type { Store } from '../../store/store.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { memberId } from '../../../base/ids.ts';
 import { clientFrameBytesLimit } from '../../../base/limits.ts';
 import { create } from '../../store/testing/log.ts';

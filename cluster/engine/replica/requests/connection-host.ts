@@ -1,5 +1,5 @@
 /** Interfaces between a member and its client connections. */
-import type { ClientSettings, IdentitySettings } from '../../../api/client-settings.ts';
+import type { ClientSettings, IdentitySettings } from '../../../api/ensemble/client-settings.ts';
 import type { SessionId } from '../../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Random } from '../../ports/random.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { memberId } from '../../../base/ids.ts';
 import { identitiesMax } from '../../../base/limits.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../base/utf8.ts';

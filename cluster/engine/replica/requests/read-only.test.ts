@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import type { MemberId } from '../../../base/ids.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { create, setData } from '../../store/testing/log.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { identityDefaults } from '../../../api/client-settings.ts';
+import { identityDefaults } from '../../../api/ensemble/client-settings.ts';
 import { memberId } from '../../../base/ids.ts';
 import { configPath } from '../../../base/path.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';

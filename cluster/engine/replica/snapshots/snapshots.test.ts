@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { type MemberId, nextIndex, zxid } from '../../../base/ids.ts';
 import { noDiskFaults } from '../../fault-injection/disk-faults.ts';
 import { create, setData } from '../../store/testing/log.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defaultSettings } from '../../../api/settings.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { create, setData } from '../../store/testing/log.ts';
 import { TestDirectory } from '../../wal/testing/directory.ts';
 import { Distribution } from '../distribution.ts';

@@ -1,6 +1,6 @@
 /** A test ensemble that runs in virtual time. It has no faults unless the test injects them. */
 
-import { defaultSettings, type EnsembleSettings } from '../../../api/settings.ts';
+import { defaultSettings, type EnsembleSettings } from '../../../api/ensemble/settings.ts';
 import { assert } from '../../../base/assert.ts';
 import { clusterId, type MemberId } from '../../../base/ids.ts';
 import { emptyMembership, type Membership } from '../../../base/membership.ts';

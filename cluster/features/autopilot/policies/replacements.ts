@@ -2,9 +2,9 @@
  * Autopilot policies that replace members with unusable data directories. Replacement requires a quorum of
  * the other voters. A member is never started with an empty directory under its old identity.
  */
-import type { EnsembleChange } from '../../../api/changes.ts';
+import type { EnsembleChange } from '../../../api/ensemble/changes.ts';
 import { findingText, isDirectoryMisconfigured, runbookPageOf } from '../../../api/findings/findings.ts';
-import type { Finding } from '../../../api/health.ts';
+import type { Finding } from '../../../api/findings/health.ts';
 import { autopilotMessages } from '../../../i18n/messages/autopilot.en.ts';
 import {
   type ActionRecord,

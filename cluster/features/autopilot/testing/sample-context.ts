@@ -1,6 +1,7 @@
 /** Fixtures for autopilot policy tests. */
-import type { Finding, HealthReason } from '../../../api/health.ts';
-import { defaultSettings, redactSettings } from '../../../api/settings.ts';
+
+import { defaultSettings, redactSettings } from '../../../api/ensemble/settings.ts';
+import type { Finding, HealthReason } from '../../../api/findings/health.ts';
 import {
   sampleNowMs as nowMs,
   type SampleMember,

@@ -8,7 +8,7 @@ import {
   type PastOperations,
   pastOperationPathsMax,
   pastOperationsMax,
-} from '../../../api/past-operations.ts';
+} from '../../../api/history/past-operations.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { isWithin } from '../../../base/path.ts';
 import type { CommandResponse } from '../../../engine/store/apply-command.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { differencesListedMax } from '../../../api/backups.ts';
+import { differencesListedMax } from '../../../api/recovery/backups.ts';
 import { DifferenceCounter } from './compare-job.ts';
 
 it('lists a change before any number of ephemeral znodes', () => {

@@ -1,7 +1,11 @@
 /** Jobs that compare two trees or preview a full restore. */
 
 import { createHash } from 'node:crypto';
-import { differencesListedMax, restoreReplacesFiles, type TreeDifference } from '../../../api/backups.ts';
+import {
+  differencesListedMax,
+  restoreReplacesFiles,
+  type TreeDifference,
+} from '../../../api/recovery/backups.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';

@@ -3,7 +3,7 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
 import { type Zxid, zxid } from '../../../base/ids.ts';
 import { ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';

@@ -5,7 +5,7 @@ import {
   type PastOperations as ActsView,
   type PastZnode,
   pastValueBytesMax,
-} from '../../../api/past-operations.ts';
+} from '../../../api/history/past-operations.ts';
 import { type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';

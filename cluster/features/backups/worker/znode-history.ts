@@ -1,11 +1,7 @@
 /** Collects the most recent changes to one znode during log replay, with a size limit on their values. */
 
-import {
-  historyDataBytesMax,
-  type PastChange,
-  type ZnodeHistory,
-} from '../../../api/commands/znode-commands.ts';
-import type { LogEntryView } from '../../../api/log.ts';
+import type { LogEntryView } from '../../../api/history/log.ts';
+import { historyDataBytesMax, type PastChange, type ZnodeHistory } from '../../../api/tree/znode-commands.ts';
 import type { StoreState } from '../../../engine/store/store-state.ts';
 import type { Znode } from '../../../engine/store/znode.ts';
 

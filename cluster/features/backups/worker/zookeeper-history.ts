@@ -1,6 +1,6 @@
 /** Lists past changes on the ZooKeeper engine by replaying a server's logs from its oldest usable snapshot. */
 
-import type { PastOperationsRequest } from '../../../api/past-operations.ts';
+import type { PastOperationsRequest } from '../../../api/history/past-operations.ts';
 import { zxid } from '../../../base/ids.ts';
 import { ok } from '../../../base/result.ts';
 import type { JobOutcome } from '../../../control/jobs/jobs.ts';

@@ -1,5 +1,9 @@
 /** Runs all workload checkers on the recorded history and the members' final state. */
-import { lostWritesListedMax, type WorkloadVerdict, type WorkloadView } from '../../../api/workload.ts';
+import {
+  lostWritesListedMax,
+  type WorkloadVerdict,
+  type WorkloadView,
+} from '../../../api/workload/workload.ts';
 import { assert } from '../../../base/assert.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { checkMessages } from '../../../i18n/messages/check.en.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Fault, FaultOf } from '../../../api/faults.ts';
+import type { Fault, FaultOf } from '../../../api/faults/faults.ts';
 import { assert } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';

@@ -4,8 +4,8 @@
  */
 import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { epochOf } from '../../../api/log-ranges.ts';
-import { asideFolder } from '../../../api/server-files.ts';
+import { asideFolder } from '../../../api/ensemble/server-files.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
 import { parseDataFileName } from '../../../base/data-file-name.ts';
 import { ServerDirectory, writeServerFile } from '../../../control/drivers/zookeeper/server-directory.ts';
 import type { ConfigurationChange } from './configuration-file.ts';

@@ -1,6 +1,6 @@
 /** Computes the text of a ZooKeeper server's configuration file with an operator's mistake in it (fault F21). */
 
-import type { FaultOf } from '../../../api/faults.ts';
+import type { FaultOf } from '../../../api/faults/faults.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { listedServers, withHeapOption } from '../../../control/drivers/zookeeper/configuration.ts';
 import { serverHostName } from '../../../control/drivers/zookeeper/hosts-file.ts';

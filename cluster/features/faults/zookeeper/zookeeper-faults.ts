@@ -1,7 +1,7 @@
 /** File damage, misconfiguration and heal probes for ZooKeeper servers. */
 
 import { resolve } from 'node:path';
-import type { HealProbe } from '../../../api/faults.ts';
+import type { HealProbe } from '../../../api/faults/faults.ts';
 import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
 import type { Member } from '../../../control/supervisor/member.ts';
 import { zookeeperFaultsMessages } from '../../../i18n/messages/zookeeper-faults.en.ts';

@@ -1,6 +1,7 @@
 /** Compares the data and ACLs of two subtrees that were read from files. */
-import type { TreeDifference } from '../../../api/backups.ts';
+
 import type { Outcome } from '../../../api/errors.ts';
+import type { TreeDifference } from '../../../api/recovery/backups.ts';
 import { ok } from '../../../base/result.ts';
 import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
 import { mergeSource } from '../../znodes/subtree/target.ts';

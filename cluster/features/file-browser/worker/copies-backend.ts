@@ -2,8 +2,8 @@
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { CommandInput } from '../../../api/commands.ts';
-import type { CopiesSelection } from '../../../api/data-copies.ts';
 import type { Outcome } from '../../../api/errors.ts';
+import type { CopiesSelection } from '../../../api/outage/data-copies.ts';
 import { logTailEntriesMax, type View, type ViewSnapshot } from '../../../api/views.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Backend } from '../../../control/console-server/backend.ts';

@@ -1,6 +1,6 @@
 /** Opens copies for one question, and reads only the files that its answer needs. Any doubt leads to reading them all. */
 
-import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
 import { isWithin, systemPath } from '../../../base/path.ts';
 import { Refusal, UnusableFile } from '../../../control/jobs/unusable-file.ts';
 import type { CollectOptions } from '../../../zookeeper-files/input/collect-files.ts';

@@ -1,7 +1,7 @@
 /** Opens one state of compared copies for reading. */
 
-import type { CopiesPlan } from '../../../api/data-copies.ts';
-import type { TreeWarning } from '../../../api/tree-warnings.ts';
+import type { CopiesPlan } from '../../../api/outage/data-copies.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
 import { hexId, zxid } from '../../../base/ids.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
 import { joinText } from '../../../i18n/message.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { logFilter } from '../../../api/log.ts';
+import { logFilter } from '../../../api/history/log.ts';
 import { opcodes } from '../../../engine/store/wire/opcodes.ts';
 import { created, deleted, txn, txnLog } from '../../../zookeeper-files/format/testing/txn-bytes.ts';
 import { compareServers } from '../../outage/copies/testing/compare-servers.ts';

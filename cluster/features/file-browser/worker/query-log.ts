@@ -1,8 +1,8 @@
 /** Filters and summarizes the transactions of a history in one pass, in bounded memory. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { LogEntryView, LogFilter } from '../../../api/log.ts';
-import { countIndexes, epochOf } from '../../../api/log-ranges.ts';
+import type { LogEntryView, LogFilter } from '../../../api/history/log.ts';
+import { countIndexes, epochOf } from '../../../api/history/log-ranges.ts';
 import { isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import type { Txn } from '../../../zookeeper-files/format/txn.ts';
 import { recordHeaderBytes } from '../../../zookeeper-files/format/txn-log.ts';

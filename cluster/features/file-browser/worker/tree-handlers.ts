@@ -1,7 +1,7 @@
 /** Answers the commands that read znodes from a tree in memory. ACLs do not apply, as for anyone who has the files. */
 import type { Outcome } from '../../../api/errors.ts';
-import type { ZnodeLifetime } from '../../../api/tree-listing.ts';
-import type { SearchRequest } from '../../../api/tree-operations.ts';
+import type { ZnodeLifetime } from '../../../api/tree/tree-listing.ts';
+import type { SearchRequest } from '../../../api/tree/tree-operations.ts';
 import { hex } from '../../../base/ids.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';

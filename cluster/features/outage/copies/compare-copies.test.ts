@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { CopiesSelection } from '../../../api/data-copies.ts';
+import type { CopiesSelection } from '../../../api/outage/data-copies.ts';
 import { Adler32 } from '../../../base/adler32.ts';
 import { hex, zxid } from '../../../base/ids.ts';
 import { exportSnapshot } from '../../../engine/store/snapshot-file/export-snapshot.ts';

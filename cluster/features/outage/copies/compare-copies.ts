@@ -1,8 +1,8 @@
 /** Compares scanned copies, and plans the recovery of one of their states. */
 
 import { createHash } from 'node:crypto';
-import type { CopiesComparison, CopiesPlan, CopiesSelection } from '../../../api/data-copies.ts';
-import { epochOf } from '../../../api/log-ranges.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
+import type { CopiesComparison, CopiesPlan, CopiesSelection } from '../../../api/outage/data-copies.ts';
 import { zxid } from '../../../base/ids.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';

@@ -1,7 +1,8 @@
 /** Describes each copy and each history in relation to the selected or recommended history. */
-import type { ComparedCopy, ComparedHistory, ZxidRange } from '../../../api/data-copies.ts';
-import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, countIndexes, epochZxids, subtractRanges } from '../../../api/log-ranges.ts';
+
+import type { IndexRange } from '../../../api/history/log.ts';
+import { clipRanges, countIndexes, epochZxids, subtractRanges } from '../../../api/history/log-ranges.ts';
+import type { ComparedCopy, ComparedHistory, ZxidRange } from '../../../api/outage/data-copies.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
 import { type Copy, listUnread, readNumberIn } from '../../../zookeeper-files/input/group-copies.ts';

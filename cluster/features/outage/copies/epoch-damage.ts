@@ -1,6 +1,6 @@
 /** Checks a server's epoch files against each other and against its last zxid. */
-import { epochOf } from '../../../api/log-ranges.ts';
-import type { ServerDamage } from '../../../api/recovery.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
+import type { ServerDamage } from '../../../api/recovery/recovery.ts';
 import { hex } from '../../../base/ids.ts';
 import { zookeeperDataMessages as messages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import type { readNumberFile } from '../../../zookeeper-files/input/data-files.ts';

@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { format, parse } from 'node:path';
-import { type ExportedHistory, exportedPathsMax } from '../../../api/data-copies.ts';
-import { clipRanges, subtractRanges } from '../../../api/log-ranges.ts';
+import { clipRanges, subtractRanges } from '../../../api/history/log-ranges.ts';
+import { type ExportedHistory, exportedPathsMax } from '../../../api/outage/data-copies.ts';
 import { zxid } from '../../../base/ids.ts';
 import { rootPath } from '../../../base/path.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseAclList } from '../../../api/acl.ts';
+import { parseAclList } from '../../../api/tree/acl.ts';
 import { zxid } from '../../../base/ids.ts';
 import { noOwner } from '../../../engine/store/owner.ts';
 import { Tree } from '../../../engine/store/tree.ts';

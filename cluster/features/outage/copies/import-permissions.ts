@@ -1,5 +1,5 @@
 /** Finds the permissions that the import of another history needs, from the ACLs in both trees. */
-import { grants, type Permission } from '../../../api/acl.ts';
+import { grants, type Permission } from '../../../api/tree/acl.ts';
 import { parentPath } from '../../../base/path.ts';
 import { hasSameAcl, hasSameData } from '../../../engine/store/merge/compare-trees.ts';
 import type { HistoryChange, HistoryChanges } from '../../../engine/store/merge/merge-history.ts';

@@ -1,8 +1,8 @@
 /** Lists the transactions that the input shows and a recovered tree lacks, and the reasons why it may lack more. */
 
-import type { MissingTransactions, PlanWarning } from '../../../api/data-copies.ts';
-import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import { clipRanges, epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
+import type { MissingTransactions, PlanWarning } from '../../../api/outage/data-copies.ts';
 import { hex } from '../../../base/ids.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';

@@ -4,7 +4,7 @@
  * and 2 elect a leader without that write, and the files of 3 look like those of a leader that crashed too early.
  */
 import { readFileSync } from 'node:fs';
-import { epochOf } from '../../../api/log-ranges.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
 import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';
 import type { Scan } from './scan-copies.ts';

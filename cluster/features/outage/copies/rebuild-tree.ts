@@ -3,7 +3,7 @@
  * transactions writes valid snapshots of a wrong tree. The leader's digest decides, or else a second replay.
  */
 
-import { countIndexes } from '../../../api/log-ranges.ts';
+import { countIndexes } from '../../../api/history/log-ranges.ts';
 import { rootPath } from '../../../base/path.ts';
 import { UnusableFile } from '../../../control/jobs/unusable-file.ts';
 import { compareTrees } from '../../../engine/store/merge/compare-trees.ts';

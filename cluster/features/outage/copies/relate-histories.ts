@@ -1,8 +1,8 @@
 /** Decides how the histories of the copies are related, by comparing their trees where the logs do not show it. */
 
-import type { ComparedHistory } from '../../../api/data-copies.ts';
-import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, countIndexes, epochOf } from '../../../api/log-ranges.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import { clipRanges, countIndexes, epochOf } from '../../../api/history/log-ranges.ts';
+import type { ComparedHistory } from '../../../api/outage/data-copies.ts';
 import { assert } from '../../../base/assert.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { configPath } from '../../../base/path.ts';

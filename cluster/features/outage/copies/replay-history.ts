@@ -4,9 +4,9 @@
  */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { CopiesPlan } from '../../../api/data-copies.ts';
-import type { IndexRange } from '../../../api/log.ts';
-import { clipRanges, countIndexes, epochOf, subtractRanges } from '../../../api/log-ranges.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import { clipRanges, countIndexes, epochOf, subtractRanges } from '../../../api/history/log-ranges.ts';
+import type { CopiesPlan } from '../../../api/outage/data-copies.ts';
 import type { ImportedTree } from '../../../zookeeper-files/format/imported-tree.ts';
 import { PartialTree } from '../../../zookeeper-files/format/partial-tree.ts';
 import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';

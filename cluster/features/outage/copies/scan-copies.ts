@@ -1,7 +1,7 @@
 /** Verifies every snapshot and log of the copies, and records which transactions each file holds. */
 
 import { statSync } from 'node:fs';
-import { epochZxids, lastTransaction } from '../../../api/log-ranges.ts';
+import { epochZxids, lastTransaction } from '../../../api/history/log-ranges.ts';
 import { Refusal, UnusableFile, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import type { SnapshotDigest } from '../../../engine/store/snapshot-file/file-reader.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** Resolves `--survivor`, `--before` and `--up-to` to a history and a transaction. */
 import { resolve } from 'node:path';
-import type { CopiesSelection } from '../../../api/data-copies.ts';
-import { clipRanges, epochOf } from '../../../api/log-ranges.ts';
+import { clipRanges, epochOf } from '../../../api/history/log-ranges.ts';
+import type { CopiesSelection } from '../../../api/outage/data-copies.ts';
 import { assert } from '../../../base/assert.ts';
 import { hex } from '../../../base/ids.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';

@@ -1,5 +1,5 @@
 /** Finds out which copies have transactions in common. A zxid together with its time identifies one, even among several ensembles. */
-import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
 import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';
 import type { Scan } from './scan-copies.ts';
 

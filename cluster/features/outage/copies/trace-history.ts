@@ -3,8 +3,8 @@
  * some of its data uses the same zxids again. A history is therefore traced backwards from its last transaction, and
  * takes only what the files connect to it.
  */
-import type { IndexRange } from '../../../api/log.ts';
-import { epochOf, epochZxids, mergeRanges } from '../../../api/log-ranges.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import { epochOf, epochZxids, mergeRanges } from '../../../api/history/log-ranges.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
 import { copiesErrors } from '../../../i18n/messages/copies.en.ts';
 import type { Copy } from '../../../zookeeper-files/input/group-copies.ts';

@@ -1,8 +1,8 @@
 /** Writes a recovered tree as a data directory. It gets the name `version-2` only after it has been read back. */
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CopiesPlan, RecoveredDirectory } from '../../../api/data-copies.ts';
-import { epochZxids } from '../../../api/log-ranges.ts';
+import { epochZxids } from '../../../api/history/log-ranges.ts';
+import type { CopiesPlan, RecoveredDirectory } from '../../../api/outage/data-copies.ts';
 import { hex, zxid } from '../../../base/ids.ts';
 import { Refusal, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { makeFolder } from '../../../control/supervisor/make-folder.ts';

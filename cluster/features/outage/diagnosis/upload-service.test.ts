@@ -4,7 +4,7 @@ import { request as httpRequest } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { diagnosisPath, type UploadedFile } from '../../../api/diagnosis-upload.ts';
+import { diagnosisPath, type UploadedFile } from '../../../api/outage/diagnosis-upload.ts';
 import { fakeBackend } from '../../../app/testing/fake-backend.ts';
 import { FakeSupervisor } from '../../../app/testing/fake-supervisor.ts';
 import { FakeZnodes } from '../../../app/testing/fake-znodes.ts';

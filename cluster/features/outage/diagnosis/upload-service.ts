@@ -4,9 +4,9 @@ import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rm, statfs, utimes } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { totalBytes, type UploadTarget } from '../../../api/diagnosis-upload.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
+import { totalBytes, type UploadTarget } from '../../../api/outage/diagnosis-upload.ts';
+import type { OutageDiagnosis } from '../../../api/outage/outage-diagnosis.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { isAlive } from '../../../control/console-server/instance-file.ts';
 import type {

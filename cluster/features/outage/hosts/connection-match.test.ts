@@ -2,7 +2,7 @@
 import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import type { ConnectionSettings } from '../../../api/connections.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { defaultSettings } from '../../remote/connection-target.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { connectionsOf } from './connection-match.ts';

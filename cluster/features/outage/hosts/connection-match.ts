@@ -1,7 +1,7 @@
 /** Decides whether a saved connection leads to a collected server. It resolves names, but contacts no other server. */
 import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
-import type { ConnectionSettings } from '../../../api/connections.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { shellQuote as quote } from '../../../base/command-text.ts';
 import { withoutBrackets } from '../../../base/server-setting.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';

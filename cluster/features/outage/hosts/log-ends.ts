@@ -1,6 +1,6 @@
 /** Shows that a stopped server is only behind its leader, from the ends of its logs and a search on the leader's host. */
 import { buffer } from 'node:stream/consumers';
-import { epochOf, epochZxids } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
 import { shellQuote as quote } from '../../../base/command-text.ts';
 import { parseDataFileName } from '../../../base/data-file-name.ts';
 import { parseStatus } from '../../../base/server-status.ts';

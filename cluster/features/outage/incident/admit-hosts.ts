@@ -1,8 +1,8 @@
 /** Applies the protection, the lock and any unfinished incident of each server once a collection has identified it. */
 import { dirname } from 'node:path';
-import { isProtected } from '../../../api/connection-rules.ts';
-import type { ConnectionSettings } from '../../../api/connections.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { isProtected } from '../../../api/remote/connection-rules.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { Refusal } from '../../../control/jobs/unusable-file.ts';
 import { hostsErrors } from '../../../i18n/messages/hosts.en.ts';
 import { manifestsIn, readEntry, valuesOf } from '../hosts/collection-files.ts';

@@ -1,5 +1,5 @@
 /** The part of the verification that needs the running servers: they commit, and each would start again. */
-import type { RunEnding } from '../../../api/incidents.ts';
+import type { RunEnding } from '../../../api/outage/incidents.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';

@@ -12,7 +12,7 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '../../../api/errors.ts';
-import { incidentChoices } from '../../../api/incidents.ts';
+import { incidentChoices } from '../../../api/outage/incidents.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { type FolderLock, lockFolder } from '../../../control/supervisor/folder-lock.ts';
 import { replaceFile } from '../../../engine/runtime/durable-file.ts';

@@ -3,8 +3,8 @@ import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writ
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandInput, CommandName, CommandOutput } from '../../../api/commands.ts';
-import type { ConnectionView } from '../../../api/connections.ts';
 import { consoleWording, forConsole } from '../../../api/console-wording.ts';
+import type { ConnectionView } from '../../../api/remote/connections.ts';
 import { ok } from '../../../base/result.ts';
 import type { JobReplies } from '../../../control/jobs/jobs.ts';
 import type { SpawnPort } from '../../../control/supervisor/spawn-port.ts';

@@ -2,7 +2,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { ConnectionView } from '../../../api/connections.ts';
 import { forConsole } from '../../../api/console-wording.ts';
 import {
   type IncidentProgress,
@@ -10,7 +9,8 @@ import {
   type IncidentView,
   incidentId,
   placeholderValues,
-} from '../../../api/incidents.ts';
+} from '../../../api/outage/incidents.ts';
+import type { ConnectionView } from '../../../api/remote/connections.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { isFolderLocked } from '../../../control/supervisor/folder-lock.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { CommandInput } from '../../../api/commands.ts';
-import type { UploadTarget } from '../../../api/diagnosis-upload.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import type { UploadTarget } from '../../../api/outage/diagnosis-upload.ts';
 import { letters } from '../../../base/letters.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { joinText } from '../../../i18n/message.ts';

@@ -1,7 +1,7 @@
 /** Adds the newest intact backup of a cluster to its recovery, if the backup has transactions that the disks lack. */
 
 import { existsSync } from 'node:fs';
-import type { RemoteBackup } from '../../../api/backups.ts';
+import type { RemoteBackup } from '../../../api/recovery/backups.ts';
 import { hexId } from '../../../base/ids.ts';
 import { ok } from '../../../base/result.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';

@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { z } from 'zod';
 import { forConsole } from '../../../api/console-wording.ts';
-import type { IncidentServer } from '../../../api/incidents.ts';
+import type { IncidentServer } from '../../../api/outage/incidents.ts';
 import {
   type IncidentPhase,
   type IncidentProgress,
   incidentProgress,
   type RunEnding,
-} from '../../../api/incidents.ts';
-import type { PlanPhase, PlanStep } from '../../../api/repair-plan.ts';
+} from '../../../api/outage/incidents.ts';
+import type { PlanPhase, PlanStep } from '../../../api/outage/repair-plan.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { parseJson } from '../../../base/json.ts';
 import { replaceFile } from '../../../engine/runtime/durable-file.ts';

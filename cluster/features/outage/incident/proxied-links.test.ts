@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { HealthReason } from '../../../api/health.ts';
+import type { HealthReason } from '../../../api/findings/health.ts';
 import { ServerPorts } from '../../../control/drivers/zookeeper/server-ports.ts';
 import { withCutLinks, withOwnPorts } from './proxied-links.ts';
 

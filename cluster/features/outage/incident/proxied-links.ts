@@ -1,5 +1,5 @@
 /** Adapts the evidence and the repairs of a local server to the proxies through which it reaches its peers. */
-import type { HealthReason } from '../../../api/health.ts';
+import type { HealthReason } from '../../../api/findings/health.ts';
 import { replacePorts } from '../../../control/drivers/zookeeper/configuration.ts';
 import { ServerDirectory, writeServerFile } from '../../../control/drivers/zookeeper/server-directory.ts';
 import {

@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
-import type { RunEnding } from '../../../api/incidents.ts';
-import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
-import { isListId, type PlanChoice } from '../../../api/repair-plan.ts';
+import type { RunEnding } from '../../../api/outage/incidents.ts';
+import type { OutageDiagnosis } from '../../../api/outage/outage-diagnosis.ts';
+import { isListId, type PlanChoice } from '../../../api/outage/repair-plan.ts';
 import type { Result } from '../../../base/result.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';

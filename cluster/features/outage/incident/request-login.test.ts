@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseAclList } from '../../../api/acl.ts';
+import { parseAclList } from '../../../api/tree/acl.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { sampleSituation, sketchMembers } from '../repair-plan/testing/sample-situation.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { incidentProgress } from '../../../api/incidents.ts';
+import { incidentProgress } from '../../../api/outage/incidents.ts';
 import { inChinese } from '../../../i18n/chinese.ts';
 import { concatText } from '../../../i18n/message.ts';
 import { diagnosisMessages } from '../../../i18n/messages/diagnosis.en.ts';

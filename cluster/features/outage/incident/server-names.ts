@@ -1,6 +1,6 @@
 /** Gives a server the same name in the phases, the rehearsal and the events as it has in the diagnosis. */
 
-import type { IncidentProgress, IncidentServer } from '../../../api/incidents.ts';
+import type { IncidentProgress, IncidentServer } from '../../../api/outage/incidents.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { joinText } from '../../../i18n/message.ts';
 import { rewriteText } from '../../../i18n/rewrite.ts';

@@ -1,6 +1,6 @@
 /** What a plan does, before it is put into words and commands. */
-import type { IndexRange } from '../../../api/log.ts';
-import type { PlanChoice, RepairPlan } from '../../../api/repair-plan.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import type { PlanChoice, RepairPlan } from '../../../api/outage/repair-plan.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import type { Fault, Member, OtherHistory, Recovery } from './situation.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ComparedCopy } from '../../../api/data-copies.ts';
+import type { ComparedCopy } from '../../../api/outage/data-copies.ts';
 import { ok } from '../../../base/result.ts';
 import type { Repair } from './actions.ts';
 import { chooseRepair } from './choose-repair.ts';

@@ -1,5 +1,5 @@
 /** Says which ACLs would deny the import of another history. */
-import { grants, type KnownIdentity, permissionBits } from '../../../api/acl.ts';
+import { grants, type KnownIdentity, permissionBits } from '../../../api/tree/acl.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { dataRepairMessages as messages } from '../../../i18n/messages/data-repair.en.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
-import type { PlanStep } from '../../../api/repair-plan.ts';
+import type { OutageDiagnosis } from '../../../api/outage/outage-diagnosis.ts';
+import type { PlanStep } from '../../../api/outage/repair-plan.ts';
 import { filesNamed } from '../copies/testing/damage-copies.ts';
 import { type Files as DataFiles, storedRecording } from '../copies/testing/recording.ts';
 import { collected, epochs, outline, type Server, serving } from '../diagnosis/testing/collected.ts';

@@ -1,7 +1,12 @@
 /** Builds the printed plan of a diagnosis. */
 
-import { mergeRanges } from '../../../api/log-ranges.ts';
-import type { DeploymentName, PlanStep, RepairPlan, SupervisorName } from '../../../api/repair-plan.ts';
+import { mergeRanges } from '../../../api/history/log-ranges.ts';
+import type {
+  DeploymentName,
+  PlanStep,
+  RepairPlan,
+  SupervisorName,
+} from '../../../api/outage/repair-plan.ts';
 import { shellQuote as quote } from '../../../base/command-text.ts';
 import { type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { planMessages as messages } from '../../../i18n/messages/plan.en.ts';

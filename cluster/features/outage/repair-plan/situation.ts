@@ -1,10 +1,11 @@
 /** The input of the planner: what the evidence shows about each server. It holds observations and no conclusions. */
-import type { Permission } from '../../../api/acl.ts';
-import type { CopiesComparison, CopiesPlan, ExportedHistory } from '../../../api/data-copies.ts';
+
 import type { ApiError } from '../../../api/errors.ts';
-import type { IndexRange } from '../../../api/log.ts';
-import type { OutageCause } from '../../../api/outage-causes.ts';
-import type { PlanStep } from '../../../api/repair-plan.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import type { CopiesComparison, CopiesPlan, ExportedHistory } from '../../../api/outage/data-copies.ts';
+import type { OutageCause } from '../../../api/outage/outage-causes.ts';
+import type { PlanStep } from '../../../api/outage/repair-plan.ts';
+import type { Permission } from '../../../api/tree/acl.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import type { DisplayText } from '../../../i18n/message.ts';

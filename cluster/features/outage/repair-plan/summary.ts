@@ -1,5 +1,5 @@
 /** The sentences that precede the steps of a plan. A loss comes first. */
-import { isListId } from '../../../api/repair-plan.ts';
+import { isListId } from '../../../api/outage/repair-plan.ts';
 import { hex } from '../../../base/ids.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { membershipPlanMessages } from '../../../i18n/messages/membership-plan.en.ts';

@@ -1,6 +1,6 @@
 /** Decides whether one quorum of all servers serves, and has on disk, everything that was known before the repair. */
 
-import { mergeRanges } from '../../../api/log-ranges.ts';
+import { mergeRanges } from '../../../api/history/log-ranges.ts';
 import { assert } from '../../../base/assert.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { hex } from '../../../base/ids.ts';

@@ -1,5 +1,5 @@
 /** Groups the actions of a plan into the phases that the operator approves. */
-import { type PlanPhase, planPhases } from '../../../api/repair-plan.ts';
+import { type PlanPhase, planPhases } from '../../../api/outage/repair-plan.ts';
 import { type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { startMessages } from '../../../i18n/messages/start.en.ts';
 import type { Action } from '../repair-plan/actions.ts';

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { ConnectionSettings } from '../../../api/connections.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { ok } from '../../../base/result.ts';
 import { connectionsFile, hostContext } from '../../../control/console-server/state-folder.ts';
 import { issueIdentity } from '../../../control/supervisor/certificates/issue.ts';

@@ -1,8 +1,8 @@
 /** Reaches the client port of one server through its host. A saved connection gives only the login and the TLS files. */
 
-import { secretVariables } from '../../../api/connection-rules.ts';
-import type { ConnectionSettings } from '../../../api/connections.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import { secretVariables } from '../../../api/remote/connection-rules.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { assert } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';

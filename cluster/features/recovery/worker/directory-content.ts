@@ -1,5 +1,5 @@
 /** Summarizes an inspected data directory for the API and the CLI. */
-import type { DirectoryContent } from '../../../api/recovery.ts';
+import type { DirectoryContent } from '../../../api/recovery/recovery.ts';
 import type { MemberIdentity } from '../../../base/membership.ts';
 import { decodeHardState } from '../../../engine/consensus/hard-state-codec.ts';
 import type { Inspection } from '../../../engine/wal/offline/inspect.ts';

@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DirectoryAction } from '../../../api/faults.ts';
+import type { DirectoryAction } from '../../../api/faults/faults.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';

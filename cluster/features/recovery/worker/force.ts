@@ -2,9 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { engineTerms } from '../../../api/engine-terms.ts';
-import { defaultEngine } from '../../../api/engines.ts';
-import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import { engineTerms } from '../../../api/engines/engine-terms.ts';
+import { defaultEngine } from '../../../api/engines/engines.ts';
+import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery/recovery.ts';
 import { incarnation, memberId, term } from '../../../base/ids.ts';
 import { termSafetyMargin } from '../../../base/limits.ts';
 import { type MemberIdentity, removedMembersMax } from '../../../base/membership.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MembershipStatus } from '../../../api/membership.ts';
-import { defaultSettings } from '../../../api/settings.ts';
+import type { MembershipStatus } from '../../../api/ensemble/membership.ts';
+import { defaultSettings } from '../../../api/ensemble/settings.ts';
 import { assert } from '../../../base/assert.ts';
 import { clusterId, incarnation, logIndex, memberId, term } from '../../../base/ids.ts';
 import { emptyMembership, type MemberIdentity } from '../../../base/membership.ts';

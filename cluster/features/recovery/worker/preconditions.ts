@@ -1,6 +1,6 @@
 /** Safety checks for forced quorum recovery and for rebuilding from a backup. */
 
-import type { RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import type { RecoveryRefusal as Refusal } from '../../../api/recovery/recovery.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { isVoter, type Membership, wasRemoved } from '../../../base/membership.ts';
 import type { Inspection } from '../../../engine/wal/offline/inspect.ts';

@@ -1,6 +1,6 @@
 /** Converts a recovery plan into the preview shown by the console and the CLI. */
-import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery.ts';
-import { recoveryEntriesMax } from '../../../api/recovery.ts';
+import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery/recovery.ts';
+import { recoveryEntriesMax } from '../../../api/recovery/recovery.ts';
 import { logIndex } from '../../../base/ids.ts';
 import { toLogEntryView } from '../../../engine/replica/log-reader.ts';
 import type { Inspection } from '../../../engine/wal/offline/inspect.ts';

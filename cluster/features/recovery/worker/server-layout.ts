@@ -1,7 +1,7 @@
 /** Checks that a ZooKeeper server's snapshots and logs are in the folders where it looks for them. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { ServerDamage } from '../../../api/recovery.ts';
+import type { ServerDamage } from '../../../api/recovery/recovery.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { zookeeperDataMessages as messages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import {

@@ -4,9 +4,9 @@
  */
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { IndexRange } from '../../../api/log.ts';
-import { epochOf } from '../../../api/log-ranges.ts';
-import type { ServerDamage, ServerDirectory } from '../../../api/recovery.ts';
+import type { IndexRange } from '../../../api/history/log.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
+import type { ServerDamage, ServerDirectory } from '../../../api/recovery/recovery.ts';
 import { readRange } from '../../../engine/runtime/text-file.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { countIndexes, mergeRanges } from '../../../api/log-ranges.ts';
+import { countIndexes, mergeRanges } from '../../../api/history/log-ranges.ts';
 import {
   directoryState,
   type RecoverySurvey,
@@ -10,7 +10,7 @@ import {
   type ServerDirectory,
   type SurveyedDirectory,
   type SurveyedMember,
-} from '../../../api/recovery.ts';
+} from '../../../api/recovery/recovery.ts';
 import { hex } from '../../../base/ids.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { isSystemError } from '../../../control/jobs/file-errors.ts';

@@ -3,7 +3,11 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RebuildSource, RebuildSummary, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import type {
+  RebuildSource,
+  RebuildSummary,
+  RecoveryRefusal as Refusal,
+} from '../../../api/recovery/recovery.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { clusterId, incarnation, memberId, type Term, term } from '../../../base/ids.ts';
 import type { MemberIdentity, Membership } from '../../../base/membership.ts';

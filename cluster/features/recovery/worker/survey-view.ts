@@ -1,5 +1,5 @@
 /** Converts a survey of data directories into the view shown by the console and the CLI. */
-import type { RecoverySurvey, SurveyedDirectory } from '../../../api/recovery.ts';
+import type { RecoverySurvey, SurveyedDirectory } from '../../../api/recovery/recovery.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { zxidOf } from '../../../base/ids.ts';
 import type { Inspection } from '../../../engine/wal/offline/inspect.ts';

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
-import { epochOf, epochZxids, lastTransaction } from '../../../api/log-ranges.ts';
+import { epochOf, epochZxids, lastTransaction } from '../../../api/history/log-ranges.ts';
 import { hex } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { Refusal, UnusableFile } from '../../../control/jobs/unusable-file.ts';

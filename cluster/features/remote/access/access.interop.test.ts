@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { ConnectionSettings } from '../../../api/connections.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { formatServer } from '../../../base/connect-string.ts';
 import { Scope } from '../../../base/scope.ts';
 import { inEnglish } from '../../../base/testing/in-english.ts';

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TunnelState } from '../../../api/connections.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import type { TunnelState } from '../../../api/remote/connections.ts';
 import { formatServer, type ServerAddress } from '../../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';

@@ -1,6 +1,7 @@
 /** Records the elections, server failures and tunnel changes during a game day. */
-import { type GameDayMeasurements, gameDayListedMax } from '../../../api/game-day.ts';
-import type { TimelineEvent } from '../../../api/timeline.ts';
+
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
+import { type GameDayMeasurements, gameDayListedMax } from '../../../api/remote/game-day.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { gameDayMessages } from '../../../i18n/messages/game-day.en.ts';

@@ -4,7 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
-import type { GameDayReport, WorkloadRequest, WorkloadVerdict, WorkloadView } from '../../../api/workload.ts';
+import type {
+  GameDayReport,
+  WorkloadRequest,
+  WorkloadVerdict,
+  WorkloadView,
+} from '../../../api/workload/workload.ts';
 import { formatServer } from '../../../base/connect-string.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { fail, type Result } from '../../../base/result.ts';

@@ -1,9 +1,9 @@
 /** The workload commands of a remote connection. One game day runs at a time. */
 
-import { isApplication } from '../../../api/applications.ts';
 import type { CommandInput } from '../../../api/commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import type { WorkloadView } from '../../../api/workload.ts';
+import { isApplication } from '../../../api/workload/applications.ts';
+import type { WorkloadView } from '../../../api/workload/workload.ts';
 import { isValidPath, isWithin, systemPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';

@@ -3,8 +3,8 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { commandTimeoutMs } from '../../../api/commands.ts';
-import type { HostResult, HostsRequest } from '../../../api/connections.ts';
 import type { Outcome } from '../../../api/errors.ts';
+import type { HostResult, HostsRequest } from '../../../api/remote/connections.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { memberFolders } from '../../../control/supervisor/data-folder.ts';

@@ -1,12 +1,12 @@
 /** The doctor's findings for a remote ensemble, with advice in terms of ZooKeeper's own tools and settings. */
 
-import { isOutage } from '../../../api/connection-rules.ts';
 import { countsText } from '../../../api/findings/findings.ts';
 import { zookeeperPageOf } from '../../../api/findings/problems.ts';
-import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote-status.ts';
-import { impacts } from '../../../api/runbook.ts';
-import { isLoginProblem } from '../../../api/session-problem.ts';
-import type { TimelineEvent } from '../../../api/timeline.ts';
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
+import { isOutage } from '../../../api/remote/connection-rules.ts';
+import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote/remote-status.ts';
+import { isLoginProblem } from '../../../api/remote/session-problem.ts';
+import { impacts } from '../../../api/runbook/runbook.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { connectionAdvice } from '../../../client/connection-failure.ts';
 import type { DisplayText } from '../../../i18n/message.ts';

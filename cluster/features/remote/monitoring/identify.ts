@@ -1,6 +1,6 @@
 /** Decides from the polls and probes which addresses of a connection are distinct voters of one ensemble. */
-import type { ServerStanding } from '../../../api/remote-status.ts';
-import { isLoginProblem } from '../../../api/session-problem.ts';
+import type { ServerStanding } from '../../../api/remote/remote-status.ts';
+import { isLoginProblem } from '../../../api/remote/session-problem.ts';
 import type { ProbeFailure } from '../../../client/probe-session.ts';
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf, servingStats } from '../server-stats.ts';

@@ -1,8 +1,8 @@
 /** Tells a failure of this computer's network from an outage of the servers. */
 
 import { networkInterfaces } from 'node:os';
-import { healthAgeMsMax, isLoopbackHost } from '../../../api/connection-rules.ts';
-import type { RemoteServerStatus } from '../../../api/remote-status.ts';
+import { healthAgeMsMax, isLoopbackHost } from '../../../api/remote/connection-rules.ts';
+import type { RemoteServerStatus } from '../../../api/remote/remote-status.ts';
 import type { ConnectionTarget } from '../connection-target.ts';
 
 /** After system sleep, the network and a VPN need some time to reconnect. */

@@ -1,6 +1,6 @@
 /** Converts polls to the chart metrics of the ZooKeeper engine, omitting those that a server does not report. */
-import { remoteServerLag } from '../../../api/lag.ts';
-import type { Metric } from '../../../api/metrics.ts';
+import { remoteServerLag } from '../../../api/ensemble/lag.ts';
+import type { Metric } from '../../../api/history/metrics.ts';
 import { buildReport } from '../../../control/drivers/zookeeper/server-report.ts';
 import { memberMetricValues, type TimedReport } from '../../metrics/metric-values.ts';
 import type { MetricValue } from '../../metrics/series.ts';

@@ -1,8 +1,8 @@
 /** Turns polls of a remote ensemble into its health, findings, timeline and metrics. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { healthAgeMsMax, isOutage } from '../../../api/connection-rules.ts';
-import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote-status.ts';
+import { healthAgeMsMax, isOutage } from '../../../api/remote/connection-rules.ts';
+import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote/remote-status.ts';
 import { zxidsPerEpoch } from '../../../control/drivers/zookeeper/server-report.ts';
 import { Timeline } from '../../../control/supervisor/timeline.ts';
 import { countSamplesMax, differingCounts, noCounts, recordCounts } from '../../health/znode-counts.ts';

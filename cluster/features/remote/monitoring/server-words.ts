@@ -1,5 +1,5 @@
 /** Reads four-letter words from one server, or from its AdminServer if the word is not allowed. */
-import type { UnreachableReason } from '../../../api/remote-status.ts';
+import type { UnreachableReason } from '../../../api/remote/remote-status.ts';
 import type { ServerAddress } from '../../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';

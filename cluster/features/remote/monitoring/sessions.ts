@@ -1,7 +1,7 @@
 /** Lists the sessions and watches of a remote ensemble with the ZooKeeper driver's queries. */
 
-import { isOutage } from '../../../api/connection-rules.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { isOutage } from '../../../api/remote/connection-rules.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { apiFailure } from '../../../control/console-server/failures.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';

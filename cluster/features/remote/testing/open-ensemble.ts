@@ -1,5 +1,5 @@
 /** Opens a remote ensemble without a console server. The caller must close it. */
-import type { ConnectionSettings } from '../../../api/connections.ts';
+import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { connectionTarget } from '../connection-target.ts';
 import { RemoteEnsemble } from '../remote-ensemble.ts';
 

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import type { ConnectionView } from '../../../api/connections.ts';
+import type { ConnectionView } from '../../../api/remote/connections.ts';
 import { createFrameSplitter } from '../../../base/frames.ts';
 import { sessionId, zxid as toZxid } from '../../../base/ids.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';

@@ -1,10 +1,10 @@
 /** Streams a subtree to a file in the export format. The file appears only when it is complete. */
 
-import { isMasked } from '../../../api/acl.ts';
-import type { ExportOutcome } from '../../../api/backups.ts';
-import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+import type { ExportOutcome } from '../../../api/recovery/backups.ts';
+import { isMasked } from '../../../api/tree/acl.ts';
+import type { TreeReadRequest } from '../../../api/tree/tree-remote-commands.ts';
+import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';

@@ -4,9 +4,9 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import type { TreeOperationOutcome } from '../../../api/tree-operations.ts';
+import type { TreeOperationOutcome } from '../../../api/tree/tree-operations.ts';
+import type { TreeReadRequest } from '../../../api/tree/tree-remote-commands.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { connectConsole } from '../../../control/console-server/console-client.ts';
 import { readInstances } from '../../../control/console-server/instance-file.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { formatAclEntry } from '../../../api/acl.ts';
-import { existingRule, type ImportRequest } from '../../../api/backups.ts';
+import { existingRule, type ImportRequest } from '../../../api/recovery/backups.ts';
+import { formatAclEntry } from '../../../api/tree/acl.ts';
 import { absolutePath, isWithin } from '../../../base/path.ts';
 import { openAcl } from '../../../client/client.ts';
 import { compareJob } from '../../backups/worker/compare-job.ts';

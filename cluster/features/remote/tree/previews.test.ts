@@ -1,6 +1,6 @@
 /** What subtree operations announce and refuse, on the embedded engine's store. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { RestorePlan } from '../../../api/backups.ts';
+import type { RestorePlan } from '../../../api/recovery/backups.ts';
 import { zxid } from '../../../base/ids.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { ok } from '../../../base/result.ts';

@@ -3,15 +3,20 @@
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ExportOutcome, ExportRequest, ImportRequest, RestorePlan } from '../../../api/backups.ts';
-import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
+import type {
+  ExportOutcome,
+  ExportRequest,
+  ImportRequest,
+  RestorePlan,
+} from '../../../api/recovery/backups.ts';
 import type {
   SearchRequest,
   TreeOperationOutcome,
   TreeOperationRequest,
   WrittenOutcome,
-} from '../../../api/tree-operations.ts';
+} from '../../../api/tree/tree-operations.ts';
+import type { TreeReadRequest } from '../../../api/tree/tree-remote-commands.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import type { Rehearsals } from '../../../control/console-server/ports.ts';

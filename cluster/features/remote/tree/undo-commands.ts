@@ -1,7 +1,7 @@
 /** The commands that list, read and delete the undo files of a remote ensemble. */
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ConnectionView } from '../../../api/connections.ts';
+import type { ConnectionView } from '../../../api/remote/connections.ts';
 import { formatServer, parseConnectString } from '../../../base/connect-string.ts';
 import { ok } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';

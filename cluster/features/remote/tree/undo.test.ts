@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sampleSize } from '../../../../build/sample-size.ts';
-import type { UndoRule } from '../../../api/write-impact.ts';
+import type { UndoRule } from '../../../api/tree/write-impact.ts';
 import { openAcl } from '../../../client/client.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subtrees.ts';

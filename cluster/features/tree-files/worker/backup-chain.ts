@@ -1,5 +1,5 @@
 /** Finds chains of backups whose log entries lead to a target zxid. */
-import type { BackupTitle } from '../../../api/backups.ts';
+import type { BackupTitle } from '../../../api/recovery/backups.ts';
 import { logIndex, term, type Zxid } from '../../../base/ids.ts';
 import { UnusableFile, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { type LogPoint, logOrigin } from '../../../engine/wal/point.ts';

@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import type { BackupTitle } from '../../../api/backups.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import type { BackupTitle } from '../../../api/recovery/backups.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';

@@ -1,6 +1,6 @@
 /** Saves and loads backups of the full replicated state or of a tree alone. */
 
-import type { BackupTitle } from '../../../api/backups.ts';
+import type { BackupTitle } from '../../../api/recovery/backups.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../../../base/bytes.ts';
 import type { Entry } from '../../../base/entry.ts';
 import type { Zxid } from '../../../base/ids.ts';

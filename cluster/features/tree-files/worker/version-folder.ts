@@ -6,7 +6,7 @@
 import { open, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
-import { epochZxids } from '../../../api/log-ranges.ts';
+import { epochZxids } from '../../../api/history/log-ranges.ts';
 import { zxid } from '../../../base/ids.ts';
 import { termSafetyMargin } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';

@@ -2,7 +2,7 @@
 
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
-import type { ExportOutcome } from '../../../api/backups.ts';
+import type { ExportOutcome } from '../../../api/recovery/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { draftOf, renameDurably } from '../../../engine/runtime/durable-file.ts';

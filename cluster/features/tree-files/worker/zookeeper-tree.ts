@@ -1,7 +1,7 @@
 /** Reads the tree of an Apache ZooKeeper ensemble from the files of one of its servers, which may be running. */
 
 import type { ApiError } from '../../../api/errors.ts';
-import { epochOf } from '../../../api/log-ranges.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
 import { hex } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { isSystemError } from '../../../control/jobs/file-errors.ts';

@@ -3,7 +3,7 @@
  * ZooNavigator removes the parent from each path, so that `/app/config` is exported as `/config`.
  */
 import { z } from 'zod';
-import { permissionBits, permissionNames } from '../../../api/acl.ts';
+import { permissionBits, permissionNames } from '../../../api/tree/acl.ts';
 import { localizeProblem } from '../../../api/validation.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { parseJson } from '../../../base/json.ts';

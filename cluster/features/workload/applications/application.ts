@@ -3,6 +3,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ApiError } from '../../../api/errors.ts';
 import {
   type ApplicationAction,
   type ApplicationProcessName,
@@ -10,8 +11,7 @@ import {
   type ApplicationVerdict,
   type ApplicationView,
   isReadyState,
-} from '../../../api/applications.ts';
-import type { ApiError } from '../../../api/errors.ts';
+} from '../../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { planPorts } from '../../../control/supervisor/ports.ts';

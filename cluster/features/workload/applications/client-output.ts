@@ -5,7 +5,7 @@ import {
   type ApplicationProcessState,
   type ApplicationVerdict,
   applicationProcessState,
-} from '../../../api/applications.ts';
+} from '../../../api/workload/applications.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { applicationMessages } from '../../../i18n/messages/application.en.ts';
 

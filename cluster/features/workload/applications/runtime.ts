@@ -1,7 +1,11 @@
 /** Finds the Java runtime and jars that an application needs, and downloads the jars on request. */
 
-import { type ApplicationJars, type ApplicationName, applicationTitles } from '../../../api/applications.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import {
+  type ApplicationJars,
+  type ApplicationName,
+  applicationTitles,
+} from '../../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { hostContext, stateFolder } from '../../../control/console-server/state-folder.ts';
 import { hdfs } from '../../../control/drivers/hdfs/hdfs.ts';

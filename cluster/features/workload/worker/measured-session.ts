@@ -1,5 +1,5 @@
 /** A workload client's session. Measures every request and is renewed on expiry. */
-import type { WorkloadRequest } from '../../../api/workload.ts';
+import type { WorkloadRequest } from '../../../api/workload/workload.ts';
 import type { ClientPromise, ClientResult, CreateInput, ZkClient } from '../../../client/client.ts';
 import type { WorkloadObservation } from '../../checkers/workload/records.ts';
 import type { ReadBarrier } from '../messages.ts';

@@ -1,5 +1,5 @@
 /** Per-second client statistics: outcomes, latencies and gaps between acknowledged writes. */
-import type { WorkloadSecond, WorkloadView } from '../../../api/workload.ts';
+import type { WorkloadSecond, WorkloadView } from '../../../api/workload/workload.ts';
 
 /** `refused` is an error response such as BadVersion. `failed` means that the request was not executed. */
 export type OperationOutcome = 'done' | 'refused' | 'failed' | 'unknown';

@@ -1,5 +1,5 @@
 /** Availability probe: one quorum write and one linearizable read per second. */
-import type { WorkloadSecond } from '../../../api/workload.ts';
+import type { WorkloadSecond } from '../../../api/workload/workload.ts';
 import type { ZkClient } from '../../../client/client.ts';
 
 export class Probe {

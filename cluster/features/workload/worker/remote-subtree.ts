@@ -3,7 +3,7 @@
  * that the workload created are read or deleted, so anything that others put there is left alone.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LeftoverReason } from '../../../api/game-day.ts';
+import type { LeftoverReason } from '../../../api/remote/game-day.ts';
 import { parentPath, rootPath } from '../../../base/path.ts';
 import type { ClientResult, ZkClient } from '../../../client/client.ts';
 import type { ZkFailure } from '../../../client/failure.ts';

@@ -1,13 +1,13 @@
 /** Runs clients at a fixed rate (open loop), then checks their history against the consistency guarantees. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LeftoverReason } from '../../../api/game-day.ts';
+import type { LeftoverReason } from '../../../api/remote/game-day.ts';
 import type {
   PermittedRollback,
   WorkloadRequest,
   WorkloadSecond,
   WorkloadVerdict,
   WorkloadView,
-} from '../../../api/workload.ts';
+} from '../../../api/workload/workload.ts';
 import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';

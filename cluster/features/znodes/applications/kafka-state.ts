@@ -1,7 +1,7 @@
 /** Reads the state of a Kafka cluster. The formats are those of Kafka's `ZkData.scala`. */
 
 import { z } from 'zod';
-import type { KafkaState } from '../../../api/application-state.ts';
+import type { KafkaState } from '../../../api/tree/application-state.ts';
 import { childPathOf, nameOf } from '../../../base/path.ts';
 import { sortNaturally } from '../client/arrange-children.ts';
 import { type MetadataReader, readEach } from './metadata-reader.ts';

@@ -12,7 +12,7 @@ import {
   observedChangesMax,
   observedValueBytesMax,
   watchedZnodesMax,
-} from '../../../api/znode-changes.ts';
+} from '../../../api/tree/znode-changes.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchNotice } from '../../../client/watches.ts';

@@ -1,5 +1,5 @@
 /** Shares one watch among the subscribers of a path, because `removeWatches` removes all watches on it. */
-import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
+import type { ChangesScope, ChangesWatch } from '../../../api/tree/znode-changes.ts';
 import { ok } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchListener } from '../../../control/console-server/ports.ts';

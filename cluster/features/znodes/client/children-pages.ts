@@ -3,8 +3,8 @@
  * parent's `cversion` is unchanged.
  */
 import type { CommandInput } from '../../../api/commands.ts';
-import type { ChildRow, ChildTable, ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
-import type { ChildrenPage } from '../../../api/znode.ts';
+import type { ChildRow, ChildTable, ListingRequest, PlainListing } from '../../../api/tree/tree-listing.ts';
+import type { ChildrenPage } from '../../../api/tree/znode.ts';
 import { contenderKind, lockQueue } from '../../../base/lock-recipes.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { ok, type Result } from '../../../base/result.ts';

@@ -1,6 +1,6 @@
 /** Determines from the supervisor's view whether the ensemble can serve clients. */
 
-import type { EnsembleView } from '../../../api/ensemble.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { ApiErrorCode } from '../../../api/errors.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import type { Stop } from '../../../base/scope.ts';

@@ -1,6 +1,7 @@
 /** Lists, adds and clears the authenticated identities of the console's session. */
-import type { ConsoleIdentity } from '../../../api/commands/znode-commands.ts';
+
 import type { Outcome } from '../../../api/errors.ts';
+import type { ConsoleIdentity } from '../../../api/tree/znode-commands.ts';
 import { ok } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';

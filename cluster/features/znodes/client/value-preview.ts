@@ -1,6 +1,6 @@
 /** Shortens a value to one line for the table of children. */
 
-import type { ChildRow } from '../../../api/tree-listing.ts';
+import type { ChildRow } from '../../../api/tree/tree-listing.ts';
 import { decodeActiveNameNode } from '../../../base/active-namenode.ts';
 import { take } from '../../../base/take.ts';
 import { decodeUtf8 } from '../../../base/utf8.ts';

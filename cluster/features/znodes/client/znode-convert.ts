@@ -1,6 +1,6 @@
 /** Converts stats and data between client types and the API's JSON types. */
 import type { EncodedBytes } from '../../../api/bytes.ts';
-import type { ZnodeStat } from '../../../api/znode.ts';
+import type { ZnodeStat } from '../../../api/tree/znode.ts';
 import type { Stat } from '../../../engine/store/records.ts';
 
 export function statView(stat: Stat): ZnodeStat {

@@ -3,9 +3,9 @@
  * operation completes within twice its request timeout.
  */
 
-import { aclError } from '../../../api/acl.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
-import type { ChildrenWatch, ZnodeWatch } from '../../../api/znode.ts';
+import { aclError } from '../../../api/tree/acl.ts';
+import type { ChildrenWatch, ZnodeWatch } from '../../../api/tree/znode.ts';
 import { clientFrameBytesMax, consoleOperationMs, consoleSessionTimeoutMs } from '../../../base/limits.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Stop, StopAsync } from '../../../base/scope.ts';

@@ -1,10 +1,10 @@
 /** Previews and runs a recursive delete. */
 
-import { grants, isMasked } from '../../../api/acl.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import type { Deletion, SubtreeSurvey } from '../../../api/tree-operations.ts';
-import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
-import type { UndoRule } from '../../../api/write-impact.ts';
+import { grants, isMasked } from '../../../api/tree/acl.ts';
+import type { Deletion, SubtreeSurvey } from '../../../api/tree/tree-operations.ts';
+import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
+import type { UndoRule } from '../../../api/tree/write-impact.ts';
 import { isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Acl } from '../../../engine/store/records.ts';

@@ -1,7 +1,7 @@
 /** Deletes znodes in batches, each only if it has not changed since it was read. */
 
 import type { Outcome } from '../../../api/errors.ts';
-import type { Deletion, SkippedZnode } from '../../../api/tree-operations.ts';
+import type { Deletion, SkippedZnode } from '../../../api/tree/tree-operations.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import type { ZkFailure } from '../../../client/failure.ts';

@@ -1,7 +1,8 @@
 /** Chooses the ACL of a new znode for which the source has none, and notes what a merge opens to everyone. */
-import { inheritanceOf, opensToEveryone } from '../../../api/acl.ts';
-import type { NewAclRule } from '../../../api/backups.ts';
+
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type { NewAclRule } from '../../../api/recovery/backups.ts';
+import { inheritanceOf, opensToEveryone } from '../../../api/tree/acl.ts';
 import { ancestorsOf, parentPath, rootPath } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';
 import { openAcl } from '../../../engine/store/acl.ts';

@@ -1,7 +1,7 @@
 /** Decides where the znodes of a file belong in an ensemble, whose paths may be relative to a chroot. */
 
-import type { ImportRequest, RestorePlan } from '../../../api/backups.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import type { ImportRequest, RestorePlan } from '../../../api/recovery/backups.ts';
 import { hexId } from '../../../base/ids.ts';
 import { absolutePath, isWithin, relativePath, rootPath } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';

@@ -2,10 +2,10 @@
 
 import { createHash, type Hash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { isMasked, type KnownIdentity } from '../../../api/acl.ts';
-import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/recovery/backups.ts';
+import { isMasked, type KnownIdentity } from '../../../api/tree/acl.ts';
+import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
 import { absolutePath, isSpecialPath, isWithin, relativePath, systemPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { maskAcl } from '../../../engine/store/acl.ts';

@@ -3,10 +3,17 @@
  * them: the current state, and the same state without the write. A znode that another client has changed since is
  * equal in both, so the merge leaves it alone. Values that the merge does not write are null in both.
  */
-import { grants, isMasked, type KnownIdentity, type Permission, permissionBits } from '../../../api/acl.ts';
+
 import type { Outcome } from '../../../api/errors.ts';
-import type { UndoEntry } from '../../../api/write-impact.ts';
-import { subjectText } from '../../../api/write-preview.ts';
+import {
+  grants,
+  isMasked,
+  type KnownIdentity,
+  type Permission,
+  permissionBits,
+} from '../../../api/tree/acl.ts';
+import type { UndoEntry } from '../../../api/tree/write-impact.ts';
+import { subjectText } from '../../../api/tree/write-preview.ts';
 import { zxid } from '../../../base/ids.ts';
 import { absolutePath, isWithin, parentPath, relativePath, rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';

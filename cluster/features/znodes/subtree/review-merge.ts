@@ -1,5 +1,6 @@
 /** Finds, before the first write, what a merge must refuse and what its preview must mention. */
 
+import type { ApiError, Outcome } from '../../../api/errors.ts';
 import {
   aclError,
   grants,
@@ -7,10 +8,9 @@ import {
   type KnownIdentity,
   lostAccess,
   type Permission,
-} from '../../../api/acl.ts';
-import type { ApiError, Outcome } from '../../../api/errors.ts';
-import type { TreeWarning } from '../../../api/tree-warnings.ts';
-import type { WriteImpact } from '../../../api/write-impact.ts';
+} from '../../../api/tree/acl.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
+import type { WriteImpact } from '../../../api/tree/write-impact.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { absolutePath, isWithin, parentPath, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';

@@ -6,8 +6,8 @@ import {
   type SearchHit,
   type SearchRequest,
   type TreeOperationOutcome,
-} from '../../../api/tree-operations.ts';
-import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+} from '../../../api/tree/tree-operations.ts';
+import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
 import { noZnode } from '../client/znode-failures.ts';

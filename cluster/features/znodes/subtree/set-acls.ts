@@ -1,9 +1,9 @@
 /** Previews and applies one ACL to a whole subtree. */
 
-import { aclError, grants, lostAccess, opensToEveryone } from '../../../api/acl.ts';
 import type { Outcome } from '../../../api/errors.ts';
-import type { AclChange, AclOutcome } from '../../../api/tree-operations.ts';
-import { addUnreadable } from '../../../api/tree-unreadable.ts';
+import { aclError, grants, lostAccess, opensToEveryone } from '../../../api/tree/acl.ts';
+import type { AclChange, AclOutcome } from '../../../api/tree/tree-operations.ts';
+import { addUnreadable } from '../../../api/tree/tree-unreadable.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
 import { noZnode } from '../client/znode-failures.ts';

@@ -4,11 +4,11 @@
  * client requests.
  */
 
-import type { KnownIdentity } from '../../../api/acl.ts';
-import type { RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
-import type { SearchHit } from '../../../api/tree-operations.ts';
-import type { TreeWarning } from '../../../api/tree-warnings.ts';
+import type { RestorePlan } from '../../../api/recovery/backups.ts';
+import type { KnownIdentity } from '../../../api/tree/acl.ts';
+import type { SearchHit } from '../../../api/tree/tree-operations.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import type { SubtreeRef } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';

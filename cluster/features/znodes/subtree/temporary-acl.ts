@@ -3,7 +3,7 @@
  * has a znode whose version is restored. An interrupted operation can leave the entry behind, and the next one
  * recognizes it.
  */
-import { grants, type KnownIdentity, permissionBits } from '../../../api/acl.ts';
+import { grants, type KnownIdentity, permissionBits } from '../../../api/tree/acl.ts';
 import { hasSameData, isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import type { Acl } from '../../../engine/store/records.ts';

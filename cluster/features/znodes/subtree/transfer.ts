@@ -1,10 +1,10 @@
 /** Import, restore, copy and move: plan, write, verify, and for a move delete the source. */
 
-import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
-import type { Deletion, WrittenOutcome } from '../../../api/tree-operations.ts';
-import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
-import type { UndoRule, UndoSubject } from '../../../api/write-impact.ts';
+import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/recovery/backups.ts';
+import type { Deletion, WrittenOutcome } from '../../../api/tree/tree-operations.ts';
+import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
+import type { UndoRule, UndoSubject } from '../../../api/tree/write-impact.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { hasSameData } from '../../../engine/store/merge/compare-trees.ts';

@@ -1,7 +1,7 @@
 /** What tree operations need from a connection. */
 
-import type { KnownIdentity } from '../../../api/acl.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type { KnownIdentity } from '../../../api/tree/acl.ts';
 import { ok } from '../../../base/result.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';
 import type { RunRequest } from '../client/request-runner.ts';

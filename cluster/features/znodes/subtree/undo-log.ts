@@ -1,7 +1,7 @@
 /** Runs a bulk write with an undo file, which has what the write overwrites or deletes before it is sent. */
 import type { ApiError, Outcome } from '../../../api/errors.ts';
-import type { TreeWarning } from '../../../api/tree-warnings.ts';
-import type { UndoRule, UndoSubject, WriteImpact } from '../../../api/write-impact.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
+import type { UndoRule, UndoSubject, WriteImpact } from '../../../api/tree/write-impact.ts';
 import { rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { isSystemError } from '../../../control/jobs/file-errors.ts';

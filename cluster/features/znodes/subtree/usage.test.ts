@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { limitPercent, type Measurement } from '../../../api/tree-usage.ts';
+import { limitPercent, type Measurement } from '../../../api/tree/tree-usage.ts';
 import { zxid } from '../../../base/ids.ts';
 import { fail } from '../../../base/result.ts';
 import { createPart, type ZkClient } from '../../../client/client.ts';

@@ -3,8 +3,8 @@
  * depth and on the length of the lists, not on the size of the subtree.
  */
 import type { Outcome } from '../../../api/errors.ts';
-import { unreadableListedMax } from '../../../api/tree-unreadable.ts';
-import type { Measurement, SubtreeUsage, TreeUsage } from '../../../api/tree-usage.ts';
+import { unreadableListedMax } from '../../../api/tree/tree-unreadable.ts';
+import type { Measurement, SubtreeUsage, TreeUsage } from '../../../api/tree/tree-usage.ts';
 import { isWithin } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Stat } from '../../../engine/store/records.ts';

@@ -1,5 +1,5 @@
 /** Collects the warnings of a preview. */
-import type { TreeWarning } from '../../../api/tree-warnings.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
 import { subtreeWarningMessages } from '../../../i18n/messages/subtree-warning.en.ts';
 
 const pathsListedMax = 10;

@@ -1,5 +1,5 @@
 /** Reads an undo file, and decides for each of its znodes whether another client has changed it since. */
-import { isMasked } from '../../../api/acl.ts';
+import { isMasked } from '../../../api/tree/acl.ts';
 import { maskAcl, openAcl } from '../../../engine/store/acl.ts';
 import { isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';

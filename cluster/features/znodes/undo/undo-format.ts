@@ -12,8 +12,8 @@
  */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { undoSubject } from '../../../api/write-impact.ts';
-import { znodePath } from '../../../api/znode.ts';
+import { undoSubject } from '../../../api/tree/write-impact.ts';
+import { znodePath } from '../../../api/tree/znode.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { readLines } from '../../../engine/runtime/text-file.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';

@@ -1,7 +1,7 @@
 /** Measures trees that are read from files: a member's, a backup, an export or ZooKeeper's data directory. */
 import type { Outcome } from '../../../api/errors.ts';
-import { unreadableListedMax } from '../../../api/tree-unreadable.ts';
-import type { Measurement, TreeUsage } from '../../../api/tree-usage.ts';
+import { unreadableListedMax } from '../../../api/tree/tree-unreadable.ts';
+import type { Measurement, TreeUsage } from '../../../api/tree/tree-usage.ts';
 import { sessionId } from '../../../base/ids.ts';
 import { absolutePath, isWithin } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';

@@ -1,7 +1,7 @@
 /** The subtree operations' access to a local ensemble: reads from a member's files, and writes as the owner. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Outcome } from '../../../api/errors.ts';
-import type { SearchHit } from '../../../api/tree-operations.ts';
+import type { SearchHit } from '../../../api/tree/tree-operations.ts';
 import { childPathOf, rootPath, systemPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';

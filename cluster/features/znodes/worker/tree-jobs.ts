@@ -1,7 +1,7 @@
 /** Runs the subtree operations of a local ensemble in a job process. */
 
-import type { RestorePlan } from '../../../api/backups.ts';
 import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type { RestorePlan } from '../../../api/recovery/backups.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { JobInput, JobOutcome, ReportProgress } from '../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';

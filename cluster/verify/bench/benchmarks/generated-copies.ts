@@ -6,7 +6,7 @@
 import { appendFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { epochZxids } from '../../../api/log-ranges.ts';
+import { epochZxids } from '../../../api/history/log-ranges.ts';
 import { ByteWriter } from '../../../base/bytes.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { opcodes } from '../../../engine/store/wire/opcodes.ts';

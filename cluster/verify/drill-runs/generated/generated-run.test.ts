@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { textIn } from '../../../api/drills.ts';
+import { textIn } from '../../../api/drills/drills.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { describeOperatorAction } from '../../../drills/actions/describe-action.ts';
 import { ensembleWith } from '../../../drills/testing/sample.ts';

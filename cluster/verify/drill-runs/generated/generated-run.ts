@@ -1,8 +1,8 @@
 /** Plays a drill's reference solution with one inserted action, and checks the score against the harm that it did. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DrillReport } from '../../../api/drill-report.ts';
-import { textIn } from '../../../api/drills.ts';
-import type { EnsembleView } from '../../../api/ensemble.ts';
+import type { DrillReport } from '../../../api/drills/drill-report.ts';
+import { textIn } from '../../../api/drills/drills.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import { execute } from '../../../app/execute.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../../build/make.js';
-import type { IdentitySettings } from '../../../api/client-settings.ts';
+import type { IdentitySettings } from '../../../api/ensemble/client-settings.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { TestEnsembles } from '../../../control/supervisor/testing/test-ensemble.ts';
 import { runExternal } from '../testing/external-program.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, assert, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../../build/make.js';
-import { ensembleView } from '../../../api/ensemble.ts';
+import { ensembleView } from '../../../api/ensemble/ensemble.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { readProperties, withProperty } from '../../../control/drivers/zookeeper/properties.ts';
 import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';

@@ -1,5 +1,5 @@
 /** Ensemble view queries for end-to-end tests. */
-import type { EnsembleView, MemberReport } from '../../../api/ensemble.ts';
+import type { EnsembleView, MemberReport } from '../../../api/ensemble/ensemble.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { eventually } from '../../../control/supervisor/testing/test-ensemble.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { repositoryRoot } from '../../../../build/make.js';
-import type { SettingsUpdate } from '../../../api/settings.ts';
+import type { SettingsUpdate } from '../../../api/ensemble/settings.ts';
 import { type RunningInstance, startInstance } from '../../../app/instance.ts';
 import { noConnectionSource, noDrills } from '../../../app/testing/fake-supervisor.ts';
 import { createZkClient } from '../../../client/client.ts';

@@ -1,7 +1,7 @@
 /** Runs a workload in the test process, connected to selected members. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { workloadRequest } from '../../../api/workload.ts';
+import { workloadRequest } from '../../../api/workload/workload.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { launchWorkload } from '../../../features/workload/worker/workload.ts';
 import { connectionStringFor, convergedDigests } from './ensemble-queries.ts';

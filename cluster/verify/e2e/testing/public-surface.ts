@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { commands } from '../../../api/commands.ts';
-import { diagnosisEvent, uploadManifest } from '../../../api/diagnosis-upload.ts';
+import { diagnosisEvent, uploadManifest } from '../../../api/outage/diagnosis-upload.ts';
 import { createProgram } from '../../../cli/program.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../../../build/make.js';
-import { faultRequest } from '../../../api/faults.ts';
+import { faultRequest } from '../../../api/faults/faults.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import type { Result } from '../../../base/result.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';

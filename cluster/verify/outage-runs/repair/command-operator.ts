@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { repairPlan } from '../../../api/repair-plan.ts';
+import { repairPlan } from '../../../api/outage/repair-plan.ts';
 import { incidentMessages } from '../../../i18n/messages/incident.en.ts';
 import { address, hostFolder, hostName, onHost, shell, systemPath, userId } from '../sandbox.ts';
 import { type Hosts, type Outcome, runLocally, workFolder } from './hosts.ts';

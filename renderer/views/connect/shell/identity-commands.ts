@@ -1,6 +1,6 @@
 /** Shell commands for ACLs, authentication and the console session. */
 
-import { aclError, lostAccess, parseAclList } from '../../../../cluster/api/acl.ts';
+import { aclError, lostAccess, parseAclList } from '../../../../cluster/api/tree/acl.ts';
 import { fail, ok } from '../../../../cluster/base/result.ts';
 import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
 import { statLines } from './shell-text.ts';

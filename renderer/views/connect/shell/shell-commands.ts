@@ -1,6 +1,6 @@
 /** Shell commands with the names, options and output of zkCli.sh. They run in the console session. */
-import { aclError, parseAclList } from '../../../../cluster/api/acl.ts';
-import type { ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
+import { aclError, parseAclList } from '../../../../cluster/api/tree/acl.ts';
+import type { ZnodeCreateMode } from '../../../../cluster/api/tree/znode.ts';
 import { toHex } from '../../../../cluster/base/bytes.ts';
 import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';

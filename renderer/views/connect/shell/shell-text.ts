@@ -1,5 +1,5 @@
 /** The zkCli.sh text formats for stats, ACLs and errors. */
-import type { ZnodeAcl, ZnodeStat } from '../../../../cluster/api/znode.ts';
+import type { ZnodeAcl, ZnodeStat } from '../../../../cluster/api/tree/znode.ts';
 import type { DisplayText } from '../../../../cluster/i18n/message.ts';
 import type { Failure } from '../../../store/failure.ts';
 

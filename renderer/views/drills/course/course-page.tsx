@@ -1,6 +1,6 @@
 /** The page on which Drills opens: the next step, and the three tracks with their progress. */
 import { ArrowRight, BookOpen, Circle, CircleCheck } from 'lucide-react';
-import { headlineOf } from '../../../../cluster/api/drill-report.ts';
+import { headlineOf } from '../../../../cluster/api/drills/drill-report.ts';
 import type { CourseStep, TrackProgress } from '../../../../cluster/drills/course/tracks.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { routeHash } from '../../../store/route.ts';

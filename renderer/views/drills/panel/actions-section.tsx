@@ -1,5 +1,5 @@
 /** Live list of operator actions. Unsafe and charged ones are marked. */
-import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
+import { type DrillRunView, textIn } from '../../../../cluster/api/drills/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Tag } from '../../../ui/tag.tsx';

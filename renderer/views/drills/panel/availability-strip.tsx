@@ -1,5 +1,5 @@
 /** Per-second availability chart. As in the report, failed probes are tall red bars. */
-import type { WorkloadSecond } from '../../../../cluster/api/workload.ts';
+import type { WorkloadSecond } from '../../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useFormats } from '../../use-formats.ts';

@@ -2,10 +2,10 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
-import { causeLabels } from '../../../../cluster/api/cause-labels.ts';
-import type { Symptom } from '../../../../cluster/api/drills.ts';
-import type { IncidentCause } from '../../../../cluster/api/incident-causes.ts';
-import { skillOf } from '../../../../cluster/api/skills.ts';
+import { causeLabels } from '../../../../cluster/api/drills/cause-labels.ts';
+import type { Symptom } from '../../../../cluster/api/drills/drills.ts';
+import type { IncidentCause } from '../../../../cluster/api/drills/incident-causes.ts';
+import { skillOf } from '../../../../cluster/api/drills/skills.ts';
 import { splitMembers } from '../../../../cluster/drills/answers/read-answer.ts';
 import { readSymptom } from '../../../../cluster/drills/answers/read-symptom.ts';
 import { searchCauses } from '../../../../cluster/drills/answers/search-causes.ts';

@@ -1,6 +1,6 @@
 /** The success conditions of a run, unmet ones first. */
 import { Check, X } from 'lucide-react';
-import type { SuccessCondition } from '../../../../cluster/api/drills.ts';
+import type { SuccessCondition } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { ServerText } from '../../server-text.tsx';
 import { Section } from './section.tsx';

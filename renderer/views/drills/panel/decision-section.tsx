@@ -1,5 +1,5 @@
 /** The question that a guided drill asks instead of a diagnosis. */
-import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { CommandError } from '../../command-error.tsx';
 import { useCommand } from '../../use-command.ts';

@@ -1,9 +1,9 @@
 /** The form for the root cause, the affected members and the wrong setting. */
 
 import { useId, useState } from 'react';
-import type { Diagnosis, DrillRunView } from '../../../../cluster/api/drills.ts';
-import { mistakePrices } from '../../../../cluster/api/drills.ts';
-import { type IncidentCause, incidentCause } from '../../../../cluster/api/incident-causes.ts';
+import type { Diagnosis, DrillRunView } from '../../../../cluster/api/drills/drills.ts';
+import { mistakePrices } from '../../../../cluster/api/drills/drills.ts';
+import { type IncidentCause, incidentCause } from '../../../../cluster/api/drills/incident-causes.ts';
 import { readAnswer } from '../../../../cluster/drills/answers/read-answer.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

@@ -1,8 +1,8 @@
 /** Diagnosis form and the results of earlier submissions. */
 
 import { Check, CircleDashed, X } from 'lucide-react';
-import { causeLabels } from '../../../../cluster/api/cause-labels.ts';
-import type { DrillRunView, SubmittedDiagnosis } from '../../../../cluster/api/drills.ts';
+import { causeLabels } from '../../../../cluster/api/drills/cause-labels.ts';
+import type { DrillRunView, SubmittedDiagnosis } from '../../../../cluster/api/drills/drills.ts';
 import { capitalize } from '../../../../cluster/i18n/template.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -2,7 +2,7 @@
 
 import { Stethoscope } from 'lucide-react';
 import type { CommandOutput } from '../../../../cluster/api/commands.ts';
-import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { reasonKey, remedyFor } from '../../../../cluster/api/findings/findings.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';

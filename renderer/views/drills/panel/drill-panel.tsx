@@ -2,7 +2,7 @@
 
 import { PanelLeftClose } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

@@ -1,6 +1,6 @@
 /** Buttons that end the drill early after confirmation: give up with a score, or abort without one. */
 import { useState } from 'react';
-import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CommandError } from '../../command-error.tsx';

@@ -1,6 +1,6 @@
 /** Hints revealed so far, and buttons that show the cost of further help. */
 import { Lightbulb } from 'lucide-react';
-import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
+import { type DrillRunView, textIn } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CommandError } from '../../command-error.tsx';

@@ -1,7 +1,7 @@
 /** The alert, the user reports, later updates, and in unassisted mode the button that declares the incident. */
 import { BellOff, BellRing, Siren } from 'lucide-react';
 import { useState } from 'react';
-import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
+import { type DrillRunView, textIn } from '../../../../cluster/api/drills/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';

@@ -1,7 +1,7 @@
 /** Result shown until the report opens. For a drill started from the CLI, shows the report command. */
 
-import { headlineOf } from '../../../../cluster/api/drill-report.ts';
-import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import { headlineOf } from '../../../../cluster/api/drills/drill-report.ts';
+import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandText } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';

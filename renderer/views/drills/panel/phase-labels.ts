@@ -1,5 +1,5 @@
 /** Labels for drill phases. */
-import type { DrillPhase } from '../../../../cluster/api/drills.ts';
+import type { DrillPhase } from '../../../../cluster/api/drills/drills.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 
 export const phaseLabels: Readonly<Record<DrillPhase, LabelKey>> = {

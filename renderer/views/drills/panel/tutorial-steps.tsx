@@ -1,7 +1,7 @@
 /** The panel of a tutorial: the one step to take now, with its control. */
 
 import { useEffect, useRef } from 'react';
-import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView, TutorialStep } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandButton } from '../../command-button.tsx';
 import { ServerText } from '../../server-text.tsx';

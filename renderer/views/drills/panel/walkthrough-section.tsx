@@ -2,7 +2,7 @@
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { DrillRunView, WalkthroughStep } from '../../../../cluster/api/drills.ts';
+import type { DrillRunView, WalkthroughStep } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { classNames } from '../../../ui/class-names.ts';
 import { CodeText } from '../../code-text.tsx';

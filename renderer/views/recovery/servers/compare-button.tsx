@@ -1,6 +1,6 @@
 /** Shows which transactions each server has on disk. It draws no conclusion, so unassisted drills offer it too. */
 
-import type { CopiesComparison } from '../../../../cluster/api/data-copies.ts';
+import type { CopiesComparison } from '../../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** The files of a server, with buttons that copy them, move them aside and back, or make them writable. */
 import { Archive, ArchiveRestore, Copy, File, FileX, Folder, Link, LockOpen } from 'lucide-react';
 import { useState } from 'react';
-import { asideFolder, type ServerFile } from '../../../../cluster/api/server-files.ts';
+import { asideFolder, type ServerFile } from '../../../../cluster/api/ensemble/server-files.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';

@@ -1,8 +1,8 @@
 /** One server's process controls, shell, file list and open file. */
 
 import { useState } from 'react';
-import type { MemberView } from '../../../../cluster/api/ensemble.ts';
-import type { ServerFile } from '../../../../cluster/api/server-files.ts';
+import type { MemberView } from '../../../../cluster/api/ensemble/ensemble.ts';
+import type { ServerFile } from '../../../../cluster/api/ensemble/server-files.ts';
 import { readTerminalKey } from '../../../bridge/console-navigation.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';

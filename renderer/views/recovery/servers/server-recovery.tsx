@@ -1,7 +1,7 @@
 /** The Recovery screen of an engine whose servers are repaired through their files. */
 
 import { useState } from 'react';
-import type { EnsembleView } from '../../../../cluster/api/ensemble.ts';
+import type { EnsembleView } from '../../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { entryRoutes } from '../../../store/route.ts';
 import { selectIsLive, selectRoute } from '../../../store/selectors.ts';

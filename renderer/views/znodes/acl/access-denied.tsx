@@ -1,6 +1,6 @@
 /** Explains a NoAuth error: the missing permission and who has it, with a login form. */
 
-import type { Permission } from '../../../../cluster/api/acl.ts';
+import type { Permission } from '../../../../cluster/api/tree/acl.ts';
 import { grantedTo } from '../../../format/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useQuery } from '../../use-query.ts';

@@ -1,6 +1,6 @@
 /** ACL editor with one row per identity and a checkbox per permission. */
 import { Plus, Trash2 } from 'lucide-react';
-import { permissionBits, permissionNames } from '../../../../cluster/api/acl.ts';
+import { permissionBits, permissionNames } from '../../../../cluster/api/tree/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { Button, IconButton } from '../../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** Form that writes an ACL with a version check, or recursively after a preview. */
 
 import { useState } from 'react';
-import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';

@@ -1,8 +1,8 @@
 /** ACL tab: shows and edits the ACL of a znode. */
 import { Pencil } from 'lucide-react';
 import { useState } from 'react';
-import { permissionBits, permissionNames } from '../../../../cluster/api/acl.ts';
-import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/znode.ts';
+import { permissionBits, permissionNames } from '../../../../cluster/api/tree/acl.ts';
+import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';

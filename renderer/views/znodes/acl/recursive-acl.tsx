@@ -1,8 +1,8 @@
 /** Previews a recursive ACL change, and shows the result of one. */
 
 import { useEffect, useState } from 'react';
-import type { AclChange, AclOutcome } from '../../../../cluster/api/tree-operations.ts';
-import type { UndoRule } from '../../../../cluster/api/write-impact.ts';
+import type { AclChange, AclOutcome } from '../../../../cluster/api/tree/tree-operations.ts';
+import type { UndoRule } from '../../../../cluster/api/tree/write-impact.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import type { Failure } from '../../../store/failure.ts';

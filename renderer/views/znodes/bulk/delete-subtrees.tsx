@@ -1,7 +1,7 @@
 /** Previews a recursive delete and requires a typed confirmation. */
 
 import { useEffect, useState } from 'react';
-import type { SubtreeSurvey } from '../../../../cluster/api/tree-operations.ts';
+import type { SubtreeSurvey } from '../../../../cluster/api/tree/tree-operations.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';

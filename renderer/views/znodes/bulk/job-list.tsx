@@ -1,7 +1,7 @@
 /** Progress and results of bulk operations, shown until dismissed. */
 
 import { X } from 'lucide-react';
-import type { TreeWriteRequest } from '../../../../cluster/api/tree-operations.ts';
+import type { TreeWriteRequest } from '../../../../cluster/api/tree/tree-operations.ts';
 import type { Translate } from '../../../i18n/translate.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { useSelect } from '../../../store/store-context.tsx';

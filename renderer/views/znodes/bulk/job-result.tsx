@@ -4,8 +4,8 @@ import type {
   Deletion,
   TreeOperationView,
   TreeWriteRequest,
-} from '../../../../cluster/api/tree-operations.ts';
-import { isVerified, verifiedText } from '../../../../cluster/api/write-preview.ts';
+} from '../../../../cluster/api/tree/tree-operations.ts';
+import { isVerified, verifiedText } from '../../../../cluster/api/tree/write-preview.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';

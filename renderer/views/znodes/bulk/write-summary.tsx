@@ -1,7 +1,7 @@
 /** The parts that the previews of all bulk writes share: the source, the losses and the undo file. */
 import { useState } from 'react';
-import type { UndoRule, WriteImpact } from '../../../../cluster/api/write-impact.ts';
-import { lossText, sourceText } from '../../../../cluster/api/write-preview.ts';
+import type { UndoRule, WriteImpact } from '../../../../cluster/api/tree/write-impact.ts';
+import { lossText, sourceText } from '../../../../cluster/api/tree/write-preview.ts';
 import { bulkWriteMessages } from '../../../../cluster/i18n/messages/bulk-write.en.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';

@@ -1,7 +1,11 @@
 /** Changes tab: live changes to a znode or subtree, each with a diff. */
 import { Eye, EyeOff } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { ChangesScope, ObservedChange, ObservedValue } from '../../../../cluster/api/znode-changes.ts';
+import type {
+  ChangesScope,
+  ObservedChange,
+  ObservedValue,
+} from '../../../../cluster/api/tree/znode-changes.ts';
 import { decompressData } from '../../../bridge/compression.ts';
 import { type Content, detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Dialog for creating a znode with its type, data and ACL. */
 import { useEffect, useState } from 'react';
-import { formatAclEntry } from '../../../../cluster/api/acl.ts';
-import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
+import { formatAclEntry } from '../../../../cluster/api/tree/acl.ts';
+import type { ZnodeAcl } from '../../../../cluster/api/tree/znode.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { type ProposedAcl, proposeAcl } from '../../../bridge/proposed-acl.ts';
 import { type Content, contentBytes, detectContent } from '../../../format/value-content.ts';

@@ -1,5 +1,5 @@
 /** Validates the create form and derives the path, intermediate parents and create mode. */
-import { createMode, type ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
+import { createMode, type ZnodeCreateMode } from '../../../../cluster/api/tree/znode.ts';
 import { ancestry, childPath } from '../../../format/znode-path.ts';
 
 export const kinds = ['persistent', 'ephemeral', 'container', 'ttl'] as const;

@@ -1,5 +1,5 @@
 /** Edit → diff → commit. The draft is kept through conflicts and errors until it is written or discarded. */
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { decodeZnodeValue } from '../../../bridge/compression.ts';
 import { contentBytes } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

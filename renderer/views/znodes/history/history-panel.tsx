@@ -1,7 +1,7 @@
 /** History tab: past changes to a znode, read from the log and backups. */
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
-import type { PastChange, ZnodeHistory } from '../../../../cluster/api/commands/znode-commands.ts';
+import type { PastChange, ZnodeHistory } from '../../../../cluster/api/tree/znode-commands.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

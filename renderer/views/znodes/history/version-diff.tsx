@@ -2,7 +2,7 @@
 import { ScrollText, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { EncodedBytes } from '../../../../cluster/api/bytes.ts';
-import type { PastChange, ZnodeHistory } from '../../../../cluster/api/commands/znode-commands.ts';
+import type { PastChange, ZnodeHistory } from '../../../../cluster/api/tree/znode-commands.ts';
 import { decompressData } from '../../../bridge/compression.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { contentBytes, detectContent } from '../../../format/value-content.ts';

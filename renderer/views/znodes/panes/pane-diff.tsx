@@ -1,7 +1,7 @@
 /** Live diff against another pane's znode, whose value can be copied into a draft. */
 import { PencilLine } from 'lucide-react';
 import { useState } from 'react';
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { pathOf } from '../../../store/selection.ts';

@@ -1,7 +1,7 @@
 /** Znode path input with completions from the server. */
 import { CornerDownLeft } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import type { ListedChild } from '../../../../cluster/api/tree-listing.ts';
+import type { ListedChild } from '../../../../cluster/api/tree/tree-listing.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';

@@ -1,6 +1,6 @@
 /** The progress of a tree operation, and the request rate limit of a remote connection. */
 import { useEffect, useId } from 'react';
-import type { TreeOperationView } from '../../../../cluster/api/tree-operations.ts';
+import type { TreeOperationView } from '../../../../cluster/api/tree/tree-operations.ts';
 import { requestRate } from '../../../../cluster/base/limits.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { Select } from '../../../ui/field.tsx';

@@ -1,7 +1,7 @@
 /** Selects another connection and a path, opens that connection if necessary, and fetches the subtree. */
 import { useState } from 'react';
-import { needsPassword } from '../../../../cluster/api/connection-rules.ts';
-import type { Passphrases } from '../../../../cluster/api/connections.ts';
+import { needsPassword } from '../../../../cluster/api/remote/connection-rules.ts';
+import type { Passphrases } from '../../../../cluster/api/remote/connections.ts';
 import { chrootOf } from '../../../../cluster/base/connect-string.ts';
 import { absolutePath, isWithin, relativePath, rootPath } from '../../../../cluster/base/path.ts';
 import { ok, type Result } from '../../../../cluster/base/result.ts';

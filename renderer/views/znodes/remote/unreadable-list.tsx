@@ -1,5 +1,5 @@
 /** Lists the znodes that an ACL hid from an operation. */
-import type { UnreadableZnodes } from '../../../../cluster/api/tree-unreadable.ts';
+import type { UnreadableZnodes } from '../../../../cluster/api/tree/tree-unreadable.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 

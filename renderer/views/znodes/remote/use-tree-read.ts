@@ -1,7 +1,10 @@
 /** Runs a `tree.read` operation for a dialog. Closing the dialog cancels it. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { TreeReadRequest } from '../../../../cluster/api/commands/tree-remote-commands.ts';
-import type { TreeOperationOutcome, TreeOperationView } from '../../../../cluster/api/tree-operations.ts';
+import type {
+  TreeOperationOutcome,
+  TreeOperationView,
+} from '../../../../cluster/api/tree/tree-operations.ts';
+import type { TreeReadRequest } from '../../../../cluster/api/tree/tree-remote-commands.ts';
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import { bridgeMessages } from '../../../../cluster/i18n/messages/bridge.en.ts';
 import type { Failure } from '../../../store/failure.ts';

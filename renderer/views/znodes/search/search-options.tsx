@@ -1,6 +1,6 @@
 /** Search options: case, regular expression, subtree, znode types, owner session and backup. */
 import { useState } from 'react';
-import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-operations.ts';
+import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree/tree-operations.ts';
 import { hexId, parseId } from '../../../../cluster/base/ids.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Search form for paths and values. The search itself runs on the server. */
 import { Search } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
-import type { SearchRequest } from '../../../../cluster/api/tree-operations.ts';
+import type { SearchRequest } from '../../../../cluster/api/tree/tree-operations.ts';
 import { parsePastTime, timestampText } from '../../../../cluster/base/timestamp.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectNow } from '../../../store/selectors.ts';

@@ -3,7 +3,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
-import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree-operations.ts';
+import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree/tree-operations.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Badge for the znode type, with a tooltip about its lifetime. */
 
-import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
-import type { ZnodeStat } from '../../../../cluster/api/znode.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree/tree-listing.ts';
+import type { ZnodeStat } from '../../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { Hint } from '../../../ui/hint.tsx';

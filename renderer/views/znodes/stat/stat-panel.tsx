@@ -1,7 +1,7 @@
 /** Stat fields of a znode, most used first. */
 import type { ReactNode } from 'react';
-import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree/tree-listing.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

@@ -1,7 +1,7 @@
 /** Previews and starts a subtree copy or move. A move verifies the copy before deleting the source. */
 
 import { useCallback, useEffect, useState } from 'react';
-import type { ExistingRule, NewAclRule } from '../../../../cluster/api/backups.ts';
+import type { ExistingRule, NewAclRule } from '../../../../cluster/api/recovery/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

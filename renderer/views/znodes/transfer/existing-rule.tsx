@@ -1,5 +1,5 @@
 /** Selects how an import or copy treats existing znodes: keep, overwrite or replace. */
-import type { ExistingRule } from '../../../../cluster/api/backups.ts';
+import type { ExistingRule } from '../../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 

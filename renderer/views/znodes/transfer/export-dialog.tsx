@@ -1,7 +1,7 @@
 /** Exports subtrees to files as soon as the dialog opens, and shows each result. */
 
 import { useCallback, useEffect, useState } from 'react';
-import type { ExportOutcome } from '../../../../cluster/api/backups.ts';
+import type { ExportOutcome } from '../../../../cluster/api/recovery/backups.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { exportName, saveExport } from '../../../bridge/transfer-operations.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';

@@ -2,7 +2,7 @@
 
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useEffect, useMemo, useState } from 'react';
-import type { ExistingRule, NewAclRule } from '../../../../cluster/api/backups.ts';
+import type { ExistingRule, NewAclRule } from '../../../../cluster/api/recovery/backups.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';

@@ -1,5 +1,5 @@
 /** Chooses the ACL of new znodes for which the source has none. It appears only below a protected znode. */
-import type { NewAclRule, RestorePlan } from '../../../../cluster/api/backups.ts';
+import type { NewAclRule, RestorePlan } from '../../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import type { CommandState } from '../../use-command.ts';

@@ -1,7 +1,7 @@
 /** The form of an import, a restore, a copy, a move or an undo: its fields, its plan and the button that starts it. */
 import type { ReactNode } from 'react';
-import type { RestorePlan } from '../../../../cluster/api/backups.ts';
-import type { UndoRule } from '../../../../cluster/api/write-impact.ts';
+import type { RestorePlan } from '../../../../cluster/api/recovery/backups.ts';
+import type { UndoRule } from '../../../../cluster/api/tree/write-impact.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';

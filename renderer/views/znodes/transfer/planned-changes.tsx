@@ -1,7 +1,7 @@
 /** Preview of planned changes: totals, affected paths and a diff for the selected path. */
 
 import { useEffect, useState } from 'react';
-import type { TreeDifference } from '../../../../cluster/api/backups.ts';
+import type { TreeDifference } from '../../../../cluster/api/recovery/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { lineDiff } from '../../../format/line-diff.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';

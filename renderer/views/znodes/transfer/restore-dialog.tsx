@@ -1,6 +1,6 @@
 /** Returns one subtree to its state in a backup, with the preview of an import. */
 import { useState } from 'react';
-import type { BackupView } from '../../../../cluster/api/backups.ts';
+import type { BackupView } from '../../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Field, Select } from '../../../ui/field.tsx';

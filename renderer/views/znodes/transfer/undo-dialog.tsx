@@ -1,6 +1,6 @@
 /** Chooses one of a cluster's undo files, and previews and starts the write that puts its znodes back. */
 import { useCallback, useEffect, useState } from 'react';
-import { subjectText } from '../../../../cluster/api/write-preview.ts';
+import { subjectText } from '../../../../cluster/api/tree/write-preview.ts';
 import { asTitle } from '../../../../cluster/i18n/message.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { useLocalize, useTranslate } from '../../../i18n/language-context.tsx';

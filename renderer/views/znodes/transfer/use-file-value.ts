@@ -1,6 +1,6 @@
 /** Reads the value that a plan would give a znode from the plan's file, which is on the console's server. */
 import { useCallback } from 'react';
-import type { RestorePlan } from '../../../../cluster/api/backups.ts';
+import type { RestorePlan } from '../../../../cluster/api/recovery/backups.ts';
 import { absolutePath, isWithin, relativePath } from '../../../../cluster/base/path.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { useOperations } from '../../operations-context.tsx';

@@ -1,7 +1,7 @@
 /** Renders tree rows and maps visible rows to pages of children. */
 import { CheckSquare, Clock, Columns2, File, Folder, Hourglass, Package, Pencil, Unplug } from 'lucide-react';
 import { memo } from 'react';
-import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree/tree-listing.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

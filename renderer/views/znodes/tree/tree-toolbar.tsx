@@ -1,7 +1,7 @@
 /** Tree toolbar: name filter for one znode's children, and the sort menu. */
 import { ArrowDownWideNarrow, ChevronsDownUp, Eye, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { childOrder } from '../../../../cluster/api/tree-listing.ts';
+import { childOrder } from '../../../../cluster/api/tree/tree-listing.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

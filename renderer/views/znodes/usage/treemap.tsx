@@ -1,7 +1,7 @@
 /** The children of a subtree as tiles whose areas are their sizes. A tile also outlines its own children. */
 import { TriangleAlert } from 'lucide-react';
 import { type KeyboardEvent, useRef, useState } from 'react';
-import type { SubtreeUsage, TreeUsage } from '../../../../cluster/api/tree-usage.ts';
+import type { SubtreeUsage, TreeUsage } from '../../../../cluster/api/tree/tree-usage.ts';
 import { isWithin, parentPath } from '../../../../cluster/base/path.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Measures a subtree as soon as the dialog opens, and shows its sizes as a treemap and as tables. */
 import { ArrowUp } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import type { TreeUsage } from '../../../../cluster/api/tree-usage.ts';
+import type { TreeUsage } from '../../../../cluster/api/tree/tree-usage.ts';
 import { usageEntriesMax } from '../../../../cluster/base/limits.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import type { Result } from '../../../../cluster/base/result.ts';

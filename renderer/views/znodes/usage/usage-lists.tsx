@@ -1,6 +1,6 @@
 /** The largest subtrees, values, child lists and sessions of a measurement, as tables. */
 import { type ReactNode, useState } from 'react';
-import { limitPercent, type SubtreeUsage, type TreeUsage } from '../../../../cluster/api/tree-usage.ts';
+import { limitPercent, type SubtreeUsage, type TreeUsage } from '../../../../cluster/api/tree/tree-usage.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { isWithin, parentPath } from '../../../../cluster/base/path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,10 +1,14 @@
 /** The children of a znode with their values and owners. Only the rows near the visible ones are loaded. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { SessionView } from '../../../../cluster/api/sessions.ts';
-import type { ChildRow } from '../../../../cluster/api/tree-listing.ts';
-import { type ChildTable, childrenOrderedMax, tableRowsMax } from '../../../../cluster/api/tree-listing.ts';
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { SessionView } from '../../../../cluster/api/tree/sessions.ts';
+import type { ChildRow } from '../../../../cluster/api/tree/tree-listing.ts';
+import {
+  type ChildTable,
+  childrenOrderedMax,
+  tableRowsMax,
+} from '../../../../cluster/api/tree/tree-listing.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { childPathOf } from '../../../../cluster/base/path.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

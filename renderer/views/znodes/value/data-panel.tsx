@@ -1,5 +1,5 @@
 /** Data tab for a znode without a draft: its value, its children and the application that they belong to. */
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { ApplicationSummary } from '../../application-summary.tsx';

@@ -1,6 +1,6 @@
 /** Decodes and decompresses a znode value. Returns null while decompressing. */
 import { useEffect, useMemo, useState } from 'react';
-import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
+import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { detectCompression } from '../../../../cluster/base/magic-bytes.ts';
 import { decodeZnodeValue } from '../../../bridge/compression.ts';
 import { decodeBytes } from '../../../format/bytes.ts';

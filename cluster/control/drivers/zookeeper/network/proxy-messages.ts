@@ -1,5 +1,5 @@
 /** The messages between the supervisor and the proxy process. Each command calls a method of `ServerNetwork`. */
-import type { MemberReport } from '../../../../api/ensemble.ts';
+import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
 import type { MemberRecord } from '../../../supervisor/ensemble-file.ts';
 

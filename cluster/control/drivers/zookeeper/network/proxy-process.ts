@@ -3,7 +3,7 @@
  * console server delays the traffic. If the process exits, a new one takes over its ports and faults.
  */
 import { dirname, join } from 'node:path';
-import type { MemberReport } from '../../../../api/ensemble.ts';
+import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '../../../../api/errors.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { fault } from '../../../../api/faults.ts';
+import { fault } from '../../../../api/faults/faults.ts';
 import { effectiveFaults } from '../../../../engine/fault-injection/effective-faults.ts';
 import { freePorts } from '../../../supervisor/testing/free-ports.ts';
 import { eventually } from '../../../supervisor/testing/test-ensemble.ts';

@@ -1,5 +1,5 @@
 /** The proxies in front of the servers. They listen only while their server runs, so a dead one refuses connections. */
-import type { MemberReport } from '../../../../api/ensemble.ts';
+import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import { assert } from '../../../../base/assert.ts';
 import type { Stop } from '../../../../base/scope.ts';
 import type { LinkDependencies } from '../../../../engine/fault-injection/faulty-link.ts';

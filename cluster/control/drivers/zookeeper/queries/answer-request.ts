@@ -1,6 +1,6 @@
 /** Answers the supervisor's requests to a running ZooKeeper server. Logs and znode types are read from its files. */
 import type { ApiError } from '../../../../api/errors.ts';
-import type { ZnodeAcl } from '../../../../api/znode.ts';
+import type { ZnodeAcl } from '../../../../api/tree/znode.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { parseStatus } from '../../../../base/server-status.ts';
 import { encodeUtf8 } from '../../../../base/utf8.ts';

@@ -3,7 +3,7 @@
  * of the others.
  */
 import type { ApiError } from '../../../../api/errors.ts';
-import { namingPathsMax, type WatchedPath, watchersListedMax } from '../../../../api/sessions.ts';
+import { namingPathsMax, type WatchedPath, watchersListedMax } from '../../../../api/tree/sessions.ts';
 import { ancestorsOf } from '../../../../base/path.ts';
 import { ok, type Result } from '../../../../base/result.ts';
 import { parseStatus } from '../../../../base/server-status.ts';

@@ -1,8 +1,12 @@
 /** Turns the evidence into the diagnosis that users see. */
 
-import { pageOfCause } from '../../../../api/outage-causes.ts';
-import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
-import type { PlanStep } from '../../../../api/repair-plan.ts';
+import { pageOfCause } from '../../../../api/outage/outage-causes.ts';
+import type {
+  DiagnosedCause,
+  EvidenceLine,
+  OutageDiagnosis,
+} from '../../../../api/outage/outage-diagnosis.ts';
+import type { PlanStep } from '../../../../api/outage/repair-plan.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import {

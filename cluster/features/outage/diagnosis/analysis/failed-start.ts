@@ -1,5 +1,5 @@
 /** Selects the cause that keeps one server from serving after a start. */
-import type { OutageCause } from '../../../../api/outage-causes.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
 import { secretRemover } from '../../../../base/secrets.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { withVariables } from '../containers/name-variables.ts';

@@ -1,7 +1,7 @@
 /** Applies the rules to the evidence, and ranks a cause above its consequences. */
 
-import { type OutageCause, outageCauses } from '../../../../api/outage-causes.ts';
-import { outageFixes } from '../../../../api/outage-fixes.ts';
+import { type OutageCause, outageCauses } from '../../../../api/outage/outage-causes.ts';
+import { outageFixes } from '../../../../api/outage/outage-fixes.ts';
 import { containerFindings } from '../containers/check-containers.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
 import type { ErrorSignature, Finding, RankedFinding } from '../rules/cause-rule.ts';

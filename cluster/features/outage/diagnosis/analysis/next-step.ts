@@ -1,6 +1,6 @@
 /** Says what is missing if the evidence shows no cause, or only a symptom. */
-import type { OutageCause } from '../../../../api/outage-causes.ts';
-import type { LogNote, NextStep } from '../../../../api/outage-diagnosis.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
+import type { LogNote, NextStep } from '../../../../api/outage/outage-diagnosis.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import type { Finding } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';

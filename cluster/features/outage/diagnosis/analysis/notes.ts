@@ -1,7 +1,7 @@
 /** Explains well-known messages, and quotes the last errors that no rule understands. */
 
-import type { LogNote } from '../../../../api/outage-diagnosis.ts';
-import { fixText } from '../../../../api/outage-fixes.ts';
+import type { LogNote } from '../../../../api/outage/outage-diagnosis.ts';
+import { fixText } from '../../../../api/outage/outage-fixes.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
 import { isError } from '../input/errors.ts';
 import type { Entry, Evidence } from '../input/evidence.ts';

@@ -1,6 +1,6 @@
 /** Selects the fix for a finding, and fills in the files, ports and names from the evidence. */
 
-import { fixPlaceholders, fixText, outageFixes } from '../../../../api/outage-fixes.ts';
+import { fixPlaceholders, fixText, outageFixes } from '../../../../api/outage/outage-fixes.ts';
 import { assert } from '../../../../base/assert.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Finding } from '../rules/cause-rule.ts';

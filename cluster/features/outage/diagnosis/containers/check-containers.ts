@@ -1,5 +1,5 @@
 /** Runs the checks of the containers' definitions, and decides which problems are causes and which are risks. */
-import type { OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import type { OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { containerMessages as messages } from '../../../../i18n/messages/container.en.ts';
 import type { Finding } from '../rules/cause-rule.ts';

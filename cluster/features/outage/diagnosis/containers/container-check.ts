@@ -1,6 +1,6 @@
 /** The form of a check of a container's definition. */
-import type { OutageCause } from '../../../../api/outage-causes.ts';
-import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
+import type { EvidenceLine } from '../../../../api/outage/outage-diagnosis.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { DeclaredServer } from './translate.ts';
 

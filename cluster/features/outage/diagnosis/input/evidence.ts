@@ -1,7 +1,7 @@
 /** What the reader extracts from the input files. */
 
-import type { EvidenceLine, InputKind } from '../../../../api/outage-diagnosis.ts';
-import type { ProcessLogLevel } from '../../../../api/process-logs.ts';
+import type { ProcessLogLevel } from '../../../../api/history/process-logs.ts';
+import type { EvidenceLine, InputKind } from '../../../../api/outage/outage-diagnosis.ts';
 import type { Assignment } from '../../../../control/drivers/zookeeper/properties.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Discrepancy } from '../../repair-plan/situation.ts';

@@ -1,5 +1,5 @@
 /** Checks that the files of a running server load, and give the tree that it serves. */
-import { epochOf } from '../../../../api/log-ranges.ts';
+import { epochOf } from '../../../../api/history/log-ranges.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { clientFrameBytesMax } from '../../../../base/limits.ts';
 import { joinText } from '../../../../i18n/message.ts';

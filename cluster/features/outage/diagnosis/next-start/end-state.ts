@@ -1,5 +1,5 @@
 /** The part of "Verified" that concerns the future: every server would start again and rejoin. */
-import type { CheckedServer } from '../../../../api/restart-check.ts';
+import type { CheckedServer } from '../../../../api/outage/restart-check.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../../i18n/message.ts';
 import { planMessages } from '../../../../i18n/messages/plan.en.ts';
 import { verdictMessages as messages } from '../../../../i18n/messages/verdict.en.ts';

@@ -1,5 +1,5 @@
 /** Creates the reasons against a restart. */
-import type { RestartObstacle } from '../../../../api/restart-check.ts';
+import type { RestartObstacle } from '../../../../api/outage/restart-check.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 
 export type Obstacles = readonly RestartObstacle[];

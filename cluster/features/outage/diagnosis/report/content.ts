@@ -1,7 +1,11 @@
 /** The content of a saved diagnosis, independent of its format. Every text from the input is redacted here. */
 
-import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
-import type { PlanStep } from '../../../../api/repair-plan.ts';
+import type {
+  DiagnosedCause,
+  EvidenceLine,
+  OutageDiagnosis,
+} from '../../../../api/outage/outage-diagnosis.ts';
+import type { PlanStep } from '../../../../api/outage/repair-plan.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { secretRemover, withoutContinuedSecrets } from '../../../../base/secrets.ts';
 import { inChinese } from '../../../../i18n/chinese.ts';

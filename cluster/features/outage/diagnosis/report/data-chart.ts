@@ -1,6 +1,6 @@
 /** Lays out the transactions of each server for a report. */
 
-import type { CopiesComparison, ZxidRange } from '../../../../api/data-copies.ts';
+import type { CopiesComparison, ZxidRange } from '../../../../api/outage/data-copies.ts';
 import { hexId } from '../../../../base/ids.ts';
 import { concatText } from '../../../../i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../../i18n/messages/diagnosis-report.en.ts';

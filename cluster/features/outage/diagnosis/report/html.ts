@@ -1,7 +1,7 @@
 /** Renders a diagnosis as a self-contained HTML page without scripts. */
 
-import { periodText } from '../../../../api/logged-time.ts';
-import { loggedRoles, type OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import { periodText } from '../../../../api/outage/logged-time.ts';
+import { loggedRoles, type OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { unreachable } from '../../../../base/assert.ts';
 import { type Html, html } from '../../../../base/html.ts';
 import { reportPage, withCode } from '../../../../base/report-page.ts';

@@ -1,7 +1,7 @@
 /** Renders a diagnosis as Markdown. */
 
-import { loggedTime } from '../../../../api/logged-time.ts';
-import type { OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import { loggedTime } from '../../../../api/outage/logged-time.ts';
+import type { OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { unreachable } from '../../../../base/assert.ts';
 import { escapeMarkdown } from '../../../../base/markdown.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';

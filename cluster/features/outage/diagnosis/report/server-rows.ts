@@ -1,7 +1,7 @@
 /** Names the servers of an incident, and selects one row of the data chart for each. */
 
-import type { ComparedCopy, CopiesComparison } from '../../../../api/data-copies.ts';
-import type { IncidentServer } from '../../../../api/incidents.ts';
+import type { ComparedCopy, CopiesComparison } from '../../../../api/outage/data-copies.ts';
+import type { IncidentServer } from '../../../../api/outage/incidents.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { asTitle } from '../../../../i18n/message.ts';
 import { diagnosisReportMessages } from '../../../../i18n/messages/diagnosis-report.en.ts';

@@ -2,8 +2,9 @@
  * The axis of the history chart. Epochs are 2³² zxids apart, and one damaged record among millions must be visible, so
  * the space between two marked zxids grows with the logarithm of the transactions between them.
  */
-import type { CopiesComparison, ZxidRange } from '../../../../api/data-copies.ts';
-import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
+
+import { epochOf, epochZxids } from '../../../../api/history/log-ranges.ts';
+import type { CopiesComparison, ZxidRange } from '../../../../api/outage/data-copies.ts';
 import { hexId } from '../../../../base/ids.ts';
 
 export interface ZxidAxis {

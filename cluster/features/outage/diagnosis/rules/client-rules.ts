@@ -2,7 +2,7 @@
  * The causes that a client's log shows, in the words of the Java, C and Go clients, Curator, ZkClient and kazoo, and
  * of Kafka, Hadoop, HBase, Solr and ClickHouse.
  */
-import type { OutageCause } from '../../../../api/outage-causes.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
 import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,

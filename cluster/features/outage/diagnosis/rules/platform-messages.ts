@@ -1,6 +1,6 @@
 /** The errors with which Docker, Kubernetes, systemd or a download keep ZooKeeper from being started. */
 
-import { fixText } from '../../../../api/outage-fixes.ts';
+import { fixText } from '../../../../api/outage/outage-fixes.ts';
 import { fixMessages } from '../../../../i18n/messages/fix.en.ts';
 import { logNoteMessages as messages } from '../../../../i18n/messages/log-note.en.ts';
 import type { KnownMessage } from './cause-rule.ts';

@@ -1,6 +1,6 @@
 /** Every way in which a server refuses to start has its own fix. */
 import { expect, it } from 'vitest';
-import type { OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import type { OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { serverLine } from '../testing/excerpts.ts';
 import { withoutHeaders } from '../testing/forms.ts';
 import { diagnoseFiles, refusalLogs, refusedConfigurations } from '../testing/outages.ts';

@@ -3,7 +3,7 @@
  * `outageCauses` gives the order from the most fundamental cause.
  */
 
-import type { OutageCause } from '../../../../api/outage-causes.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
 import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,

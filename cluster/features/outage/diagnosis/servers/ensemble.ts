@@ -1,6 +1,6 @@
 /** Describes the servers and clients in the evidence, and the ensemble that they form. */
 
-import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
+import type { EvidenceLine } from '../../../../api/outage/outage-diagnosis.ts';
 import { majorityOf } from '../../../../base/majority.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
 import {

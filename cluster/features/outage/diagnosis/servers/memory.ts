@@ -1,6 +1,6 @@
 /** Compares the tree in a running server's memory with what its files can produce. */
-import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
-import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
+import { epochOf, epochZxids } from '../../../../api/history/log-ranges.ts';
+import type { EvidenceLine } from '../../../../api/outage/outage-diagnosis.ts';
 import { hex } from '../../../../base/ids.ts';
 import { noPermission } from '../rules/system-errors.ts';
 import type { Participant } from './ensemble.ts';

@@ -1,6 +1,6 @@
 /** What one server's data files hold, compared with those of the others. */
-import type { EvidenceLine } from '../../../../api/outage-diagnosis.ts';
-import type { ServerDirectory } from '../../../../api/recovery.ts';
+import type { EvidenceLine } from '../../../../api/outage/outage-diagnosis.ts';
+import type { ServerDirectory } from '../../../../api/recovery/recovery.ts';
 import type { DataState } from '../../../../zookeeper-files/input/data-state.ts';
 import type { DataFiles } from '../../repair-plan/situation.ts';
 

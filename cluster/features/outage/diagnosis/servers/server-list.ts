@@ -1,5 +1,5 @@
 /** The server list that one server has, and the hosts that its lines name. */
-import { epochOf } from '../../../../api/log-ranges.ts';
+import { epochOf } from '../../../../api/history/log-ranges.ts';
 import { parseServerSetting, type ServerSetting } from '../../../../base/server-setting.ts';
 import type { Participant } from './ensemble.ts';
 import { normalName } from './owners.ts';

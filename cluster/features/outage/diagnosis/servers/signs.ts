@@ -1,5 +1,5 @@
 /** Log messages that show what a server is doing. None of them is a cause of an outage. */
-import type { LoggedRole } from '../../../../api/outage-diagnosis.ts';
+import type { LoggedRole } from '../../../../api/outage/outage-diagnosis.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Combines the evidence and the operator's decisions into the input of the planner. */
 
-import type { IndexRange } from '../../../../api/log.ts';
+import type { IndexRange } from '../../../../api/history/log.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';

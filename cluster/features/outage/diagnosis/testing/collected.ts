@@ -1,5 +1,5 @@
 /** Evidence as `muster collect --with-data` gives it, and the outline of its plan. */
-import type { OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import type { OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import type { Files as DataFiles } from '../../copies/testing/recording.ts';
 import type { Files } from './outages.ts';
 

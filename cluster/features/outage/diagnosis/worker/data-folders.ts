@@ -1,7 +1,7 @@
 /** Finds the data directories in the evidence, and decides which server each belongs to. */
 
 import { statSync } from 'node:fs';
-import { epochZxids } from '../../../../api/log-ranges.ts';
+import { epochZxids } from '../../../../api/history/log-ranges.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { collectionMessages } from '../../../../i18n/messages/collection.en.ts';
 import { copiesMessages } from '../../../../i18n/messages/copies.en.ts';

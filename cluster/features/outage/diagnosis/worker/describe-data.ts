@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { ComparedCopy } from '../../../../api/data-copies.ts';
-import { epochOf, epochZxids, lastTransaction } from '../../../../api/log-ranges.ts';
-import type { ServerDirectory, SurveyedDirectory } from '../../../../api/recovery.ts';
+import { epochOf, epochZxids, lastTransaction } from '../../../../api/history/log-ranges.ts';
+import type { ComparedCopy } from '../../../../api/outage/data-copies.ts';
+import type { ServerDirectory, SurveyedDirectory } from '../../../../api/recovery/recovery.ts';
 import { hex, hexId } from '../../../../base/ids.ts';
 import { fileHeaderBytes } from '../../../../zookeeper-files/format/txn-log.ts';
 import { isPatchedLog } from '../../../../zookeeper-files/input/classify-file.ts';

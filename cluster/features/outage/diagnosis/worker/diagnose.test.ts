@@ -4,7 +4,7 @@ import { crc32, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { packTar } from 'modern-tar';
 import { describe, expect, it } from 'vitest';
-import { outageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import { outageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { zxid } from '../../../../base/ids.ts';
 import { exportSnapshot } from '../../../../engine/store/snapshot-file/export-snapshot.ts';
 import { beginStoreImage } from '../../../../engine/store/store-image.ts';

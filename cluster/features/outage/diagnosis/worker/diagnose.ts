@@ -7,7 +7,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiError } from '../../../../api/errors.ts';
-import type { InputKind, OutageDiagnosis } from '../../../../api/outage-diagnosis.ts';
+import type { InputKind, OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { tryFileOperation } from '../../../../control/jobs/file-errors.ts';
 import { Refusal } from '../../../../control/jobs/unusable-file.ts';

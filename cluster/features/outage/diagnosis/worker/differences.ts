@@ -1,5 +1,5 @@
 /** Finds the transactions that each copy lacks of each other copy. */
-import { clipRanges, countIndexes, includesIndex } from '../../../../api/log-ranges.ts';
+import { clipRanges, countIndexes, includesIndex } from '../../../../api/history/log-ranges.ts';
 import { configPath } from '../../../../base/path.ts';
 import { isRejected, type Txn } from '../../../../zookeeper-files/format/txn.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';

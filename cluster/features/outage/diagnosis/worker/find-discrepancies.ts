@@ -1,6 +1,6 @@
 /** Finds what was known before a repair and is not in the tree that the servers' files now give. */
-import type { IndexRange } from '../../../../api/log.ts';
-import { clipRanges, countIndexes, epochZxids, includesIndex } from '../../../../api/log-ranges.ts';
+import type { IndexRange } from '../../../../api/history/log.ts';
+import { clipRanges, countIndexes, epochZxids, includesIndex } from '../../../../api/history/log-ranges.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { hex, zxid as toZxid } from '../../../../base/ids.ts';
 import { ancestorsOf, rootPath } from '../../../../base/path.ts';

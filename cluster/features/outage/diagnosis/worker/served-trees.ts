@@ -1,5 +1,5 @@
 /** Checks that a server's files give the tree that it serves, and that all copies give one tree. */
-import { epochOf, epochZxids } from '../../../../api/log-ranges.ts';
+import { epochOf, epochZxids } from '../../../../api/history/log-ranges.ts';
 import { escapeControls, shellQuote } from '../../../../base/command-text.ts';
 import { hex } from '../../../../base/ids.ts';
 import { rootPath } from '../../../../base/path.ts';

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { RestartSelection } from '../../../../api/incidents.ts';
-import type { RestartObstacle } from '../../../../api/restart-check.ts';
+import type { RestartSelection } from '../../../../api/outage/incidents.ts';
+import type { RestartObstacle } from '../../../../api/outage/restart-check.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import { apiFailure } from '../../../../control/console-server/failures.ts';
 import { writeEvidence } from '../../diagnosis/testing/outages.ts';

@@ -1,6 +1,6 @@
 /** Collects the hosts of an ensemble, and decides whether each server is safe to restart. It changes none of their files. */
 import type { Outcome } from '../../../../api/errors.ts';
-import type { CheckedServer } from '../../../../api/restart-check.ts';
+import type { CheckedServer } from '../../../../api/outage/restart-check.ts';
 import { ok } from '../../../../base/result.ts';
 import { concatText, type DisplayText } from '../../../../i18n/message.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';

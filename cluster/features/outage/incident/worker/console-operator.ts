@@ -1,7 +1,7 @@
 /** Asks the questions of a recovery in the console: it saves each with the progress, and waits for the reply. */
 import { randomUUID } from 'node:crypto';
 import { forConsole } from '../../../../api/console-wording.ts';
-import type { IncidentAnswer, IncidentQuestion } from '../../../../api/incidents.ts';
+import type { IncidentAnswer, IncidentQuestion } from '../../../../api/outage/incidents.ts';
 import { type JobReplies, replyName } from '../../../../control/jobs/jobs.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { incidentReply } from '../jobs.ts';

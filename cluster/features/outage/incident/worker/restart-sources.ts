@@ -1,7 +1,7 @@
 /** Provides a rolling restart with its hosts, its check and the runner. The CLI and the console both start here. */
 import { join } from 'node:path';
 import type { Outcome } from '../../../../api/errors.ts';
-import type { RestartCheck } from '../../../../api/restart-check.ts';
+import type { RestartCheck } from '../../../../api/outage/restart-check.ts';
 import { assert } from '../../../../base/assert.ts';
 import { ok } from '../../../../base/result.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';

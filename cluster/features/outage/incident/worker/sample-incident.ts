@@ -6,8 +6,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Outcome } from '../../../../api/errors.ts';
-import { epochZxids } from '../../../../api/log-ranges.ts';
-import { loggedTime } from '../../../../api/logged-time.ts';
+import { epochZxids } from '../../../../api/history/log-ranges.ts';
+import { loggedTime } from '../../../../api/outage/logged-time.ts';
 import { zxid } from '../../../../base/ids.ts';
 import { openAcl } from '../../../../engine/store/acl.ts';
 import { noOwner } from '../../../../engine/store/owner.ts';

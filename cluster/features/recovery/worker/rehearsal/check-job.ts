@@ -1,8 +1,8 @@
 /** Job that reads every serving member of a rehearsal, and compares it with the best recovery of the original files. */
 
 import { join } from 'node:path';
-import type { CopiesComparison } from '../../../../api/data-copies.ts';
-import type { KeptHistory, RehearsalCheck } from '../../../../api/rehearsal.ts';
+import type { CopiesComparison } from '../../../../api/outage/data-copies.ts';
+import type { KeptHistory, RehearsalCheck } from '../../../../api/outage/rehearsal.ts';
 import { ok } from '../../../../base/result.ts';
 import { createZkClient } from '../../../../client/client.ts';
 import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';

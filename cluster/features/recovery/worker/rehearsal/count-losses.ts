@@ -3,8 +3,8 @@
  * skip transactions or reuse their zxids, and an import restores data under new ones.
  */
 
-import type { ListedTransaction } from '../../../../api/data-copies.ts';
-import type { KeptHistory } from '../../../../api/rehearsal.ts';
+import type { ListedTransaction } from '../../../../api/outage/data-copies.ts';
+import type { KeptHistory } from '../../../../api/outage/rehearsal.ts';
 import { sameBytes } from '../../../../base/bytes.ts';
 import { isWithin, systemPath } from '../../../../base/path.ts';
 import type { Stat } from '../../../../engine/store/records.ts';

@@ -1,7 +1,7 @@
 /** Interrupts a subtree operation at one request after another, repeats it, and compares the resulting trees. */
 import { isDeepStrictEqual } from 'node:util';
-import type { ExistingRule } from '../../../../api/backups.ts';
 import type { Outcome } from '../../../../api/errors.ts';
+import type { ExistingRule } from '../../../../api/recovery/backups.ts';
 import { fail } from '../../../../base/result.ts';
 import { createSeededRandom } from '../../../../base/seeded-random.ts';
 import { createPart, openAcl, type ZkClient } from '../../../../client/client.ts';

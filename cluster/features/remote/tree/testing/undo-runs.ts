@@ -1,8 +1,8 @@
 /** Applies a random bulk write to random trees, sometimes interrupts it, undoes it, and compares the trees. */
 import { expect } from 'vitest';
-import type { ExistingRule } from '../../../../api/backups.ts';
 import type { Outcome } from '../../../../api/errors.ts';
-import type { WriteImpact } from '../../../../api/write-impact.ts';
+import type { ExistingRule } from '../../../../api/recovery/backups.ts';
+import type { WriteImpact } from '../../../../api/tree/write-impact.ts';
 import { isWithin } from '../../../../base/path.ts';
 import { createSeededRandom } from '../../../../base/seeded-random.ts';
 import { createPart, openAcl, type ZkClient } from '../../../../client/client.ts';

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { restartCheck } from '../../../../api/restart-check.ts';
+import { restartCheck } from '../../../../api/outage/restart-check.ts';
 import { shellQuote } from '../../../../base/command-text.ts';
 import { createSeededRandom } from '../../../../base/seeded-random.ts';
 import { changesOf, type FileChange, type StartInput } from './file-changes.ts';

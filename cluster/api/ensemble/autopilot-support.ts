@@ -1,0 +1,19 @@
+/** The autopilot policies that each engine supports. */
+import type { DisplayText } from '../../i18n/message.ts';
+import { type Capability, unavailableReason } from '../engines/engine-capabilities.ts';
+import type { EngineName } from '../engines/engines.ts';
+import type { AutopilotPolicy } from './autopilot.ts';
+
+const requiredCapabilities: Partial<Record<AutopilotPolicy, Capability>> = {
+  replaceLost: 'membership',
+  mendDiverged: 'membership',
+  leaveSickDisk: 'memberActions',
+  readOnlyWhenFull: 'settings',
+  applySettings: 'settings',
+};
+
+/** Null if the engine supports the policy. */
+export function policyUnavailableReason(engine: EngineName, policy: AutopilotPolicy): DisplayText | null {
+  const capability = requiredCapabilities[policy];
+  return capability === undefined ? null : unavailableReason(engine, capability);
+}

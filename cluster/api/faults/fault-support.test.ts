@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineName } from '../engines/engines.ts';
+import { availableFields, faultRefusal } from './fault-support.ts';
+import { fault } from './faults.ts';
+
+const refusal = (engine: EngineName, settings: object) =>
+  faultRefusal(engine, fault.parse(settings))?.toString() ?? null;
+const kinds = fault.options.map(({ shape }) => shape.kind.value);
+
+describe('fault support', () => {
+  it('accepts the defaults of all kinds on Raft and of 16 on ZooKeeper', () => {
+    const count = (engine: EngineName) => kinds.filter((kind) => refusal(engine, { kind }) === null).length;
+    expect([count('raft'), count('zookeeper')]).toEqual([25, 16]);
+  });
+
+  it('refuses and omits the settings that an engine lacks', () => {
+    expect(refusal('zookeeper', { kind: 'unreliableLinks', reorder: 0.1 })).toMatch(/reorder=0.1 .* TCP/);
+    expect(refusal('raft', { kind: 'flipBits', part: 'currentEpoch' })).toContain('use hardState');
+    expect(refusal('raft', { kind: 'misconfigure', what: 'memberId', value: 9 })).toContain('value=9');
+    expect(availableFields('zookeeper', 'unreliableLinks').map(({ name }) => name)).toEqual([
+      'loss',
+      'peers',
+    ]);
+    expect(availableFields('raft', 'deleteFiles')[0]?.choices).toEqual([
+      'directory',
+      'snapshots',
+      'newestLog',
+    ]);
+  });
+
+  it.each([
+    [{ what: 'property', name: 'initLimit' }, 'requires a name and a value'],
+    [{ what: 'property', name: 'clientPortAddress', value: 0 }, 'cannot set clientPortAddress'],
+    [{ what: 'property', name: 'dataLogDir', value: '..' }, 'cannot set dataLogDir'],
+    [{ what: 'systemProperty', name: 'zookeeper.admin.enableServer', value: true }, 'cannot set'],
+    [{ what: 'memberId', value: '1,2' }, 'from 1 to 255'],
+    [{ what: 'serverList', value: '1,x' }, 'server ids'],
+    [{ what: 'ownAddress', value: 1 }, 'does not use a value'],
+  ])('refuses the misconfiguration %o', (settings, reason) => {
+    expect(refusal('zookeeper', { kind: 'misconfigure', ...settings })).toContain(reason);
+  });
+
+  it('rejects a value that a shell would interpret', () => {
+    for (const value of ['$HOME', 'a b', '"', 'a\nb'])
+      expect(
+        fault.safeParse({ kind: 'misconfigure', what: 'systemProperty', name: 'a', value }).success,
+      ).toBe(false);
+  });
+});

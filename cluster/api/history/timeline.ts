@@ -1,0 +1,19 @@
+/** The schema of timeline events. */
+
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+import { finding, healthReason } from '../findings/health.ts';
+import { eventKinds } from './events.ts';
+
+/** `kind` selects a row of the table in `events.ts`, and `facts` holds its parameters. */
+export const timelineEvent = z.object({
+  sequence: z.number(),
+  atMs: z.number(),
+  level: z.enum(['info', 'warn', 'error']),
+  kind: z.enum(eventKinds),
+  member: z.number().nullable(),
+  facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
+  /** The related health finding; `facts.reason` is its English description. */
+  finding: z.union([finding, healthReason]).optional(),
+});
+export type TimelineEvent = z.infer<typeof timelineEvent>;

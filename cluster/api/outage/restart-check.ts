@@ -1,0 +1,35 @@
+/** The result of checking whether each server of an ensemble can be restarted. */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+const restartObstacle = z.object({
+  kind: z.enum(['state', 'configuration', 'host', 'data', 'quorum']),
+  safe: z.enum(['no', 'unknown']),
+  /** The reason and the fix. */
+  what: displayText,
+  /** A rolling restart proceeds if a person accepts it. */
+  isConfirmable: z.boolean(),
+});
+export type RestartObstacle = z.infer<typeof restartObstacle>;
+
+export const checkedServer = z.object({
+  name: z.string(),
+  id: z.number().nullable(),
+  /** Its answer to `srvr`. */
+  mode: z.string().nullable(),
+  safe: z.enum(['yes', 'no', 'unknown']),
+  obstacles: z.array(restartObstacle).readonly(),
+  pendingChanges: z.array(displayText).readonly(),
+  /** What a "yes" rests on. */
+  basis: displayText.optional(),
+});
+export type CheckedServer = z.infer<typeof checkedServer>;
+
+export const restartCheck = z.object({
+  checkedAtMs: z.number(),
+  isSafe: z.boolean(),
+  servers: z.array(checkedServer).readonly(),
+  /** The most urgent comes first. `member` is null if several servers have it. */
+  risks: z.array(z.object({ risk: z.string(), member: z.number().nullable(), what: displayText })).readonly(),
+});
+export type RestartCheck = z.infer<typeof restartCheck>;

@@ -1,0 +1,157 @@
+/** API commands for backups, export and import. */
+
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+import { terminalKey } from '../ensemble/terminal.ts';
+import { znodePath } from '../tree/znode.ts';
+import { znodeCommands } from '../tree/znode-commands.ts';
+import {
+  absoluteFile,
+  backupCheck,
+  backupList,
+  backupLocation,
+  backupName,
+  backupSchedule,
+  backupView,
+  compareRequest,
+  exportOutcome,
+  exportRequest,
+  importRequest,
+  remoteBackupList,
+  replaceOption,
+  restoreOutcome,
+  restorePlan,
+  restoreRequest,
+  serverFiles,
+  serverImport,
+  takenRemoteBackup,
+  treeDifference,
+} from './backups.ts';
+
+export const backupCommands = {
+  'backup.list': {
+    description: 'Lists the backups.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: backupList,
+  },
+  'backup.take': {
+    description: 'Backs up all acknowledged writes, with an optional copy at `to`.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: z.object({ to: absoluteFile.nullable().default(null), replace: replaceOption }),
+    output: backupView,
+  },
+  'backup.verify': {
+    description: 'Verifies a backup by loading it into a temporary store.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: z.object({ backup: backupLocation }),
+    output: backupCheck,
+  },
+  'backup.copy': {
+    description: 'Copies a backup to a path.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: z.object({ backup: backupName, to: absoluteFile, replace: replaceOption }),
+    output: z.null(),
+  },
+  'backup.delete': {
+    description: 'Deletes a backup.',
+    access: 'write',
+    timeoutMinutes: 1,
+    input: z.object({ backup: backupName }),
+    output: z.null(),
+  },
+  'backup.compare': {
+    description: 'Compares two trees.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: compareRequest,
+    output: treeDifference,
+  },
+  'backup.plan': {
+    description: 'Previews a restore.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: restoreRequest,
+    output: restorePlan,
+  },
+  'backup.restore': {
+    description: 'Restores the tree or a subtree from a backup or to a point in time.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: restoreRequest,
+    output: restoreOutcome,
+  },
+  'backup.schedule': {
+    description: 'Sets the backup schedule, or only returns it if the input is null.',
+    access: 'write',
+    timeoutMinutes: 1,
+    input: z.object({ schedule: backupSchedule.nullable() }),
+    output: backupSchedule,
+  },
+  'backup.import': {
+    description: 'Creates a backup from an Apache ZooKeeper data directory.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: serverFiles,
+    output: serverImport,
+  },
+  'remoteBackup.list': {
+    description: 'Lists the backups of a connection, and the progress of one that is being taken.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: remoteBackupList.extend({ activity: displayText.nullable() }),
+  },
+  'remoteBackup.take': {
+    description: 'Backs up the cluster of a connection from the files on its hosts.',
+    access: 'read',
+    timeoutMinutes: 360,
+    input: z.object({
+      key: terminalKey,
+      sources: z.array(z.string().max(1_000)).min(1).max(32),
+      sudo: z.boolean(),
+    }),
+    output: takenRemoteBackup,
+  },
+  'remoteBackup.cancel': {
+    description: 'Cancels the backup of a connection.',
+    access: 'read',
+    input: z.object({}),
+    output: z.null(),
+  },
+  'tree.export': {
+    description: 'Exports a subtree to a file.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: exportRequest,
+    output: exportOutcome,
+  },
+  'tree.plan': {
+    description: 'Previews an import.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: importRequest,
+    output: restorePlan,
+  },
+  'tree.fileValue': {
+    description: 'Returns the data of a znode in a backup or an export; null if it has no such znode.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: z.object({ file: backupLocation, path: znodePath }),
+    output: znodeCommands['znode.past'].output,
+  },
+  'tree.import': {
+    description: 'Imports a subtree from a file.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: importRequest,
+    output: restoreOutcome,
+  },
+} as const;

@@ -1,0 +1,49 @@
+/** The schema of the next step in the repair of a local ensemble, and the commands that read it and start again. */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+const nextStep = z.object({
+  /** `inspect` and `wait` need no operator. The other kinds are actions. */
+  kind: z.enum([
+    'inspect',
+    'wait',
+    'resume',
+    'repair',
+    'correct',
+    'start',
+    'stop',
+    'restart',
+    'campaign',
+    'replace',
+    'resynchronize',
+    'remove',
+    'finishChange',
+    'recover',
+    'rebuild',
+    'reset',
+  ]),
+  member: z.number().nullable(),
+  title: displayText,
+  why: displayText,
+  /** What the step keeps and discards. Empty unless it can lose data, and then the operator must confirm it. */
+  preview: z.array(displayText),
+  /** The API commands that perform the step, in order, each with the equivalent arguments of `muster`. */
+  calls: z.array(z.object({ name: z.string(), input: z.unknown(), command: z.string() })),
+});
+export type NextStep = z.infer<typeof nextStep>;
+
+export const nextStepCommands = {
+  'recovery.next': {
+    description: 'Returns the next step of the repair, or null.',
+    access: 'read',
+    input: z.object({}),
+    output: nextStep.nullable(),
+  },
+  'ensemble.reset': {
+    description: 'Archives the practice ensemble and creates a new one.',
+    access: 'write',
+    timeoutMinutes: 15,
+    input: z.object({}),
+    output: z.object({ archive: z.string() }),
+  },
+} as const;

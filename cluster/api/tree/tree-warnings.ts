@@ -1,0 +1,70 @@
+/** The consequences of a subtree operation that its counts do not show. */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+export const treeWarning = z.object({
+  kind: z.enum([
+    /** `count` is the number of additional writes. */
+    'counterWrites',
+    'versionWrites',
+    /** Written znodes whose data version is then not that of the source. */
+    'versionsReset',
+    'versionsTooHigh',
+    'versionsAhead',
+    /** An interrupted run left a temporary ACL entry, which this one removes. */
+    'temporaryAcls',
+    /** Persistent znodes that cannot be written, because the destination is ephemeral. */
+    'ephemeralDestination',
+    /** The ACL of an existing znode denies the caller a planned write. */
+    'denied',
+    /** A new ACL denies the caller READ or ADMIN. */
+    'lostAccess',
+    'unmatchableAcls',
+    /** New znodes below a protected one, for which the source has no ACL. */
+    'openedAcls',
+    'inheritedAcls',
+    'openSourceAcls',
+    'openedToEveryone',
+    'temporarilyOpen',
+    /** What a file does not say, and what is not used of it. */
+    'maskedValues',
+    'chrootNotRecorded',
+    'parentNotRecorded',
+    'outsideChroot',
+    'largeValues',
+    'largeListings',
+    /** Values that a search could not decompress. */
+    'compressedValues',
+    /** Values that a copy for a rehearsal leaves empty. */
+    'valuesOmitted',
+    'quotasLeft',
+    'quotasExceeded',
+    /** What a move does with its source. */
+    'sourceKept',
+    'ephemeralsLeft',
+    'replacingMove',
+    /** The undo file, or some znodes in it, cannot be saved. */
+    'undoNotSaved',
+    'notSaved',
+    'ephemeralsDeleted',
+    /** What an undo leaves as it is, and what it cannot know. */
+    'changedSince',
+    'undoDenied',
+    'undoNotEnded',
+    'undoOtherHistory',
+    /** A tree that was read from files lacks writes. It has no `paths`. */
+    'incompleteTree',
+    /** Released kinds that clients may test for. The help of the commands states these limits instead. */
+    'unknownTypes',
+    'typesNotExported',
+    'quotasUnknown',
+  ]),
+  count: z.number(),
+  /** The first of the affected paths. */
+  paths: z.array(z.string()),
+  text: displayText,
+});
+export type TreeWarning = z.infer<typeof treeWarning>;
+
+/** Absent: none. */
+export const treeWarnings = z.array(treeWarning).optional();

@@ -1,0 +1,63 @@
+/** What the previews and results of all bulk writes have in common, and the undo files of those writes. */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+/** The counts are znodes. One znode can be in several of them. */
+export const writeImpact = z.object({
+  /** Where the written data comes from. A delete and an ACL change have no source. */
+  source: displayText.optional(),
+  created: z.number(),
+  /** Without the source of a move, which is counted as `moved`. */
+  deleted: z.number(),
+  moved: z.number(),
+  overwritten: z.number(),
+  aclsChanged: z.number(),
+  /** Written znodes whose data version is then not that of the source. */
+  versionsLost: z.number(),
+  /** Znodes on which every client gets a permission that it lacked there, or for a new znode on the parent. */
+  opened: z.number(),
+  /** Only in a preview on a remote ensemble: whether the write can save an undo file. */
+  undo: z.enum(['on', 'off', 'unavailable']).optional(),
+});
+export type WriteImpact = z.infer<typeof writeImpact>;
+
+export const undoId = z.string().regex(/^\d{8}-\d{6}-[\da-f]{4}$/);
+
+/** The fields of a request for a bulk write. */
+export const undoOption = {
+  /**
+   * If the undo file cannot be saved, `required` fails before the first write. Without this field, the write goes
+   * on and its result has a warning.
+   */
+  undo: z.enum(['required', 'off']).optional(),
+};
+export type UndoRule = z.infer<typeof undoOption.undo>;
+
+/** The fields of the result of a bulk write. */
+export const writeResult = { impact: writeImpact.optional(), undo: undoId.optional() };
+
+/** `path` is the destination, or the first of the deleted subtrees. `from` is the source of a move. */
+export const undoSubject = z.object({
+  operation: z.enum(['import', 'restore', 'copy', 'move', 'delete', 'acl', 'undo']),
+  path: z.string(),
+  from: z.string().optional(),
+  /** The undo file that this write applied. */
+  undoes: undoId.optional(),
+});
+export type UndoSubject = z.infer<typeof undoSubject>;
+
+export const undoEntry = undoSubject.extend({
+  id: undoId,
+  savedAtMs: z.number(),
+  sizeBytes: z.number(),
+  file: z.string(),
+});
+export type UndoEntry = z.infer<typeof undoEntry>;
+
+export const undoList = z.object({
+  /** Newest first. */
+  writes: z.array(undoEntry),
+  /** Files whose first line is damaged, so that their cluster is unknown. */
+  unreadable: z.array(z.object({ file: z.string(), problem: displayText })),
+});
+export type UndoList = z.infer<typeof undoList>;

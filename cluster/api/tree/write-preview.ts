@@ -1,0 +1,33 @@
+/** The sentences of a bulk write's preview and result, which the CLI and the console share. */
+import { type DisplayText, joinText } from '../../i18n/message.ts';
+import { bulkWriteMessages as messages } from '../../i18n/messages/bulk-write.en.ts';
+import type { WrittenOutcome } from './tree-operations.ts';
+import type { UndoSubject, WriteImpact } from './write-impact.ts';
+
+const losses = ['deleted', 'overwritten', 'aclsChanged', 'versionsLost', 'opened'] as const;
+
+/** Null if nothing is lost. */
+export function lossText(impact: WriteImpact): DisplayText | null {
+  const parts = losses.flatMap((kind) => (impact[kind] === 0 ? [] : messages[kind]({ count: impact[kind] })));
+  return parts.length === 0 ? null : messages.losses({ losses: joinText(parts, ', ') });
+}
+
+/** `name` is what the user calls the file. */
+export function sourceText({ source }: WriteImpact, name?: string): DisplayText | null {
+  if (source === undefined) return null;
+  return name === undefined ? messages.source({ source }) : messages.namedSource({ source, name });
+}
+
+/** Whether the write has read znodes back, could read all of them, and found no difference. */
+export function isVerified({ plan, differing }: Pick<WrittenOutcome, 'plan' | 'differing'>): boolean {
+  const { added, changed, unreadable } = plan.difference;
+  return added + changed > 0 && differing === 0 && !unreadable?.count;
+}
+
+export function verifiedText({ hasVersions }: { readonly hasVersions: boolean }): DisplayText {
+  return hasVersions ? messages.verifiedWithVersions : messages.verified;
+}
+
+export function subjectText({ operation, path, undoes = '' }: UndoSubject): DisplayText {
+  return operation === 'undo' ? messages.undoOf({ id: undoes }) : messages[`${operation}Of`]({ path });
+}
