@@ -15,6 +15,9 @@ export type QuestionKind =
   | 'group'
   | 'unit_state';
 
+/** A question about a path, which is its second group. */
+export const fileQuestion = /^(parts|content|entries|newest_change) (\/[^\0\t\n]*)$/;
+
 export const contentBytesMax = 2 ** 18;
 
 export class HostFacts {
@@ -143,6 +146,14 @@ export class HostFiles {
   text(path: string): string | undefined {
     const content = this.content(path);
     return ['\x01', '\x02', '\x03'].some((byte) => content?.includes(byte)) ? undefined : content;
+  }
+
+  /** Only these questions may be stored. Any other subject can be the value of a variable, and thus a secret. */
+  questionsAboutExisting(): readonly string[] {
+    return [...this.facts.asked].filter((question) => {
+      const path = fileQuestion.exec(question)?.[2];
+      return path !== undefined && (this.status(path)?.kind ?? 'absent') !== 'absent';
+    });
   }
 
   nearestExisting(path: string): FileStatus | undefined {

@@ -230,6 +230,24 @@ it('gives the same answer for a large agent in each check of a rolling restart',
   expect([first['unreadFiles'], second['unreadFiles']]).toEqual(['', '']);
 });
 
+describe('the questions that a check keeps for the next one', () => {
+  it('save rounds, and hide no change', async () => {
+    const host = installedHost({ [env]: '. /etc/a.env', '/etc/a.env': 'HEAP=64' });
+    const earlierQuestions = (await host.inspect())['fileQuestions'] ?? '';
+    const firstRounds = host.rounds;
+    host.write('/etc/a.env', 'HEAP=80').rounds = 0;
+    expect((await host.inspect({ earlierQuestions }))['nextFlags']).toBe('-Xmx80m');
+    expect(host.rounds).toBeLessThan(firstRounds);
+  });
+
+  it('omit a value that only looks like a path', async () => {
+    const host = installedHost({ [env]: 'PASSWORD=/hunter22; [ -f "$PASSWORD" ] && HEAP=1' });
+    const { fileQuestions } = await host.inspect();
+    expect(fileQuestions).toContain('content /opt/zk/bin/zkServer.sh');
+    expect(fileQuestions).not.toContain('hunter22');
+  });
+});
+
 describe('the trial', () => {
   it('is announced, and gets no file, port, agent, peer or credential of the server', async () => {
     const outside =

@@ -19,6 +19,8 @@ export interface StartCheck {
   readonly fingerprints: readonly string[];
   /** By the name of the server: the settings that an earlier check has seen in use. */
   readonly settings: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** By the name of the server: what an earlier check has asked about its files. */
+  readonly questions?: ReadonlyMap<string, readonly string[]>;
   readonly withTrial: boolean;
 }
 
@@ -68,7 +70,7 @@ const questionsMax = 5_000;
 /** It belongs to one host, and keeps what makes a repeated check quick. */
 export class StartInspector {
   /** Those of the previous check. The next one probably has the same, and asks them all in its first round. */
-  #questions: readonly string[] = [];
+  #questions: readonly string[] | undefined;
   readonly #trials = new Map<string, TrialResult>();
 
   /** Null if the process or its files could not be inspected. */
@@ -82,7 +84,7 @@ export class StartInspector {
       unit: values.has('unit') ? `${values.get('unit')}.service` : '',
       loginUser: (startScriptOf(values, host.supervisor) && values.get('user')) ?? '',
     };
-    let questions = this.#questions;
+    let questions = this.#questions ?? check.questions?.get(values.get('name') ?? '') ?? [];
     for (let round = 0; round < roundsMax && facts.asked.size <= questionsMax; round += 1) {
       const output = await host.readFacts({ pid, process: round === 0 ? process : null, questions });
       facts.add(output ?? '');
@@ -177,6 +179,7 @@ export class StartInspector {
         .join(' '),
       ephemeralPorts: files.facts.record('ephemeralPorts').trim().replace(/\s+/, ' '),
       inputFingerprints: [server.values.get('inputFingerprints'), ...changes.fingerprints].join(' '),
+      fileQuestions: files.questionsAboutExisting().join('\t'),
       ...trial,
     };
   }

@@ -8,12 +8,18 @@ import { z } from 'zod';
 import { parseProperties } from '../../../../control/drivers/zookeeper/properties.ts';
 import { clusterIdOf } from '../../../remote-backups/backup-folders.ts';
 import { readEntry, valuesOf } from '../../hosts/collection-files.ts';
+import { fileQuestion } from '../../start-inspection/host-files.ts';
 import type { StartCheck } from '../../start-inspection/inspect-start.ts';
 import { readDerived, writeDerived } from '../progress.ts';
 
 const seenInputs = z.record(
   z.string(),
-  z.object({ process: z.string(), fingerprints: z.array(z.string()), settings: z.array(z.string()) }),
+  z.object({
+    process: z.string(),
+    fingerprints: z.array(z.string()),
+    settings: z.array(z.string()),
+    questions: z.array(z.string()).default([]),
+  }),
 );
 
 const fingerprintsMax = 1_000;
@@ -38,6 +44,16 @@ export class SeenInputs {
     return new Map(recorded.map(([name, { settings }]) => [name, parseProperties(settings.join('\n'))]));
   }
 
+  /** They only save round trips: each check gets new answers. The kind of a question is run as a shell function. */
+  get questions(): NonNullable<StartCheck['questions']> {
+    return new Map(
+      Object.entries(this.#seen).map(([name, { questions }]) => [
+        name,
+        questions.filter((it) => fileQuestion.test(it)),
+      ]),
+    );
+  }
+
   /** Records these collections, and adds the recorded settings to each whose configuration was edited since. */
   update(folder: string, names: readonly string[]): void {
     for (const name of names) this.#updateServer(name, join(folder, name));
@@ -55,7 +71,8 @@ export class SeenInputs {
     if (isEdited) appendFileSync(join(collection, 'result.txt'), `recordedSettings=${settings.join('\t')}\n`);
     const found = values.get('inputFingerprints')?.match(/[\da-f]{32}/g) ?? [];
     const fingerprints = [...new Set([...found, ...(earlier?.fingerprints ?? [])])].slice(0, fingerprintsMax);
-    this.#seen[name] = { process, fingerprints, settings };
+    const questions = values.get('fileQuestions')?.split('\t') ?? [];
+    this.#seen[name] = { process, fingerprints, settings, questions };
   }
 }
 

@@ -82,6 +82,7 @@ async function checkOnce(
   const startCheck = {
     fingerprints: seen.fingerprints,
     settings: seen.settings,
+    questions: seen.questions,
     withTrial: request.withTrial !== false,
   };
   // A problem with data leads to another attempt, in which the leader is collected last.

@@ -19,6 +19,8 @@ const startedAt = 100;
 export class ModelHost {
   readonly #entries = new Map<string, Entry>();
   #now = startedAt;
+  /** How often the host was asked for facts. */
+  rounds = 0;
   #fingerprints: readonly string[] = [];
   words = ['java', '-Xmx64m', '-cp', '/opt/zk/bin/../lib/zookeeper-1.jar', mainClass, '/opt/zk/conf/zoo.cfg'];
   environment: Readonly<Record<string, string>> = { PATH: '/usr/bin' };
@@ -103,10 +105,13 @@ export class ModelHost {
   }
 
   /** The lines for the manifest. A later call knows what this one has seen. */
-  async inspect({ withTrial = true, inspector = new StartInspector() } = {}) {
+  async inspect({ withTrial = true, inspector = new StartInspector(), earlierQuestions = '' } = {}) {
     const host: InspectedHost = {
       supervisor: this.supervisor,
-      readFacts: async ({ questions }) => this.#facts(questions),
+      readFacts: async ({ questions }) => {
+        this.rounds += 1;
+        return this.#facts(questions);
+      },
       runTrial: async (variables) => {
         this.trials.push(variables);
         const output = this.trialFailure(variables);
@@ -131,7 +136,8 @@ export class ModelHost {
       ),
       settings: new Map(Object.entries(this.settings)),
     };
-    const check = { fingerprints: this.#fingerprints, settings: new Map(), withTrial };
+    const questions = new Map([['', earlierQuestions.split('\t').filter(Boolean)]]);
+    const check = { fingerprints: this.#fingerprints, settings: new Map(), questions, withTrial };
     const next = await inspector.read(host, server, check);
     assert(next !== null, 'the inspection ends');
     const lines = await inspector.describe(host, server, next, check);
