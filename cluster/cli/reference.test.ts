@@ -1,6 +1,7 @@
 import { type Command, Help, type Option } from 'commander';
 import { expect, it } from 'vitest';
 import { defaultDataFolder, hostContext } from '../control/console-server/state-folder.ts';
+import { capitalize } from '../i18n/template.ts';
 import { helpWidthMax } from './help.ts';
 import { createProgram } from './program.ts';
 
@@ -9,6 +10,8 @@ const sharingCommandsMin = 3;
 
 const optionRow = (option: Option): string =>
   `| \`${option.flags.replace('|', '\\|')}\` | ${new Help().optionDescription(option)} |`;
+
+const isSetting = ({ helpGroupHeading = '' }: Option) => /\bsaved\b/.test(helpGroupHeading);
 
 const allOptions = (command: Command): readonly Option[] => [
   ...command.options,
@@ -24,19 +27,35 @@ function commonRows(program: Command): readonly string[] {
   );
 }
 
+/** The heading names the command, so its section has no usage line, and each argument shows whether it is optional. */
 function sections(command: Command, name: string, rows: readonly string[]): readonly string[] {
   const common = command.options.filter((option) => !option.hidden && rows.includes(optionRow(option)));
-  for (const option of common) option.hideHelp();
+  const settings = name === 'muster up' ? command.options.filter(isSetting) : [];
+  for (const option of [...common, ...settings]) option.hideHelp();
   // The sections that follow a group describe its commands. The first section lists the top-level ones by task.
   const withoutList = command.parent === null ? {} : { visibleCommands: () => [] };
-  command
-    .usage(command.usage())
-    .helpOption(false)
-    .configureHelp({ ...command.configureHelp(), ...withoutList, helpWidth: helpWidthMax });
-  const commonLine =
-    common.length === 0 ? '' : `\nCommon options: ${common.map(({ long }) => long).join(', ')}\n`;
+  command.helpOption(false).configureHelp({
+    ...command.configureHelp(),
+    ...withoutList,
+    helpWidth: helpWidthMax,
+    commandDescription: () => '',
+    argumentTerm: (argument) => {
+      const term = `${argument.name()}${argument.variadic ? '...' : ''}`;
+      return argument.required ? `<${term}>` : `[${term}]`;
+    },
+  });
+  const details = [
+    command
+      .helpInformation()
+      .replace(/^Usage:.*/, '')
+      .trim(),
+    settings.length === 0 ? '' : 'It also takes the options of `muster settings`.',
+    common.length === 0 ? '' : `Common options: ${common.map(({ long }) => long).join(', ')}`,
+  ].filter(Boolean);
+  const block = details.length === 0 ? '' : `\n\`\`\`\n${details.join('\n\n')}\n\`\`\`\n`;
+  const description = capitalize(command.description()).replace(/\.?$/, '.');
   return [
-    `## ${name}\n\n\`\`\`\n${command.helpInformation()}${commonLine}\`\`\`\n`,
+    `## ${name}\n\n${description}\n${block}`,
     ...command.commands.flatMap((child) => sections(child, `${name} ${child.name()}`, rows)),
   ];
 }
