@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { type Measurement, type TreeUsage, usageQuery } from '../../api/tree/tree-usage.ts';
 import { clientFrameBytesMax, usageEntriesMax } from '../../base/limits.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { LoadedTree } from '../../features/tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../features/tree-files/worker/load-tree.ts';
 import { resolveBackup } from '../recovery/check-backups.ts';
 import { noRemoteHistory } from '../recovery/restore.ts';
 import { type FileOptions, withFileOptions, zxidLimitOf } from '../shared/file-options.ts';
@@ -90,7 +90,7 @@ async function measure(path: string, options: UsageOptions): Promise<void> {
 /** Reads `--dir` or the `--backup` file in this process. */
 async function measureFiles(measurement: Measurement, options: UsageOptions): Promise<void> {
   const { measureLoadedTree } = await import('../../features/znodes/worker/file-usage.ts');
-  const { openFile } = await import('../../features/tree-files/worker/open-source.ts');
+  const { openFile } = await import('../../features/tree-files/worker/load-tree.ts');
   const { withFiles, withScanner } = await import('../shared/open-files.ts');
   const print = async (loaded: LoadedTree) => {
     const measured = await measureLoadedTree(loaded, measurement, terminalReporter());

@@ -11,7 +11,7 @@ import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { rebuiltIncompleteness } from '../../tree-files/incomplete-tree.ts';
 import type { RaftSource } from '../../tree-files/source.ts';
 import { listChainBackups } from '../../tree-files/worker/backup-chain.ts';
-import { openEnsembleTree } from '../../tree-files/worker/open-source.ts';
+import { openEnsembleTree } from '../../tree-files/worker/load-tree.ts';
 import { type EntrySource, termAt } from '../../tree-files/worker/replay.ts';
 import { toReplayTarget } from '../../tree-files/worker/replay-target.ts';
 import { isTooLarge } from '../../tree-files/worker/size-limits.ts';

@@ -13,7 +13,7 @@ import { createInitialTree } from '../../../engine/store/initial-tree.ts';
 import { compareTrees, resolveInSubtree } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
-import { openEnsembleTree, openSource, treeFingerprint } from '../../tree-files/worker/open-source.ts';
+import { openEnsembleTree, openSource, treeFingerprint } from '../../tree-files/worker/load-tree.ts';
 import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import { isTooLarge, treeTooLarge } from '../../tree-files/worker/size-limits.ts';
 import { partialFileError, resolveSourcePath } from '../../tree-files/worker/source-path.ts';

@@ -5,7 +5,7 @@ import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
-import { openSource } from '../../tree-files/worker/open-source.ts';
+import { openSource } from '../../tree-files/worker/load-tree.ts';
 import { partialFileError, resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import { writeBundle } from '../../tree-files/worker/write-bundle.ts';
 import type { backupJobs } from '../jobs.ts';

@@ -5,7 +5,7 @@ import type { JobInput, JobOutcome } from '../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { toLogEntryView } from '../../../engine/replica/log-reader.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
-import { openSource } from '../../tree-files/worker/open-source.ts';
+import { openSource } from '../../tree-files/worker/load-tree.ts';
 import { replayFromEarliest } from '../../tree-files/worker/replay-from-earliest.ts';
 import { toReplayTarget } from '../../tree-files/worker/replay-target.ts';
 import { valueAt } from '../../tree-files/worker/source-path.ts';

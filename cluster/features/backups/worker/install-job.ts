@@ -20,7 +20,7 @@ import {
   readEpoch,
   versionFolder,
 } from '../../../zookeeper-files/input/data-files.ts';
-import { openSource } from '../../tree-files/worker/open-source.ts';
+import { openSource } from '../../tree-files/worker/load-tree.ts';
 import { epochAfter, writeVersionFolder } from '../../tree-files/worker/version-folder.ts';
 import type { backupJobs, ReplacedServer } from '../jobs.ts';
 

@@ -16,7 +16,7 @@ import { exportSnapshot } from '../../../engine/store/snapshot-file/export-snaps
 import { errorText, LocalizedError } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { backupErrors, backupMessages } from '../../../i18n/messages/backup.en.ts';
-import { type LoadedTree, openSource } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, openSource } from '../../tree-files/worker/load-tree.ts';
 import type { backupJobs } from '../jobs.ts';
 
 const responseTimeoutMs = 5 * 60_000;

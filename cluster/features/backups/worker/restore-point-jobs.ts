@@ -16,7 +16,7 @@ import { type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.t
 import { backupErrors, backupMessages } from '../../../i18n/messages/backup.en.ts';
 import type { RaftSource } from '../../tree-files/source.ts';
 import { type ChainBackup, listChainBackups, openJournal } from '../../tree-files/worker/backup-chain.ts';
-import { type LoadedTree, openSource } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, openSource } from '../../tree-files/worker/load-tree.ts';
 import { replayTo } from '../../tree-files/worker/replay.ts';
 import { toReplayTarget } from '../../tree-files/worker/replay-target.ts';
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';

@@ -3,7 +3,7 @@
 import type { Outcome } from '../../../api/errors.ts';
 import type { TreeDifference } from '../../../api/recovery/backups.ts';
 import { ok } from '../../../base/result.ts';
-import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import { mergeSource } from '../../znodes/subtree/target.ts';
 import { planTransfer } from '../../znodes/subtree/transfer.ts';
 import type { Reporter } from '../../znodes/tree-tasks.ts';

@@ -10,7 +10,7 @@ import { listUnread } from '../../../zookeeper-files/input/group-copies.ts';
 import { type Comparison, compareCopies, type Selection } from '../../outage/copies/compare-copies.ts';
 import type { Scan } from '../../outage/copies/scan-copies.ts';
 import { incompleteWarning } from '../../tree-files/incomplete-tree.ts';
-import { type LoadedTree, toLoadedTree } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, toLoadedTree } from '../../tree-files/worker/load-tree.ts';
 
 export interface OpenState {
   readonly comparison: Comparison;

@@ -10,7 +10,7 @@ import { exportSnapshot } from '../../../engine/store/snapshot-file/export-snaps
 import type { Txn } from '../../../zookeeper-files/format/txn.ts';
 import { replayTxn } from '../../../zookeeper-files/format/txn-replay.ts';
 import { emptyTree } from '../../../zookeeper-files/tree/server-tree.ts';
-import { toLoadedTree } from '../../tree-files/worker/open-source.ts';
+import { toLoadedTree } from '../../tree-files/worker/load-tree.ts';
 import { saveTree } from '../../tree-files/worker/stored-tree.ts';
 import { compareCopies, latestState } from './compare-copies.ts';
 import { scanPaths } from './scan-copies.ts';

@@ -26,7 +26,7 @@ import { openWal } from '../../../engine/wal/open.ts';
 import { concatText, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { recoveryErrors, recoveryMessages } from '../../../i18n/messages/recovery.en.ts';
 import { withTombstones } from '../../membership/member-status.ts';
-import { type LoadedTree, openFile, treeFingerprint } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, openFile, treeFingerprint } from '../../tree-files/worker/load-tree.ts';
 import { rebuildPlanChanged } from '../errors.ts';
 import { commitRebuild, rebuildFolders } from '../install-rebuild.ts';
 import { buildBootstrapLog } from './bootstrap-log.ts';

@@ -10,7 +10,7 @@ import { fail, ok } from '../../../base/result.ts';
 import { createPart, createZkClient, openAcl, type ZkClient } from '../../../client/client.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../../../client/testing/apache.ts';
 import { selectedRelease } from '../../../client/testing/selected-release.ts';
-import { openFile } from '../../tree-files/worker/open-source.ts';
+import { openFile } from '../../tree-files/worker/load-tree.ts';
 import { znodeFailure } from '../../znodes/client/znode-failures.ts';
 import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subtrees.ts';
 import { RateLimiter } from '../../znodes/subtree/rate-limiter.ts';

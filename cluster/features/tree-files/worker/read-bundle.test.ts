@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { decodeUtf8 } from '../../../base/utf8.ts';
 import { encodeBundleHeader } from './bundle.ts';
-import { openFile } from './open-source.ts';
+import { openFile } from './load-tree.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-import-'));
 afterAll(() => rmSync(folder, { recursive: true }));

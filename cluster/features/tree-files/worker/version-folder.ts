@@ -16,7 +16,7 @@ import { zookeeperDataErrors } from '../../../i18n/messages/zookeeper-data.en.ts
 import { exportTree } from '../../../zookeeper-files/format/export-tree.ts';
 import { ImportedTree } from '../../../zookeeper-files/format/imported-tree.ts';
 import { epochFiles } from '../../../zookeeper-files/input/data-files.ts';
-import type { LoadedTree } from './open-source.ts';
+import type { LoadedTree } from './load-tree.ts';
 
 /** Muster represents zxids as doubles, which leaves 21 bits for the epoch. */
 const epochMax = 2 ** 21 - termSafetyMargin;

@@ -11,7 +11,7 @@ import {
   targetFor,
   unwrap,
 } from '../../remote/tree/testing/store-sessions.ts';
-import { openFile } from '../../tree-files/worker/open-source.ts';
+import { openFile } from '../../tree-files/worker/load-tree.ts';
 import { loadFile } from './load-subtree.ts';
 import { mergeSource } from './target.ts';
 

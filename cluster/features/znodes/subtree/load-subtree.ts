@@ -20,7 +20,7 @@ import { Tree } from '../../../engine/store/tree.ts';
 import type { Znode } from '../../../engine/store/znode.ts';
 import { initialFields } from '../../../engine/store/znode-fields.ts';
 import { remoteTreeErrors } from '../../../i18n/messages/remote-tree.en.ts';
-import { type LoadedTree, openFile } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, openFile } from '../../tree-files/worker/load-tree.ts';
 import { noZnode } from '../client/znode-failures.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { crawl } from './crawl.ts';

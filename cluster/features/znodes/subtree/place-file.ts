@@ -9,7 +9,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
 import { treeFileErrors } from '../../../i18n/messages/tree-file.en.ts';
-import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import { type MergeSource, mergeSource } from './target.ts';
 
 type Placement = NonNullable<RestorePlan['placement']>;

@@ -15,7 +15,7 @@ import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
-import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import type { RunRequest } from '../client/request-runner.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import type { UndoFolder } from '../undo/undo-folder.ts';

@@ -6,7 +6,7 @@ import { sessionId } from '../../../base/ids.ts';
 import { absolutePath, isWithin } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
-import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { VisitedZnode, WalkOptions } from '../subtree/target.ts';
 import { measureUsage } from '../subtree/usage.ts';

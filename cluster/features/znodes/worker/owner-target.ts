@@ -12,7 +12,7 @@ import type { Stat } from '../../../engine/store/records.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { statOf, type Znode } from '../../../engine/store/znode.ts';
 import type { EnsembleSource } from '../../tree-files/source.ts';
-import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
+import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import type { RunRequest } from '../client/request-runner.ts';
 import { noZnode, znodeFailure } from '../client/znode-failures.ts';
 import { cancelled } from '../subtree/errors.ts';

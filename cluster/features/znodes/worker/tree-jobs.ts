@@ -8,7 +8,7 @@ import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import type { backupJobs, TreeJobPart } from '../../backups/jobs.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
 import type { EnsembleSource } from '../../tree-files/source.ts';
-import { type LoadedTree, openEnsembleTree, openSource } from '../../tree-files/worker/open-source.ts';
+import { type LoadedTree, openEnsembleTree, openSource } from '../../tree-files/worker/load-tree.ts';
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
 import type { treeJobs } from '../jobs.ts';
 import { deleteSubtrees, surveySubtrees } from '../subtree/delete-subtrees.ts';
