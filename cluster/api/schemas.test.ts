@@ -4,7 +4,6 @@ import { base64ByteLength, decimalId, encodedBytes } from './bytes.ts';
 import { type CommandName, commands, isCommandName, parseInput, parseOutput } from './commands.ts';
 import { parseClientMessage, parseServerMessage } from './messages.ts';
 import { copiesMax } from './outage/data-copies.ts';
-import { type ZnodeStat, znodeKindOf } from './tree/znode.ts';
 import { view } from './views.ts';
 
 describe('bytes', () => {
@@ -110,12 +109,5 @@ describe('messages', () => {
       accepts([1]),
       accepts(Array.from({ length: copiesMax + 1 }, (_, index) => index + 1)),
     ]).toEqual([false, true, false]);
-  });
-});
-
-describe('znodeKindOf', () => {
-  it('derives the kind from the ephemeral owner', () => {
-    const kindForOwner = (ephemeralOwner: string): string => znodeKindOf({ ephemeralOwner } as ZnodeStat);
-    expect([kindForOwner('0'), kindForOwner('4294967297')]).toEqual(['persistent', 'ephemeral']);
   });
 });

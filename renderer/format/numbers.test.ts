@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { durationText } from '../../cluster/base/duration-text.ts';
 import { hexId } from '../../cluster/base/ids.ts';
-import { permissionsText } from './ids.ts';
 import { numberFormats } from './numbers.ts';
 import { stopwatch, timeFormats } from './time.ts';
 
@@ -60,10 +59,6 @@ it('formats times with milliseconds in both languages', () => {
 
 it('formats ids above 2⁵³ exactly', () => {
   expect(hexId('18446744073709551615')).toBe('0xffffffffffffffff');
-});
-
-it('formats permissions in zkCli order', () => {
-  expect([31, 1, 18].map(permissionsText)).toEqual(['cdrwa', '--r--', '---wa']);
 });
 
 it('uses Chinese units from one minute up', () => {

@@ -32,14 +32,6 @@ export const znodeStat = z.object({
 });
 export type ZnodeStat = z.infer<typeof znodeStat>;
 
-export const znodeKind = z.enum(['persistent', 'ephemeral']);
-export type ZnodeKind = z.infer<typeof znodeKind>;
-
-/** ZooKeeper does not record whether a znode was created as sequential. */
-export function znodeKindOf(stat: ZnodeStat): ZnodeKind {
-  return stat.ephemeralOwner === '0' ? 'persistent' : 'ephemeral';
-}
-
 /** The object form creates a TTL znode. A TTL has at most 40 bits. */
 export const createMode = z.union([
   z.enum(['persistent', 'ephemeral', 'persistentSequential', 'ephemeralSequential', 'container']),
