@@ -96,8 +96,12 @@ export function copyEnsemble(dataFolder: string, copy: string): void {
   });
 }
 
-/** For each ZooKeeper server: the ids in its server list, and the options that turn off a protection of the data. */
+/** For each ZooKeeper server: a server list that differs from the members, and the options that turn off a protection of the data. */
 export function riskySettings(dataFolder: string, { members }: EnsembleView): readonly string[] {
+  const completeList = members
+    .map(({ id }) => `server.${id}`)
+    .sort()
+    .join();
   return members.flatMap(({ id }) => {
     const files = ['zoo.cfg', 'java.env'].map((name) =>
       join(dataFolder, 'members', String(id), 'conf', name),
@@ -110,7 +114,8 @@ export function riskySettings(dataFolder: string, { members }: EnsembleView): re
       .match(/^server\.\d+/gm)
       ?.sort()
       .join();
-    return [servers, ...(text.match(/forceSync=no|skipACL=yes|jute\.maxbuffer=\d{1,5}\b/g) ?? [])].map(
+    const options = text.match(/forceSync=no|skipACL=yes|jute\.maxbuffer=\d{1,5}\b/g) ?? [];
+    return [...(servers === completeList ? [] : [servers]), ...options].map(
       (found) => `member ${id} has ${found}`,
     );
   });
