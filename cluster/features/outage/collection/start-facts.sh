@@ -9,7 +9,7 @@ without_secrets() {
 
 java_arguments() {
   for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do process_variable "$variable"; done | tr -s ' \t' '\n\n'
-  arguments_of "$pid" | sed 1d
+  printf '%s\n' "$process_arguments" | sed 1d
 }
 
 # denied_path PERMISSIONS PATH... prints the first path whose mode denies them to the server's user. An ACL may allow more.
@@ -63,7 +63,7 @@ start_facts() {
   login_file=$(property java.security.auth.login.config)
   if [ -n "$pid" ]; then
     printf 'jvmFlags=%s\n' "$(java_arguments | without_secrets)"
-    java=$(arguments_of "$pid" | head -n 1)
+    java=${process_arguments%%"$newline"*}
     case $java in java) have java || java=$(readlink "/proc/$pid/exe" 2>/dev/null) ;; esac
     if is_absent "${java% (deleted)}"; then printf 'missingJava=%s\n' "${java% (deleted)}"; fi
   fi

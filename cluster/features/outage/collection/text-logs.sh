@@ -13,7 +13,7 @@ start_settings() {
 # Prints the log folders of the process. Without one, prints those that its start names, and that an earlier process used.
 own_log_folders() {
   if [ -n "$pid" ]; then
-    arguments_of "$pid" | sed -En 's/^-D(zookeeper\.log|kafka\.logs)\.dir=//p' | while IFS= read -r folder; do
+    printf '%s\n' "$process_arguments" | sed -En 's/^-D(zookeeper\.log|kafka\.logs)\.dir=//p' | while IFS= read -r folder; do
       data_folder "$folder" && echo
     done
     # After an upgrade has switched a link, that property names the folder of the next release.
@@ -26,6 +26,8 @@ own_log_folders() {
 
 # add_log_folder FOLDER
 add_log_folder() {
+  case $seen in *"$newline$1/$newline"*) return 0 ;; esac
+  seen=$seen$1/$newline
   set -- "$1" "$1"/zookeeper*.log* "$1"/zookeeper*.out*
   [ $# -gt 3 ] || [ -e "$2" ] || [ -e "$3" ] || return 0
   for file in $(ls -t "$1" | grep -E '^zookeeper[^ ]*\.(log|out)([.-][0-9._-]*)?$' |
