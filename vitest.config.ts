@@ -1,6 +1,7 @@
 // One Vitest project per kind of test, selected by file suffix (CONTRIBUTING.md). Groups run sequentially so
 // that tests with real processes do not compete with the others for CPU.
-import { defineConfig } from 'vitest/config';
+import { posix } from 'node:path';
+import { defineConfig, type Plugin } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { findElectron, hostContext } from './build/electron-binary.js';
 import { mutationPool } from './build/mutation-pool.ts';
@@ -18,7 +19,17 @@ process.env['TEST_SEED'] ??= String(isSearching ? Math.floor(Math.random() * fir
 
 /** `npm run seeded-bugs` sets this variable. */
 const seededEdits = process.env['SEEDED_EDITS'];
-const plugins = seededEdits === undefined ? [] : [mutationPlugin(JSON.parse(seededEdits))];
+/** A relative import names its file in full, so the search of Vite's resolvers only costs time. */
+const exactImports: Plugin = {
+  name: 'exact-imports',
+  enforce: 'pre',
+  resolveId: (source, importer) =>
+    importer !== undefined && /^\.\.?\/.*\.tsx?$/.test(source) ? posix.join(importer, '..', source) : null,
+};
+const plugins = [
+  exactImports,
+  ...(seededEdits === undefined ? [] : [mutationPlugin(JSON.parse(seededEdits))]),
+];
 
 const seedTests = 'build/seed-tests.ts';
 const quickSetup = [seedTests, 'build/skip-quick-tests.ts'];

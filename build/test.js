@@ -23,21 +23,27 @@ const unsupportedTags = [
   ...(process.platform === 'win32' ? ['posix'] : []),
   ...(process.platform === 'linux' ? [] : ['linux']),
 ];
-const quickProjects = ['unit', 'dom', 'smoke'];
-const reportFile = join(repositoryRoot, '.cache/test-report.json');
+/** These run side by side, because loading the console keeps only one core busy. */
+const quickProjects = [['unit'], ['dom', 'smoke']];
+/** Vitest's main process transforms every module, which leaves much short-lived garbage. */
+const v8Options = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /** @typedef {import('./test-report.js').Report} Report */
 
-/** @param {readonly string[]} args @param {NodeJS.ProcessEnv} env @returns {Promise<Report>} */
-async function runVitest(args, env) {
+/** @param {readonly string[]} args @param {NodeJS.ProcessEnv} env @param {string} name @returns {Promise<Report>} */
+async function runVitest(args, env, name) {
+  const reportFile = join(repositoryRoot, `.cache/${name}-report.json`);
   mkdirSync(dirname(reportFile), { recursive: true });
   rmSync(reportFile, { force: true });
   const reporter = ['--reporter=json', `--outputFile.json=${reportFile}`];
-  const { code, text } = await runNode([bin('vitest/vitest.mjs'), 'run', ...reporter, ...args], {
-    timeoutMs: testsTimeoutMs,
-    output: 'inherit',
-    env,
-  });
+  const { code, text } = await runNode(
+    [...v8Options, bin('vitest/vitest.mjs'), 'run', ...reporter, ...args],
+    {
+      timeoutMs: testsTimeoutMs,
+      output: 'inherit',
+      env,
+    },
+  );
   if (!existsSync(reportFile)) {
     console.log(`FAILED  Vitest exited without a report${text}`);
     return { numPassedTests: 0, numFailedTests: 1, testResults: [] };
@@ -51,25 +57,29 @@ async function runVitest(args, env) {
 
 /**
  * Runs the tests tagged `alone` after the others, one file at a time.
- * @param {{ options: readonly string[], filters: readonly string[], omittedTags: readonly string[], env: NodeJS.ProcessEnv }} run
+ * @param {{ name?: string, options: readonly string[], filters: readonly string[], omittedTags: readonly string[], env: NodeJS.ProcessEnv }} run
  * @returns {Promise<Report>}
  */
-async function runTests({ options, filters, omittedTags, env }) {
+async function runTests({ name = 'test', options, filters, omittedTags, env }) {
   const args = [...options, ...omittedTags.map((tag) => `--tagsFilter=!${tag}`)];
   // The second run selects by file, and would ignore a filter by name.
   if (filters.some((filter) => /^(-t|--testNamePattern)/.test(filter)))
-    return runVitest([...args, ...filters], env);
+    return runVitest([...args, ...filters], env, name);
   const isAlone = (/** @type {{ tags?: readonly string[] }} */ { tags = [] }) =>
     tags.includes('alone') && !tags.some((tag) => omittedTags.includes(tag));
-  const first = await runVitest([...args, '--tagsFilter=!alone', ...filters], env);
+  const first = await runVitest([...args, '--tagsFilter=!alone', ...filters], env, name);
   const files = first.testResults
     .filter((file) => file.assertionResults.some(isAlone))
-    .map(({ name }) => name);
+    .map((file) => file.name);
   if (files.length === 0) return first;
-  const second = await runVitest([...args, '--tagsFilter=alone', ...files], {
-    ...env,
-    VITEST_MAX_WORKERS: '1',
-  });
+  const second = await runVitest(
+    [...args, '--tagsFilter=alone', ...files],
+    {
+      ...env,
+      VITEST_MAX_WORKERS: '1',
+    },
+    name,
+  );
   return {
     numPassedTests: first.numPassedTests + second.numPassedTests,
     numFailedTests: first.numFailedTests + second.numFailedTests,
@@ -90,13 +100,36 @@ function printSkipped(skipped) {
   }
 }
 
+/** Keeps the transformed modules for the next run. @param {readonly string[]} projects */
+function quickOptions(projects) {
+  const cache = join(repositoryRoot, 'node_modules/.cache', `vitest-${projects[0]}`);
+  return [
+    '--reporter=minimal',
+    '--experimental.fsModuleCache',
+    `--experimental.fsModuleCachePath=${cache}`,
+    ...projects.map((name) => `--project=${name}`),
+  ];
+}
+
+/** An option for Vitest may name an output file, so it gets a single run. @param {readonly string[]} filters @param {readonly string[]} omittedTags */
+async function runQuickTests(filters, omittedTags) {
+  const env = { TEST_SAMPLE: 'true', TEST_SLOW: 'false' };
+  const groups = filters.length === 0 ? quickProjects : [quickProjects.flat()];
+  const reports = await Promise.all(
+    groups.map((projects) =>
+      runTests({ name: projects.join('-'), options: quickOptions(projects), filters, omittedTags, env }),
+    ),
+  );
+  return reports.reduce(mergeReports);
+}
+
 /** The slow part of the folders with changed files. In CI, the slow run follows and has it. @param {readonly string[]} filters */
 async function runChangedFolders(filters) {
   const files = omittedTestsIn(changedFolders());
   if (files.length === 0) return null;
   console.log(`Running the other unit tests of ${[...new Set(files.map(dirname))].join(', ')}.`);
   return runTests({
-    options: ['--reporter=minimal', '--project=unit', '--project=dom'],
+    options: quickOptions(['unit', 'dom']),
     filters: [...filters, ...files],
     omittedTags: [...unsupportedTags, 'exhaustive'],
     env: { TEST_SAMPLE: 'true', TEST_SLOW: 'true' },
@@ -121,14 +154,10 @@ async function main() {
       ? 'Running the quick tests. Only failures and the summary are printed.'
       : `Running ${kind} of ${fileFilters.length === 0 ? 'all files' : `the files that match ${fileFilters.join(', ')}`}.`,
   );
-  const first = await runTests({
-    options: isQuick
-      ? ['--reporter=minimal', ...quickProjects.map((name) => `--project=${name}`)]
-      : ['--reporter=default'],
-    filters,
-    omittedTags,
-    env: { TEST_SAMPLE: String(isQuick), TEST_SLOW: String(isSlow) },
-  });
+  const env = { TEST_SAMPLE: 'false', TEST_SLOW: String(isSlow) };
+  const first = isQuick
+    ? await runQuickTests(filters, omittedTags)
+    : await runTests({ options: ['--reporter=default'], filters, omittedTags, env });
   const changed = isQuick && !strict ? await runChangedFolders(filters) : null;
   const report = changed === null ? first : mergeReports(first, changed);
   const tests = summarizeReport(report, { omittedTags });
