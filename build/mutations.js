@@ -31,7 +31,11 @@ const groups = {
   },
   // It decides which inputs are foreign.
   inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
+  start: { folders: [`${outage}/start-inspection`], tests: [] },
   backups: { folders: ['cluster/features/remote-backups'], tests: [] },
+  undo: { folders: ['cluster/features/znodes/undo'], tests: ['cluster/features/remote/tree/undo.test.ts'] },
+  steps: { folders: ['cluster/features/next-step'], tests: [] },
+  harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
 };
 
 /** @param {string} folder */
