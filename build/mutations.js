@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { isBelow, testFile, testSupportFile } from './layers.js';
 import { repositoryRoot } from './make.js';
 
-/** The last major version that runs on Node 20. */
-const version = '9.5.1';
+/** The last version that runs on Node 20. Earlier ones get no coverage from Vitest 4.1, and run every test for each change. */
+const version = '9.6.1';
 const folder = join(repositoryRoot, '.cache/stryker');
 const packages = join(folder, 'node_modules/@stryker-mutator');
 const outage = 'cluster/features/outage';
