@@ -2,6 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/rea
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Diagnosis, DrillRunView } from '../../cluster/api/drills/drills.ts';
 import { noon, sampleEnsemble } from '../store/testing/samples.ts';
+import { defaultHost, HostContext } from './host-context.tsx';
 import { sampleRun } from './testing/sample-run.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 
@@ -249,6 +250,18 @@ describe('drill panel', () => {
     await updateRun({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
     screen.getByText('Check the members.');
     screen.getByText('No hints left.');
+  });
+
+  it.each([
+    ['raft', 'npm run -s muster -- recover'],
+    ['zookeeper', 'muster recover'],
+  ] as const)('gives the command of a hint on %s as %s in a checkout', async (engine, command) => {
+    scripted.server.ensemble = { ...scripted.server.ensemble, engine };
+    scripted.server.drill = sampleRun({ hints: { taken: ['Run `muster recover`.'], left: 0, price: 1 } });
+    const checkout = { ...defaultHost, command: 'npm run -s muster --' };
+    render(<HostContext value={checkout}>{scripted.open('#/overview')}</HostContext>);
+    await scripted.advance(0);
+    screen.getByText(command);
   });
 
   it('marks an unsafe action and gives the reason', async () => {

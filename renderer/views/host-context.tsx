@@ -1,5 +1,5 @@
 /** Context with the platform and CLI command of the machine that runs Muster. */
-import { createContext, useContext } from 'react';
+import { createContext, type ReactNode, useContext, useMemo } from 'react';
 import type { HostInfo } from '../../cluster/api/preferences.ts';
 
 export const defaultHost: HostInfo = { command: 'muster', platform: 'linux' };
@@ -13,6 +13,19 @@ export function useHost(): HostInfo {
 export function CommandText({ text }: { readonly text: string }) {
   const { command } = useHost();
   return text.replace(/^muster(?= )/, () => command);
+}
+
+/** The shell of a ZooKeeper server has `muster`. The command of a checkout would fail in that shell's folder. */
+export function ServerShellCommands({
+  applies = true,
+  children,
+}: {
+  readonly applies?: boolean;
+  readonly children: ReactNode;
+}) {
+  const host = useHost();
+  const value = useMemo(() => (applies ? { ...host, command: defaultHost.command } : host), [applies, host]);
+  return <HostContext value={value}>{children}</HostContext>;
 }
 
 /** Windows has no SIGSTOP. */

@@ -93,7 +93,7 @@ export const en = {
   'rehearsal.endHelp':
     'This stops the local servers and deletes their files, with any repair that you made on them.',
   'rehearsal.losses': 'First losses',
-  'drillReport.surprise': 'Another surprise',
+  'drillReport.surprise': 'Try a surprise',
   'drillReport.next': 'Next drill: {drill}',
   'drillReport.export': 'Export',
   'rehearsal.ended': 'The rehearsal has ended, and its copies are deleted.',

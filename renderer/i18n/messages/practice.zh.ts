@@ -93,7 +93,7 @@ export const zh = {
   'rehearsal.end': '结束并删除副本',
   'rehearsal.endHelp': '这将停止本地服务器并删除其文件，包括您在上面所做的修复。',
   'rehearsal.losses': '最先丢失的内容',
-  'drillReport.surprise': '再来一次随机演练',
+  'drillReport.surprise': '试试随机演练',
   'drillReport.next': '下一个演练：{drill}',
   'drillReport.export': '导出',
   'rehearsal.ended': '故障重现已结束，副本已删除。',

@@ -244,7 +244,7 @@ describe('drill catalogue', () => {
       .set('drill.campaigns', []);
     await open('#/drills/runs/D02-abc', [{ ...crash, skill: 'process' }]);
     await scripted.advance(0);
-    screen.getByRole('button', { name: 'Another surprise' });
+    screen.getByRole('button', { name: 'Try a surprise' });
     await click('button', 'Next lesson');
     expect([location.hash, lastInput('drill.start')]).toEqual(['#/lab/election/course', undefined]);
   });

@@ -2,9 +2,11 @@
 import { lazy, useEffect } from 'react';
 import type { DrillRunView } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectEngine } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
+import { ServerShellCommands } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { selectOwnRun } from './run-selectors.ts';
@@ -20,6 +22,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { dispatch, home, goHome } = useOperations();
   const drillOpen = useSelect((state) => state.frame.drillOpen);
+  const isZooKeeper = useSelect(selectEngine) === 'zookeeper';
   useShortcut('everywhere.drill', () =>
     dispatch({ kind: 'frame.changed', change: { drillOpen: !drillOpen } }),
   );
@@ -40,7 +43,9 @@ function Dock({ run }: { readonly run: DrillRunView }) {
         className="absolute inset-y-0 left-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-r border-line bg-surface max-[44rem]:shadow-overlay"
       >
         <ErrorBoundary resetKey={run.phase} onClose={hide}>
-          <DrillPanel run={run} onHide={hide} />
+          <ServerShellCommands applies={isZooKeeper && !isOver}>
+            <DrillPanel run={run} onHide={hide} />
+          </ServerShellCommands>
         </ErrorBoundary>
       </aside>
     </div>

@@ -9,6 +9,7 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { CommandError } from '../../command-error.tsx';
+import { ServerShellCommands } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { DrillsHeader } from '../drills-header.tsx';
 import { Prediction } from '../prediction.tsx';
@@ -99,7 +100,7 @@ function Page({ title, children }: { readonly title: string; readonly children: 
       <DrillsHeader current="course" />
       <article className="mx-auto flex max-w-[46rem] flex-col gap-3 px-5 py-5 text-md">
         <h2 className="text-2xl font-semibold">{title}</h2>
-        {children}
+        <ServerShellCommands>{children}</ServerShellCommands>
       </article>
     </>
   );
