@@ -117,6 +117,100 @@ describe('the next step', () => {
     expect(next?.calls[0]?.command ?? next?.kind).toBe(expected);
   });
 
+  describe('discards or stops nothing on weak evidence', () => {
+    const commands = (given: Situation) =>
+      applicableSteps(given).flatMap(({ calls }) => calls.map((it) => it.command));
+    const trees = (...znodes: number[]): Sample => ({
+      finding: {
+        kind: 'treesDiffer',
+        counts: znodes.map((count, index) => ({ member: index + 1, znodes: count })),
+      },
+    });
+    const diverged = (majority: number[]): Sample => ({
+      finding: { kind: 'diverged', member: 3, index: 5, majority },
+    });
+    const correction = (hasOwnHistory: boolean) => ({
+      correction: { settings: 'server.3', calls: [], hasOwnHistory },
+    });
+    const outdated = { data: 'outdated' } as const;
+    const moveAside = 'server move-aside 3 data/version-2';
+
+    it.each<[string, string, Situation, Situation]>([
+      [
+        'no majority has one digest',
+        'member replace 3',
+        situation([up, up, diverged([1, 2])]),
+        situation([up, up, diverged([])]),
+      ],
+      [
+        'no majority has one tree',
+        moveAside,
+        situation([up, up, trees(7, 7, 8)], zookeeper),
+        situation([up, up, trees(6, 7, 8)], zookeeper),
+      ],
+      [
+        'the server is in the majority',
+        moveAside,
+        situation([up, up, trees(7, 7, 8)], zookeeper),
+        situation([up, up, trees(7, 8, 8)], zookeeper),
+      ],
+      [
+        'the others need its vote',
+        'member replace 3',
+        situation([up, up, fenced]),
+        situation([up, up, { ...fenced, mayLeave: false }]),
+      ],
+      [
+        'a member with damaged files is working',
+        'member replace 3',
+        situation([down, up, lost, up, up]),
+        situation([down, up, { data: 'unusable' }, up, up]),
+      ],
+      [
+        'no other server has data',
+        moveAside,
+        situation([down, lost, correction(true)], zookeeper),
+        situation([lost, lost, correction(true)], zookeeper),
+      ],
+      [
+        'only a setting is wrong',
+        moveAside,
+        situation([up, up, correction(true)], zookeeper),
+        situation([up, up, correction(false)], zookeeper),
+      ],
+      [
+        'the leader has its data',
+        'stop 1',
+        situation([outdated, up, { ...down, last: 2 ** 40 }], zookeeper),
+        situation([up, up, { ...down, last: 2 ** 40 }], zookeeper),
+      ],
+      [
+        'the newer data is unusable',
+        'stop 1',
+        situation([outdated, up, { ...down, last: 2 ** 40 }], zookeeper),
+        situation([outdated, up, { ...lost, last: 2 ** 40 }], zookeeper),
+      ],
+      [
+        'the other data is not newer',
+        'stop 1',
+        situation([outdated, up, { ...down, last: 2 ** 40 }], zookeeper),
+        situation([outdated, up, down], zookeeper),
+      ],
+    ])('such as when %s', (_, command, justified, unjustified) => {
+      expect(commands(justified)).toContain(command);
+      expect(commands(unjustified)).not.toContain(command);
+    });
+
+    it('starts a member for a quorum with one whose data is only in memory, instead of forcing a recovery', () => {
+      const inMemory: Sample = {
+        data: 'unusable',
+        finding: { kind: 'directoryRefused', member: 1, problem: 'missing', words: null },
+      };
+      expect(commands(situation([inMemory, down, lost], late))).toEqual(['start 2']);
+      expect(applicableSteps(situation([inMemory, lost, lost]))).toEqual([recover]);
+    });
+  });
+
   it('is possible and safe in generated situations, and is never an endless wait', () => {
     const random = createSeededRandom('next step');
     for (let count = 0; count < 2_000; count += 1) {
