@@ -406,9 +406,12 @@ export class RollingRestart {
     this.#saveReturn(true);
     const { before = {}, expected = {} } = this.#state.versions?.[name] ?? {};
     // One failed connection is no loss.
-    const isReachable =
-      expected.isReachable &&
-      ((await this.#isReachable(member, context)) || (await this.#isReachable(member, context)));
+    const askTwice = async () =>
+      (await this.#isReachable(member, context)) || this.#isReachable(member, context);
+    const [isReachable, failure] = await Promise.all([
+      expected.isReachable && askTwice(),
+      this.#testCommit(member),
+    ]);
     const after = { ...running, isReachable };
     this.#saveVersions(name, { before, expected, after });
     const losses = lossesOf(name, { before, expected, after });
@@ -421,7 +424,6 @@ export class RollingRestart {
       };
     }
     for (const text of [...texts, ...furtherFlagsText(name, expected, after)]) warn(text);
-    const failure = await this.#testCommit(member);
     if (failure !== null) return failure;
     const { done, loss } = this.#state;
     this.#save({ current: null, done: [...done, name], loss: loss?.name === name ? undefined : loss });
