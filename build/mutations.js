@@ -1,6 +1,7 @@
 // `npm run mutations -- [GROUP | PATH]...`: Stryker changes the code that guards production, and reports each
-// change that the quick tests accept. It is installed in `.cache` on first use, because it would add over 100 packages.
-import { spawnSync } from 'node:child_process';
+// change that the quick tests accept. `--since=COMMIT` limits it to the lines that have changed since then.
+// It is installed in `.cache` on first use, because it would add over 100 packages.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isBelow, testFile, testSupportFile } from './layers.js';
@@ -54,12 +55,24 @@ function run(args, env) {
   if (status !== 0) process.exit(1);
 }
 
+/** In Stryker's form `FILE:FIRST-LAST`. @param {string} file @param {string} commit */
+function changedRanges(file, commit) {
+  const diff = execFileSync('git', ['diff', '--unified=0', commit, '--', file], {
+    cwd: repositoryRoot,
+    encoding: 'utf8',
+  });
+  return [...diff.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm)].flatMap(([, first, count = '1']) =>
+    count === '0' ? [] : `${file}:${first}-${Number(first) + Number(count) - 1}`,
+  );
+}
+
 /** @param {string} name @param {{ folders: string[], tests: string[] }} group */
 function runGroup(name, group) {
   const files = group.folders.flatMap(filesBelow);
   const isChosen = (/** @type {string} */ file) =>
     names.length === 0 || names.some((it) => it === name || isBelow(file, it));
-  const mutate = files.filter((file) => !testFile.test(file) && isChosen(file));
+  const chosen = files.filter((file) => !testFile.test(file) && isChosen(file));
+  const mutate = since === undefined ? chosen : chosen.flatMap((file) => changedRanges(file, since));
   if (mutate.length === 0) return;
   // A further suffix, as in `x.process.test.ts`, marks a slow test.
   const tests = [...files.filter((file) => /\/[\w-]+\.test\.ts$/.test(file)), ...group.tests];
@@ -110,13 +123,15 @@ function runGroup(name, group) {
 }
 
 const args = process.argv.slice(2);
-const [names, options] = [args.filter((it) => !it.startsWith('-')), args.filter((it) => it.startsWith('-'))];
+const names = args.filter((it) => !it.startsWith('-'));
+const since = args.find((it) => it.startsWith('--since='))?.slice('--since='.length);
+const options = args.filter((it) => it.startsWith('-') && !it.startsWith('--since='));
 const npm = process.env['npm_execpath'];
 const mutable = Object.values(groups).flatMap(({ folders }) => folders.flatMap(filesBelow));
 const isKnown = (/** @type {string} */ name) => name in groups || mutable.some((file) => isBelow(file, name));
 if (npm === undefined || !names.every(isKnown)) {
   console.error(
-    `Usage: npm run mutations -- [${Object.keys(groups).join(' | ')} | PATH]... [--STRYKER_OPTION=VALUE]...`,
+    `Usage: npm run mutations -- [${Object.keys(groups).join(' | ')} | PATH]... [--since=COMMIT] [--STRYKER_OPTION=VALUE]...`,
   );
   process.exit(2);
 }
