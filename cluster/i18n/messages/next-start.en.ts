@@ -52,7 +52,7 @@ export const nextStartMessages = defineMessages('nextStart', {
   unfollowedInputs:
     'Muster cannot work out which further files these read, so it cannot tell whether those have changed: {files}. `muster restart` can try the start on one follower first.',
   startingTrial:
-    '{name}: Starting an empty trial server on loopback ports for a few seconds, to try the changes.',
+    '{name}: To try the changes, an empty trial server runs on loopback ports for a few seconds.',
   trialSkipped:
     'Its Java, flags, libraries or settings have changed, and the trial server was left out. Repeat the check with it, or let `muster restart` try them on one follower first.',
   trialInconclusive:

@@ -46,7 +46,7 @@ export const nextStart: Translation<typeof nextStartMessages> = {
     '它下次启动时会监听 {next} 而不是 {running}。请确认客户端和其他服务器使用该地址，或更正 `{setting}`。',
   unfollowedInputs:
     'Muster 无法确定这些文件还会读取哪些文件，因此无法判断后者是否已更改：{files}。`muster restart` 可以先在一台跟随者上尝试启动。',
-  startingTrial: '{name}：正在回环端口上启动一台空的试用服务器，用几秒钟试用这些更改。',
+  startingTrial: '{name}：为试用这些更改，一台空的试用服务器会在回环端口上运行几秒钟。',
   trialSkipped:
     '它的 Java、参数、库或设置已更改，但本次未启动试用服务器。请带试用服务器重新检查，或让 `muster restart` 先在一台跟随者上尝试。',
   trialInconclusive: '无论是否应用这些更改，试用服务器都无法启动，因此这些更改未经测试：{output}',

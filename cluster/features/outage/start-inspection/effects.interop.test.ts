@@ -69,7 +69,7 @@ it.skipIf(isZooKeeperMissing)(
           ),
         );
         expect(output).toMatch(
-          /^(?=.*Starting an empty trial server).*(?:unknown|no)\. .*Changed after the start:[^\n]*zkServer\.sh/s,
+          /^(?=.*an empty trial server runs).*(?:unknown|no)\. .*Changed after the start:[^\n]*zkServer\.sh/s,
         );
         const lines = readFileSync(join(own, 'calls'), 'utf8').split('\n');
         const run = lines.filter((line) =>
