@@ -44,18 +44,17 @@ function sections(command: Command, name: string, rows: readonly string[]): read
       return argument.required ? `<${term}>` : `[${term}]`;
     },
   });
-  const details = [
-    command
-      .helpInformation()
-      .replace(/^Usage:.*/, '')
-      .trim(),
+  const details = command
+    .helpInformation()
+    .replace(/^Usage:.*/, '')
+    .trim();
+  const summary = [
+    capitalize(command.description()).replace(/\.?$/, '.'),
     settings.length === 0 ? '' : 'It also takes the options of `muster settings`.',
-    common.length === 0 ? '' : `Common options: ${common.map(({ long }) => long).join(', ')}`,
+    common.length === 0 ? '' : `Common options: ${common.map(({ long }) => `\`${long}\``).join(', ')}.`,
   ].filter(Boolean);
-  const block = details.length === 0 ? '' : `\n\`\`\`\n${details.join('\n\n')}\n\`\`\`\n`;
-  const description = capitalize(command.description()).replace(/\.?$/, '.');
   return [
-    `## ${name}\n\n${description}\n${block}`,
+    `## ${name}\n\n${summary.join(' ')}\n${details && `\n\`\`\`\n${details}\n\`\`\`\n`}`,
     ...command.commands.flatMap((child) => sections(child, `${name} ${child.name()}`, rows)),
   ];
 }

@@ -1,4 +1,8 @@
-// Uses the console at random in five situations. WALK_MINUTES sets the total time instead of a number of steps.
+// Uses the console at random in five situations. WALK_MINUTES sets the total time instead of a number of steps,
+// and TEST_ENGINE the engine. An even seed makes the drill unassisted. A seed fixes the choices but not the timing, so a
+// repeated walk can differ. The walk prefers the controls that it has used least, and types only the addresses of its own
+// servers. Commands that would save or test a connection, download jars, use a typed file name, edit a server's files,
+// or start or end a drill are made invalid, so only their error messages are covered.
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createSeededRandom } from '../../cluster/base/seeded-random.ts';

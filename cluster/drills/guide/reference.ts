@@ -74,15 +74,18 @@ ${autopilotPolicy.options.map((policy) => standardCode(valueAliases.policy, poli
 
 Drill files and the command line also accept these names. JSON output and the saved results of commands keep the older names. A mapping must not contain both names of a field.
 
-${table(['used as', 'name', 'older name'], aliasRows())}
+${table(['used as', 'name (older name)'], aliasRows())}
 `;
 }
 
 function aliasRows(): readonly (readonly string[])[] {
   const fields = fieldAliases.map((group) => ({ ...group, title: `Field of ${group.title}` }));
-  return [...fields, ...Object.values(valueAliases)].flatMap(({ title, names }) =>
-    Object.entries(names).map(([original, standard]) => [title, code(standard), code(original)]),
-  );
+  return [...fields, ...Object.values(valueAliases)].map(({ title, names }) => [
+    title,
+    Object.entries(names)
+      .map(([original, standard]) => `${code(standard)} (${code(original)})`)
+      .join(', '),
+  ]);
 }
 
 function formatValueKind(value: ValueKind, aliases: Aliases): string {

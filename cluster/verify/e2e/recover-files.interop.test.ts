@@ -1,4 +1,11 @@
-/** `muster recover --from` with real servers: they write the input, and they start on the result. */
+/**
+ * `muster recover --from` with real servers: they write the input, and they start on the result.
+ *
+ * The result may lack an intact transaction in three cases. If the files do not show where an epoch ended, its last
+ * transactions may be listed as missing. If another history follows a gap, the result must warn of that, and the
+ * suggested `--before` must keep the committed data. If no log has the `multi` that a 3.4 snapshot is named after, the
+ * result may lack its last operations, with a warning.
+ */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** One outage of a real ensemble, in order. */
+/** One outage of three real voters and an observer, in order: a leader failure, a lost quorum and a restore. */
 
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
