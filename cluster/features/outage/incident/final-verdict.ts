@@ -85,7 +85,7 @@ export async function finalVerdict(
   // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
   // repair, such a fault is the only known reason for the incident, which therefore stays open.
   const concernsOnlyClients =
-    repair === null ||
+    unreachable.length === 0 &&
     context.faults.every(
       ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
     );

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { activeCauses, diagnoseFiles, writeEvidence } from '../diagnosis/testing/outages.ts';
 import { examineCollections } from '../diagnosis/worker/diagnose.ts';
+import { finalVerdict } from './final-verdict.ts';
 import { formerDataDirs, servedTree, unreachableByClients } from './served-state.ts';
 import { type Files, soundFiles } from './testing/sound-server.ts';
 
@@ -21,11 +22,13 @@ function servers(clients: string, election: string, change: (files: Files) => Fi
   return Object.fromEntries(entries);
 }
 
-async function ensembleOf(files: Files) {
+async function examine(files: Files) {
   const examined = await examineCollections(writeEvidence(files));
   if (!examined.ok) throw new Error(String(examined.error.what));
-  return examined.value.ensemble;
+  return examined.value;
 }
+
+const ensembleOf = async (files: Files) => (await examine(files)).ensemble;
 
 it('names the servers, their client addresses, and the size and zxid of the tree', async () => {
   const ensemble = await ensembleOf(servers(any, own));
@@ -39,6 +42,26 @@ it('reports client ports on the loopback address, unless the ensemble has only o
   expect(String(unreachableByClients(await ensembleOf(servers(loopback, own))))).toContain('127.0.0.1:2181');
   expect(unreachableByClients(await ensembleOf(servers(loopback, loopback)))).toEqual([]);
 });
+
+it.each([true, false])(
+  'ends an incident only if other hosts can connect, with changes: %s',
+  async (hasChanges) => {
+    const checks = {
+      hosts: [],
+      testCommit: () => Promise.reject(new Error('unused')),
+      judgeStarts: async () => [],
+    };
+    const outcomeWith = async (clients: string) =>
+      (
+        await finalVerdict(
+          await examine(servers(clients, own)),
+          { commits: '', advice: [], hasChanges },
+          checks,
+        )
+      ).outcome;
+    expect([await outcomeWith(any), await outcomeWith(loopback)]).toEqual(['verified', 'waiting']);
+  },
+);
 
 it('names an earlier dataDir once for all servers', async () => {
   const line = (folder: string) =>
