@@ -3,7 +3,9 @@ import { appendFileSync, readdirSync, realpathSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { assert, describe, expect, it } from 'vitest';
+import { fail } from '../../../base/result.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
+import { diagnosisErrors } from '../../../i18n/messages/diagnosis.en.ts';
 import { collectScript } from '../collection/script.ts';
 import type { Files } from '../copies/testing/recording.ts';
 import { create, first, log, second, snapshot } from '../copies/testing/small-files.ts';
@@ -71,6 +73,24 @@ describe('a copy that was left in a data folder', () => {
     ['was given up a moment ago', continued(1), disk(7), /^recoverAll: .*has 4 writes that no server has/],
   ])('is judged once, by its content, if it %s', async (_name, servers, leftover, expected) => {
     expect(await judge(servers, leftover)).toMatch(expected);
+  });
+
+  it('is not called obsolete if it cannot be compared', async () => {
+    const incident = Incident.create(temporaryFolder(), {});
+    const folder = writeEvidence({
+      ...collected([{ files: disk(3) }]),
+      ...inFolder('zk-1/leftover-1', { ...disk(5), 'path.txt': Buffer.from('/data/version-2.bak') }),
+    });
+    storeLeftovers(join(folder, 'zk-1'), leftoverFolderOf(incident), 'zk-1');
+    const failure = fail(diagnosisErrors.unreadablePath({ problem: 'Input/output error' }));
+    const examine = withLeftovers(
+      async (path, choices) => (choices.verify ? failure : examinePaths([path], choices)),
+      {
+        incident,
+        notify: (text) => assert.fail(String(text)),
+      },
+    );
+    expect(await examine(folder, {})).toBe(failure);
   });
 
   it('shows that the last write of a server was committed', async () => {

@@ -9,6 +9,8 @@ import { isAclAsWritten, isValueAsWritten, readSavedWrite, type SavedZnode } fro
 import { UndoFolder, type UndoLimits } from './undo-folder.ts';
 import { UndoWriter } from './undo-writer.ts';
 
+type StatFields = Partial<Record<keyof Stat, number>>;
+
 let path: string;
 beforeEach(() => {
   path = mkdtempSync(join(tmpdir(), 'muster-undo-'));
@@ -29,13 +31,13 @@ async function committedWriter(...znodes: readonly string[]) {
 
 describe('a later change', () => {
   const marks = [{ version: 2, zxid: 10 }];
-  const statWith = (fields: Partial<Stat>) =>
+  const statWith = (fields: StatFields) =>
     ({ version: 2, aversion: 2, czxid: 9, mzxid: 10, ...fields }) as Stat;
   const ann: readonly Acl[] = [{ scheme: 'digest', id: 'ann:hash', permissions: 31 }];
   const otherPassword: readonly Acl[] = [{ scheme: 'digest', id: 'ann:other', permissions: 31 }];
   const auth: readonly Acl[] = [{ scheme: 'auth', id: '', permissions: 31 }];
 
-  it.each<[string, Partial<Stat>, string, boolean]>([
+  it.each<[string, StatFields, string, boolean]>([
     ['nothing', {}, 'written', true],
     ['another value', {}, 'other', false],
     ['another version', { version: 3 }, 'written', false],
@@ -45,7 +47,7 @@ describe('a later change', () => {
     expect(isValueAsWritten(saved, statWith(fields), digest)).toBe(isAsWritten);
   });
 
-  it.each<[string, readonly Acl[], Partial<Stat>, readonly Acl[], boolean]>([
+  it.each<[string, readonly Acl[], StatFields, readonly Acl[], boolean]>([
     ['nothing', ann, {}, ann, true],
     ['a masked hash', ann, {}, maskAcl(ann), true],
     ['the identity that replaces `auth`', auth, {}, ann, true],

@@ -354,6 +354,16 @@ it.each<[RegExp, ProcessFacts]>([
   if (!newProcess.java) expect((await servers.restart()).outcome).toBe('verified');
 });
 
+it('asks only other servers whether they reach a restarted one', async () => {
+  const asked = new Set<string>();
+  const isReachable: RestartEnvironment['isReachable'] = async ({ id }, peers) => {
+    asked.add(`${id} from ${peers.map((it) => it.id)}`);
+    return true;
+  };
+  await new Servers().restart({ isReachable });
+  expect([...asked].sort()).toEqual(['1 from 2,3', '2 from 1,3', '3 from 1,2']);
+});
+
 it('only warns of a further flag', async () => {
   const [servers, warn] = [new Servers(), vi.fn()];
   servers.newProcess = { flags: ['-Xmx8g', '-Djute.maxbuffer=9000000'] };

@@ -7,6 +7,7 @@ import { judgeEndState } from '../../diagnosis/next-start/end-state.ts';
 import { diagnoseAt, writeEvidence } from '../../diagnosis/testing/outages.ts';
 import { examinePaths } from '../../diagnosis/worker/diagnose.ts';
 import type { Host } from '../../hosts/host.ts';
+import type { StartCheck } from '../../start-inspection/inspect-start.ts';
 import { stepsWithoutFault } from '../next-steps.ts';
 import { readLastCheck } from '../restart/last-check.ts';
 import { type Files, soundFiles } from '../testing/sound-server.ts';
@@ -41,12 +42,14 @@ const expiresIn = (days: number) =>
   facts(`quorumCertificates=${certificate}`, `time=${new Date(expiryMs - days * 86_400_000).toISOString()}`);
 const corruptLog: Change = (files) => (files['data/version-2/log.100000001'] as Buffer).write('?', 4_000);
 
-async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) {
+async function check(change: Change, { changed = [1], named = [1, 2, 3], request = {} } = {}) {
+  const startChecks: (StartCheck | undefined)[] = [];
   const extents: (number | undefined)[] = [];
   const hosts = named.map((id) => {
     const [files, name] = [soundFiles(id), `zk-${id}`];
     if (changed.includes(id)) change(files);
-    const collect: Host['collect'] = async ({ folder, withData, startSnapshots }) => {
+    const collect: Host['collect'] = async ({ folder, withData, startSnapshots, startCheck }) => {
+      startChecks.push(startCheck);
       if (id === 1 && withData) extents.push(startSnapshots);
       rmSync(join(folder, name), { recursive: true, force: true });
       cpSync(writeEvidence(files), join(folder, name), { recursive: true });
@@ -63,6 +66,7 @@ async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) 
     connection: undefined,
     operator: { report: (text) => assert.fail(String(text)) },
     signal: new AbortController().signal,
+    ...request,
   });
   assert(checked.ok);
   const { check: result } = checked.value;
@@ -73,6 +77,7 @@ async function check(change: Change, { changed = [1], named = [1, 2, 3] } = {}) 
     reasons,
     endState: judgeEndState(checked.value.starts),
     extents,
+    startCheck: startChecks.at(-1),
     folder,
     saved: readLastCheck(home, sources),
   };
@@ -86,6 +91,17 @@ it('finds a sound ensemble safe, shows its pending changes, and saves the result
     checkedAtMs,
   ]);
   expect(String(servers[0]?.pendingChanges)).toBe('`initLimit` changes from 10 to 20.');
+});
+
+it('allows a trial server unless it is left out', async () => {
+  const allowsTrial = async (request: object) => (await check(facts(), { request })).startCheck?.withTrial;
+  expect([await allowsTrial({}), await allowsTrial({ withTrial: false })]).toEqual([true, false]);
+});
+
+it('passes on the questions of the previous check, but only those that read a file', async () => {
+  const request = { home: writeEvidence({}) };
+  await check(facts('fileQuestions=content /etc/a\trm /etc/a\tparts a'), { request });
+  expect((await check(facts(), { request })).startCheck?.questions?.get('zk-1')).toEqual(['content /etc/a']);
 });
 
 it.each<[string, string, Change]>([
