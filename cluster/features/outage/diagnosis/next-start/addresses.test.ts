@@ -34,6 +34,10 @@ it.each<[RegExp, ...string[]]>([
   [/^unknown.*0.0.0.0:2281/, `+${sockets} ${any}:08E9`],
   [/^yes/, `+${sockets} ${any}:08E9`, 'secureClientPort=2281'],
   [/^yes/, `+${sockets} ${any}:08E9`, '+namedPorts=2281'],
+  [/^yes/, `+${sockets} ${any}:08E9`, '+editedConfig='],
+  [/^unknown.*0.0.0.0:65000/, `+${sockets} ${any}:FDE8`],
+  [/^yes/, 'quorumListenOnAllIPs=true', '+nextAddresses=zk-1=127.0.1.1'],
+  [/^no.*does not have that address/, 'admin.serverAddress=10.0.0.9'],
 ])('judges the next addresses as %s (%#)', (verdict, ...lines) => {
   expect(judgeFirst(addressObstacles, [server(lines)])).toMatch(verdict);
 });
@@ -44,4 +48,8 @@ it('expects a new process to keep every listener, except those of its role, assi
     ['0.0.0.0:2181', '10.0.0.1:3888', '0.0.0.0:8080'],
     ['0.0.0.0:8080'],
   ]);
+});
+
+it('does not give up a client port that may only be missing from the configuration', () => {
+  expect(givenUpListeners(participantOf(1, server([`+${sockets} ${any}:08E9`])))).toEqual([]);
 });

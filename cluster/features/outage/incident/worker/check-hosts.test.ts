@@ -93,6 +93,24 @@ it('finds a sound ensemble safe, shows its pending changes, and saves the result
   expect(String(servers[0]?.pendingChanges)).toBe('`initLimit` changes from 10 to 20.');
 });
 
+it.each<[string, Change]>([
+  ['Nothing that its start reads has changed', facts()],
+  ['cannot follow its whole start', replace('result.txt', /nextStart=launched/, 'nextStart=opaque')],
+  ['none needs a trial', edit('initLimit=20')],
+  ['a trial server started with them', all(edit('initLimit=20'), facts('trial=passed'))],
+])('rests a "yes" on: %s', async (basis, change) => {
+  expect(String((await check(change)).servers[0]?.basis)).toContain(basis);
+});
+
+it('refuses a voter without `myid`, and gives no basis', async () => {
+  const { servers, reasons } = await check((files) => delete files['data/myid']);
+  expect([servers[0]?.safe, servers[0]?.basis, reasons]).toEqual([
+    'no',
+    undefined,
+    expect.stringContaining('`myid` is missing'),
+  ]);
+});
+
 it('allows a trial server unless it is left out', async () => {
   const allowsTrial = async (request: object) => (await check(facts(), { request })).startCheck?.withTrial;
   expect([await allowsTrial({}), await allowsTrial({ withTrial: false })]).toEqual([true, false]);
