@@ -1,5 +1,5 @@
 /** Selects the driver of each engine. */
-import { byImplementation, type EngineName } from '../api/engines/engines.ts';
+import { byImplementation, type EngineName } from '../api/engine/engines.ts';
 import { ok, type Result } from '../base/result.ts';
 import { hostContext, stateFolder } from '../control/console-server/state-folder.ts';
 import { openZooKeeperDriver } from '../control/drivers/zookeeper/driver.ts';

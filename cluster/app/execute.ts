@@ -7,8 +7,8 @@ import {
   isCommandName,
   parseInput,
 } from '../api/commands.ts';
-import { commandUnavailableReason } from '../api/engines/engine-capabilities.ts';
-import { engineRefusal } from '../api/engines/engine-refusal.ts';
+import { commandUnavailableReason } from '../api/engine/engine-capabilities.ts';
+import { engineRefusal } from '../api/engine/engine-refusal.ts';
 import type { Outcome } from '../api/errors.ts';
 import { fail } from '../base/result.ts';
 import { apiFailure } from '../control/console-server/failures.ts';

@@ -6,8 +6,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { EmbeddedEngineName } from '../api/engines/engines.ts';
-import { embeddedEngineNames } from '../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../api/engine/engines.ts';
+import { embeddedEngineNames } from '../api/engine/engines.ts';
 import { printLine } from '../cli/shared/outcome.ts';
 import { stopSignals } from '../cli/shared/stop-signals.ts';
 import { table } from '../cli/shared/table.ts';

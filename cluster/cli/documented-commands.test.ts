@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
-import { engineNames } from '../api/engines/engines.ts';
+import { engineNames } from '../api/engine/engines.ts';
 import { adviceWithCommands } from '../api/findings/actions.ts';
 import { remedyFor } from '../api/findings/findings.ts';
 import { sampleFindings } from '../api/testing/sample-findings.ts';

@@ -1,6 +1,6 @@
 /** Detects divergence by comparing the voters' store digests at the same log index. */
 
-import { unreportedFields } from '../api/engines/unreported-fields.ts';
+import { unreportedFields } from '../api/engine/unreported-fields.ts';
 import type { EnsembleView } from '../api/ensemble/ensemble.ts';
 
 export interface DigestComparison {

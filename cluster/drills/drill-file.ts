@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { localText, symptom, unsafeKind } from '../api/drills/drills.ts';
 import { incidentCause } from '../api/drills/incident-causes.ts';
-import { engineName } from '../api/engines/engine-schemas.ts';
+import { engineName } from '../api/engine/engine-schemas.ts';
 import { autopilotPolicy } from '../api/ensemble/autopilot.ts';
 import { settingsUpdate } from '../api/ensemble/settings.ts';
 import { safeguards, siteRepair } from '../api/faults/faults.ts';

@@ -1,8 +1,8 @@
 /** The engine, ZooKeeper and Java that the user chose in the app, and the options that follow from them. */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { engineName } from '../../cluster/api/engines/engine-schemas.ts';
-import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import { engineName } from '../../cluster/api/engine/engine-schemas.ts';
+import { defaultEngine, type EngineName } from '../../cluster/api/engine/engines.ts';
 import type { UpOptions } from '../../cluster/cli/ensemble/up.ts';
 import { JsonFile } from '../../cluster/control/console-server/preferences/json-file.ts';
 import {

@@ -1,6 +1,6 @@
 /** Owns the window's ensemble, and replaces it with one on another engine. */
 import { dialog } from 'electron';
-import { byImplementation, type EngineName, engineTitles } from '../../cluster/api/engines/engines.ts';
+import { byImplementation, type EngineName, engineTitles } from '../../cluster/api/engine/engines.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import { dataFolderOf, type UpOptions } from '../../cluster/cli/ensemble/up.ts';
 import type { CliFailure } from '../../cluster/cli/shared/outcome.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { powerSaveBlocker } from 'electron';
-import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import { defaultEngine, type EngineName } from '../../cluster/api/engine/engines.ts';
 import type { MonitoredCluster } from '../../cluster/api/remote/connections.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import { withTerminalKey } from '../../cluster/cli/ensemble/terminal-option.ts';

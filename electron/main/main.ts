@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { app, dialog, powerSaveBlocker, utilityProcess } from 'electron';
-import { defaultEngine } from '../../cluster/api/engines/engines.ts';
+import { defaultEngine } from '../../cluster/api/engine/engines.ts';
 import { areFailuresContained } from '../../cluster/cli/ensemble/contain-failures.ts';
 import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/ensemble/up.ts';
 import { ignoreClosedOutput, runCli } from '../../cluster/cli/run-cli.ts';

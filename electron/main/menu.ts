@@ -1,7 +1,7 @@
 /** The application menu. Every item has a label because Electron's default labels are English only. */
 
 import type { MenuItemConstructorOptions as Item } from 'electron';
-import { type EngineName, engineNames, engineTitles } from '../../cluster/api/engines/engines.ts';
+import { type EngineName, engineNames, engineTitles } from '../../cluster/api/engine/engines.ts';
 import type { MenuCommand, PageState } from '../preload/contract.ts';
 import type { Messages } from './locale.ts';
 

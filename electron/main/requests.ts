@@ -1,6 +1,6 @@
 /** Handles IPC requests from the page. Validates the sender first, then the input. */
 import { z } from 'zod';
-import { engineName } from '../../cluster/api/engines/engine-schemas.ts';
+import { engineName } from '../../cluster/api/engine/engine-schemas.ts';
 import { fail, type Result } from '../../cluster/base/result.ts';
 import type { DesktopRequestName, DesktopRequests } from '../preload/contract.ts';
 import { type AllowedConsole, consoleAt } from './addresses.ts';

@@ -1,5 +1,5 @@
 /** The requests that the page may send to the desktop app. The page must also work without them, in a browser. */
-import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../cluster/api/engine/engines.ts';
 import type { Result } from '../../cluster/base/result.ts';
 
 interface Request<Input, Output = null> {

@@ -3,7 +3,7 @@
  * `KEY@ENGINE` replaces `KEY` on that engine, so components need no conditions for an engine's terms.
  */
 
-import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import { defaultEngine, type EngineName } from '../../cluster/api/engine/engines.ts';
 import { appendSpaced, expand, type ParametersOf, type Template } from '../../cluster/i18n/template.ts';
 import type { en } from './catalogue.en.ts';
 import { type Language, languageTags } from './language.ts';

@@ -1,5 +1,5 @@
 /** The operator's preferences: defaults, changes and validation. */
-import { engineNames } from '../../cluster/api/engines/engines.ts';
+import { engineNames } from '../../cluster/api/engine/engines.ts';
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
 import { defaultMetricsPreferences, parseMetricsPreferences } from './metrics-preferences.ts';

@@ -1,7 +1,7 @@
 /** Console routes. They are stored in the URL fragment to support links and browser history. */
 
-import { engineName } from '../../cluster/api/engines/engine-schemas.ts';
-import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import { engineName } from '../../cluster/api/engine/engine-schemas.ts';
+import type { EngineName } from '../../cluster/api/engine/engines.ts';
 import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */

@@ -1,6 +1,6 @@
 /** State selectors. They return stored references or primitives to avoid needless renders. */
 
-import { defaultEngine, type EngineName } from '../../cluster/api/engines/engines.ts';
+import { defaultEngine, type EngineName } from '../../cluster/api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble/ensemble.ts';
 import { areClientsFailing } from '../../cluster/api/workload/client-failures.ts';
 import { chrootOf, formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';

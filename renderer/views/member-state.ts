@@ -1,6 +1,6 @@
 /** Combines a member's process state, Raft role and responsiveness into one display status. */
-import { engineTerms, unresponsiveAfterMs } from '../../cluster/api/engines/engine-terms.ts';
-import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import { engineTerms, unresponsiveAfterMs } from '../../cluster/api/engine/engine-terms.ts';
+import type { EngineName } from '../../cluster/api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble/ensemble.ts';
 import type { LabelKey } from '../i18n/translate.ts';
 

@@ -1,7 +1,7 @@
 /** The engine capability that each member operation needs. */
-import type { Capability } from '../../cluster/api/engines/engine-capabilities.ts';
-import { unavailableReason } from '../../cluster/api/engines/engine-capabilities.ts';
-import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import type { Capability } from '../../cluster/api/engine/engine-capabilities.ts';
+import { unavailableReason } from '../../cluster/api/engine/engine-capabilities.ts';
+import type { EngineName } from '../../cluster/api/engine/engines.ts';
 import type { MemberOperation } from '../store/operation.ts';
 
 const capabilities: Partial<Record<MemberOperation | 'promote' | 'remove', Capability>> = {

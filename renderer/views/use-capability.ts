@@ -4,7 +4,7 @@ import {
   type Capability,
   commandUnavailableReason,
   unavailableReason,
-} from '../../cluster/api/engines/engine-capabilities.ts';
+} from '../../cluster/api/engine/engine-capabilities.ts';
 import type { DisplayText } from '../../cluster/i18n/message.ts';
 import { useLocalize } from '../i18n/language-context.tsx';
 import { selectEngine } from '../store/selectors.ts';

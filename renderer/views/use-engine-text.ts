@@ -1,6 +1,6 @@
 /** The texts of health findings and timeline events, in the current language and the terms of the engine. */
 import { useCallback } from 'react';
-import type { EngineName } from '../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../cluster/api/engine/engines.ts';
 import { findingText } from '../../cluster/api/findings/findings.ts';
 import type { HealthReason } from '../../cluster/api/findings/health.ts';
 import { eventText } from '../../cluster/api/history/events.ts';

@@ -1,6 +1,6 @@
 /** Schemas and commands for campaigns: sequences of drills with a combined score. */
 import { z } from 'zod';
-import { engineName } from '../engines/engine-schemas.ts';
+import { engineName } from '../engine/engine-schemas.ts';
 
 const drillId = z.string().max(100);
 

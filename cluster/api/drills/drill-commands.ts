@@ -1,6 +1,6 @@
 /** API commands for drills. */
 import { z } from 'zod';
-import { engineName } from '../engines/engine-schemas.ts';
+import { engineName } from '../engine/engine-schemas.ts';
 import { ensembleView } from '../ensemble/ensemble.ts';
 import { incidentId } from '../outage/incidents.ts';
 import { drillAuthoringCommands } from './drill-authoring.ts';

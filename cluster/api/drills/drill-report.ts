@@ -1,8 +1,8 @@
 /** Schemas for drill reports, scores and run history. */
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
-import { engineName } from '../engines/engine-schemas.ts';
-import type { EngineName } from '../engines/engines.ts';
+import { engineName } from '../engine/engine-schemas.ts';
+import type { EngineName } from '../engine/engines.ts';
 import { faultRecord } from '../faults/faults.ts';
 import { timelineEvent } from '../history/timeline.ts';
 import { member } from '../member-id.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { apiMessages } from '../../i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
-import { engineName } from '../engines/engine-schemas.ts';
+import { engineName } from '../engine/engine-schemas.ts';
 import { member } from '../member-id.ts';
 import { withMessage } from '../validation.ts';
 import { incidentCause } from './incident-causes.ts';

@@ -1,7 +1,7 @@
 /** The root causes that an operator can select in the diagnosis of a drill. */
 import { z } from 'zod';
-import type { EngineName } from '../engines/engines.ts';
-import { byImplementation } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
+import { byImplementation } from '../engine/engines.ts';
 
 /** Root causes by layer. Every drill of an engine offers the same list, so that it does not reveal the answer. */
 export const causesByLayer = {

@@ -1,6 +1,6 @@
 /** Progress by kind of failure: the recent results, the time to diagnose and the drill to practise next. */
 
-import type { EngineName } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
 import { engineOf, headlineOf, isPracticeRun, type PastRun } from './drill-report.ts';
 import type { DrillSummary } from './drills.ts';
 import { causesByLayer, type IncidentCause } from './incident-causes.ts';

@@ -5,7 +5,7 @@
 
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
-import { engineName } from '../engines/engine-schemas.ts';
+import { engineName } from '../engine/engine-schemas.ts';
 import { busyClient, health } from '../findings/health.ts';
 import { autopilotView } from './autopilot.ts';
 import { ensembleChange } from './changes.ts';

@@ -2,8 +2,8 @@
  * The lag of a server: the committed transactions that it has not applied. Only a leader knows how many there are.
  * Without one, the highest position that was ever seen gives a lower bound, and a lower bound of 0 is unknown.
  */
-import type { EngineName } from '../engines/engines.ts';
-import { entriesBetween, reportedValue } from '../engines/reported-values.ts';
+import type { EngineName } from '../engine/engines.ts';
+import { entriesBetween, reportedValue } from '../engine/reported-values.ts';
 import type { RemoteServerStats, RemoteServerStatus } from '../remote/remote-status.ts';
 import type { EnsembleView, MemberReport } from './ensemble.ts';
 import { knownMatchIndex } from './match-index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
 import { availableFields, faultRefusal } from './fault-support.ts';
 import { fault } from './faults.ts';
 

@@ -3,7 +3,7 @@
 import type { LocalizedMessage } from '../../i18n/message.ts';
 import { zookeeperFaultsMessages as messages } from '../../i18n/messages/zookeeper-faults.en.ts';
 import { aliasesOfSetting, standardFaultKind, standardName } from '../aliases.ts';
-import { byImplementation, type EngineName } from '../engines/engines.ts';
+import { byImplementation, type EngineName } from '../engine/engines.ts';
 import { type FaultField, faultFields } from './fault-fields.ts';
 import type { Fault, FaultKind, FaultOf } from './faults.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inChinese } from '../../i18n/chinese.ts';
-import { type EngineName, engineNames } from '../engines/engines.ts';
+import { type EngineName, engineNames } from '../engine/engines.ts';
 import { sampleFindings, untranslatedWords, valueNames } from '../testing/sample-findings.ts';
 import { adviceWithCommands } from './actions.ts';
 import { findingText, type RemedyContext, remedyFor } from './findings.ts';

@@ -8,7 +8,7 @@ import { majorityOf } from '../../base/majority.ts';
 import { type DisplayText, joinText, termText } from '../../i18n/message.ts';
 import { adviceMessages } from '../../i18n/messages/advice.en.ts';
 import { healthMessages } from '../../i18n/messages/health.en.ts';
-import type { EngineName } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
 import type { EnsembleView } from '../ensemble/ensemble.ts';
 import { settingNames } from '../ensemble/setting-names.ts';
 import type { SiteRepair } from '../faults/faults.ts';

@@ -1,6 +1,6 @@
 /** The catalogue of the problems that the local, remote and log doctors report, with the runbook page on each engine. */
 
-import type { EngineName } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
 import { type OutageCause, pageOfCause } from '../outage/outage-causes.ts';
 import type { PageName } from '../runbook/runbook.ts';
 import type { HealthReason } from './health.ts';

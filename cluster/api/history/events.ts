@@ -1,7 +1,7 @@
 /** The table of timeline events: the text and the classification of each kind. */
 import { type DisplayText, termText } from '../../i18n/message.ts';
 import { timelineMessages as messages } from '../../i18n/messages/timeline.en.ts';
-import type { EngineName } from '../engines/engines.ts';
+import type { EngineName } from '../engine/engines.ts';
 import { changedSettingsText } from '../ensemble/setting-names.ts';
 import { findingText } from '../findings/findings.ts';
 import type { HealthReason } from '../findings/health.ts';

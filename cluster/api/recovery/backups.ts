@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { apiMessages } from '../../i18n/messages/api.en.ts';
 import { decimalId } from '../bytes.ts';
 import { displayText } from '../display-text.ts';
-import { byImplementation } from '../engines/engines.ts';
+import { byImplementation } from '../engine/engines.ts';
 import { unreadableZnodes } from '../tree/tree-unreadable.ts';
 import { treeWarnings } from '../tree/tree-warnings.ts';
 import { undoId, undoOption, writeImpact } from '../tree/write-impact.ts';

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { paddingTransactionsMax, requestRate } from '../../base/limits.ts';
 import { encodedBytes } from '../bytes.ts';
-import { engineName } from '../engines/engine-schemas.ts';
+import { engineName } from '../engine/engine-schemas.ts';
 import { absoluteFile, replaceOption, restorePlan, treeSource } from '../recovery/backups.ts';
 import { aclChange, undoRequest } from './tree-operations.ts';
 import { usageQuery } from './tree-usage.ts';

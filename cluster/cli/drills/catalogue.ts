@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import type { DrillBriefing } from '../../api/drills/drill-commands.ts';
 import type { PracticeStats } from '../../api/drills/drills.ts';
 import { type DrillSummary, textIn } from '../../api/drills/drills.ts';
-import { engineNames } from '../../api/engines/engines.ts';
+import { engineNames } from '../../api/engine/engines.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { schemaText } from '../../drills/guide/drill-schema.ts';
 import { apiErrorText } from '../../drills/localize.ts';

@@ -1,6 +1,6 @@
 /** Formats a timeline event as one line of drill output. */
-import { engineTerms } from '../../api/engines/engine-terms.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import { engineTerms } from '../../api/engine/engine-terms.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import { classifyEvent, eventText } from '../../api/history/events.ts';
 import type { TimelineEvent } from '../../api/history/timeline.ts';
 

@@ -1,5 +1,5 @@
 /** Resolves a drill argument, which is an id or a file. */
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { commonEngine } from '../../drills/engines.ts';
 import { runnableDrill } from '../../drills/service/briefing.ts';

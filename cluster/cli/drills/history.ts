@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PastRun } from '../../api/drills/drill-report.ts';
 import { currentFormula, engineOf, headlineOf, isPracticeRun } from '../../api/drills/drill-report.ts';
-import { defaultEngine } from '../../api/engines/engines.ts';
+import { defaultEngine } from '../../api/engine/engines.ts';
 import { escapeControls } from '../../base/command-text.ts';
 import { renderHtmlReport } from '../../drills/report/html-report.ts';
 import { reportLabels } from '../../drills/report/labels.ts';

@@ -1,7 +1,7 @@
 /** `rehearse`: runs a new local ensemble with a copy of a remote tree or of an outage's files, in the foreground. */
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { defaultEngine } from '../../api/engines/engines.ts';
+import { defaultEngine } from '../../api/engine/engines.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { apiError } from '../../api/errors.ts';
 import type { ExportOutcome } from '../../api/recovery/backups.ts';

@@ -6,7 +6,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DrillReport } from '../../api/drills/drill-report.ts';
 import { isUnsafeReport } from '../../api/drills/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills/drills.ts';
-import { defaultEngine, engineTitles } from '../../api/engines/engines.ts';
+import { defaultEngine, engineTitles } from '../../api/engine/engines.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { commonEngine } from '../../drills/engines.ts';

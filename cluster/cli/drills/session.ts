@@ -1,8 +1,8 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drills/drill-report.ts';
 import type { DrillProgress } from '../../api/drills/drills.ts';
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
-import { byImplementation, type EngineName } from '../../api/engines/engines.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
+import { byImplementation, type EngineName } from '../../api/engine/engines.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { RunningInstance } from '../../app/instance.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';

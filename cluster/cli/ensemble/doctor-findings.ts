@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { helpPrices } from '../../api/drills/drills.ts';
-import { engineTerms } from '../../api/engines/engine-terms.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
-import { unreportedFields } from '../../api/engines/unreported-fields.ts';
+import { engineTerms } from '../../api/engine/engine-terms.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
+import { unreportedFields } from '../../api/engine/unreported-fields.ts';
 import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { memberLag } from '../../api/ensemble/lag.ts';
 import { findingTodo } from '../../api/findings/advice.ts';

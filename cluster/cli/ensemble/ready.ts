@@ -1,7 +1,7 @@
 /** Formats the startup output of `up`. */
 
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
-import { engineTerms } from '../../api/engines/engine-terms.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
+import { engineTerms } from '../../api/engine/engine-terms.ts';
 import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { table } from '../shared/table.ts';
 import { engineLines } from './status.ts';

@@ -1,8 +1,8 @@
 /** `status`: prints cluster health and the state of each member. */
 
 import type { Command } from 'commander';
-import { engineTerms, unresponsiveAfterMs } from '../../api/engines/engine-terms.ts';
-import { defaultEngine, engineTitles } from '../../api/engines/engines.ts';
+import { engineTerms, unresponsiveAfterMs } from '../../api/engine/engine-terms.ts';
+import { defaultEngine, engineTitles } from '../../api/engine/engines.ts';
 import type { EnsembleChange } from '../../api/ensemble/changes.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble/ensemble.ts';
 import { findingText, lacksLeader } from '../../api/findings/findings.ts';

@@ -1,6 +1,6 @@
 /** `fault list --kinds`: the fault kinds, their settings and their availability on an engine. */
 import { standardFaultKind } from '../../api/aliases.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import { availableFields, kindUnavailableReason } from '../../api/faults/fault-support.ts';
 import { ok } from '../../base/result.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';

@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { originalName, standardFaultKind, standardName, valueAliases } from '../../api/aliases.ts';
-import { type EngineName, engineNames } from '../../api/engines/engines.ts';
+import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import {
   type FaultRecord,
   faultRequest,

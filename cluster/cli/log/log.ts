@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { CommandInput } from '../../api/commands.ts';
-import { type EngineTerms, engineTerms } from '../../api/engines/engine-terms.ts';
+import { type EngineTerms, engineTerms } from '../../api/engine/engine-terms.ts';
 import {
   type LogEntryView,
   type LogFiles,

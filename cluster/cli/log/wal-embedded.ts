@@ -1,5 +1,5 @@
 /** `wal inspect|verify|export` for the data directories of embedded members. */
-import type { EngineTerms } from '../../api/engines/engine-terms.ts';
+import type { EngineTerms } from '../../api/engine/engine-terms.ts';
 import { logIndex, nextIndex, zxidOf } from '../../base/ids.ts';
 import type { Result } from '../../base/result.ts';
 import { toLogEntryView } from '../../engine/replica/log-reader.ts';

@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { EngineTerms } from '../../api/engines/engine-terms.ts';
-import { byImplementation, defaultEngine, type EngineName } from '../../api/engines/engines.ts';
+import type { EngineTerms } from '../../api/engine/engine-terms.ts';
+import { byImplementation, defaultEngine, type EngineName } from '../../api/engine/engines.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { catchFileErrors } from '../../control/jobs/unusable-file.ts';
 import { memberFolders } from '../../control/supervisor/data-folder.ts';

@@ -1,8 +1,8 @@
 /** `transfer`, `campaign` and `snapshot`: member actions that do not change the membership. */
 
 import type { Command } from 'commander';
-import { engineTerms } from '../../api/engines/engine-terms.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import { engineTerms } from '../../api/engine/engine-terms.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/ensemble/changes.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';

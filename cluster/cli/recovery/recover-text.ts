@@ -1,6 +1,6 @@
 /** Formats the directory survey, plan and result of a forced quorum recovery. */
 
-import type { EngineTerms } from '../../api/engines/engine-terms.ts';
+import type { EngineTerms } from '../../api/engine/engine-terms.ts';
 import type {
   RecoveryOutcome,
   RecoveryPlan,

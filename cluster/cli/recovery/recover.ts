@@ -1,8 +1,8 @@
 /** `recover`: repairs real servers, combines copies of their files, or recovers a local ensemble that has lost its majority. */
 
 import { type Command, Option } from 'commander';
-import { type EngineTerms, engineTerms } from '../../api/engines/engine-terms.ts';
-import { defaultEngine, type EngineName } from '../../api/engines/engines.ts';
+import { type EngineTerms, engineTerms } from '../../api/engine/engine-terms.ts';
+import { defaultEngine, type EngineName } from '../../api/engine/engines.ts';
 import type {
   RecoveryOutcome,
   RecoveryPreview,

@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { type Capability, unavailableReason } from '../../api/engines/engine-capabilities.ts';
-import { type EngineName, engineNames, engineTitles } from '../../api/engines/engines.ts';
+import { type Capability, unavailableReason } from '../../api/engine/engine-capabilities.ts';
+import { type EngineName, engineNames, engineTitles } from '../../api/engine/engines.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { chooseInstance, readInstances } from '../../control/console-server/instance-file.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';

@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
 import { type RatedSession, withRates } from '../../api/tree/session-rates.ts';
 import {
   type SessionDetail,

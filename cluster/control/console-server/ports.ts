@@ -2,7 +2,7 @@
 
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import type { DrillRunView } from '../../api/drills/drills.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/ensemble/changes.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';

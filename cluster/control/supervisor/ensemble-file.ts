@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { engineName } from '../../api/engines/engine-schemas.ts';
+import { engineName } from '../../api/engine/engine-schemas.ts';
 import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { announcedAddress, ensembleChange, memberEndpoints } from '../../api/ensemble/changes.ts';
 import { membershipStatus } from '../../api/ensemble/membership.ts';

@@ -1,5 +1,5 @@
 /** Derives a member's configuration and console view from the ensemble record. */
-import { embeddedEngineName } from '../../api/engines/engine-schemas.ts';
+import { embeddedEngineName } from '../../api/engine/engine-schemas.ts';
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import { allSafeguards } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';

@@ -1,4 +1,4 @@
-/** The interface between the supervisor and an engine. `api/engines/engine-capabilities.ts` declares what each can do. */
+/** The interface between the supervisor and an engine. `api/engine/engine-capabilities.ts` declares what each can do. */
 import type { Outcome } from '../../api/errors.ts';
 import type { MisplacedDirectory } from '../../api/findings/health.ts';
 import type { Result } from '../../base/result.ts';

@@ -1,8 +1,8 @@
 /** Builds the record for a new or existing ensemble at startup, and allocates its ports. */
 
 import { randomBytes } from 'node:crypto';
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
-import { defaultEngine, type EngineName } from '../../api/engines/engines.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
+import { defaultEngine, type EngineName } from '../../api/engine/engines.ts';
 import {
   defaultSettings,
   type EnsembleSettings,

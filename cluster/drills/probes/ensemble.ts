@@ -1,7 +1,7 @@
 /** Ensemble-level probes. */
 
 import { z } from 'zod';
-import { engineTerms } from '../../api/engines/engine-terms.ts';
+import { engineTerms } from '../../api/engine/engine-terms.ts';
 import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { membersOf } from '../../api/findings/findings.ts';
 import { healthReason } from '../../api/findings/health.ts';

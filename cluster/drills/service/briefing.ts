@@ -5,7 +5,7 @@ import type { DrillBriefing } from '../../api/drills/drill-commands.ts';
 import { engineOf, type PastRun } from '../../api/drills/drill-report.ts';
 import type { DrillSummary, LocalText } from '../../api/drills/drills.ts';
 import { skillOf } from '../../api/drills/skills.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { isApplication } from '../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -1,6 +1,6 @@
 /** Starts the dedicated ensemble and console of a drill run. */
 
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { isApplication } from '../../api/workload/applications.ts';
 import { findDriver } from '../../app/drivers.ts';

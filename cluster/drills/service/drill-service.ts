@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
 import type { DrillRunView } from '../../api/drills/drills.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { RunningInstance } from '../../app/instance.ts';
 import { consoleEnsemblePeriodMs } from '../../base/limits.ts';

@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { OperatorAction } from '../../api/drills/drills.ts';
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
 import type { FaultRecord } from '../../api/faults/faults.ts';
 import type { TimelineEvent } from '../../api/history/timeline.ts';
 import type { Supervisor } from '../../app/supervisor.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { textIn } from '../../api/drills/drills.ts';
-import { type EngineName, engineNames } from '../../api/engines/engines.ts';
+import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import type { Drill } from '../drill-file.ts';
 import { drillOnEngine } from '../engines.ts';

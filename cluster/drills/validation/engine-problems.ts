@@ -1,8 +1,8 @@
 /** Validates a drill on each of its engines, with that engine's overrides and each variant applied. */
 
-import { commandUnavailableReason, unavailableReason } from '../../api/engines/engine-capabilities.ts';
-import type { EngineName } from '../../api/engines/engines.ts';
-import { engineNames } from '../../api/engines/engines.ts';
+import { commandUnavailableReason, unavailableReason } from '../../api/engine/engine-capabilities.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
+import { engineNames } from '../../api/engine/engines.ts';
 import { faultRefusal } from '../../api/faults/fault-support.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';

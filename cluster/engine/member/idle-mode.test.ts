@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import { defaultSettings } from '../../api/ensemble/settings.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';

@@ -1,5 +1,5 @@
 /** The consensus algorithm of each embedded engine. Only the code that hosts a replica selects one. */
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import { createEngine, type EngineDefinition, type EngineOptions } from '../consensus/engine.ts';
 import { paxosEngine } from '../paxos/engine.ts';
 import type { Consensus } from '../ports/consensus.ts';

@@ -1,5 +1,5 @@
 /** The sentence that the process log shows for each trace event. Logs are in English only, like ZooKeeper's. */
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import { hex } from '../../base/ids.ts';
 import type { TraceFields } from '../ports/trace.ts';
 

@@ -1,6 +1,6 @@
 /** A member's log file: JSON lines, rotated by size. */
 import { appendFileSync, existsSync, renameSync, statSync } from 'node:fs';
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import type { Trace, TraceFields, TraceLevel } from '../ports/trace.ts';
 import { logSentence } from './log-sentences.ts';
 

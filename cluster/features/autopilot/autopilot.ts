@@ -5,7 +5,7 @@
  */
 
 import { standardName, valueAliases } from '../../api/aliases.ts';
-import { engineRefusal } from '../../api/engines/engine-refusal.ts';
+import { engineRefusal } from '../../api/engine/engine-refusal.ts';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { policyUnavailableReason } from '../../api/ensemble/autopilot-support.ts';
 import type { ApiError } from '../../api/errors.ts';

@@ -1,6 +1,6 @@
 /** Resolves the tree sources that jobs read, and runs those jobs. */
 
-import { byImplementation } from '../../api/engines/engines.ts';
+import { byImplementation } from '../../api/engine/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { TreeSource } from '../../api/recovery/backups.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

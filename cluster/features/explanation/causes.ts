@@ -1,6 +1,6 @@
 /** The causes of a failure, and the sentence that says what happened. */
 
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { Fault, FaultRecord } from '../../api/faults/faults.ts';
 import { findingText, membersOf } from '../../api/findings/findings.ts';
 import type { HealthReason } from '../../api/findings/health.ts';

@@ -1,6 +1,6 @@
 /** Builds the sequence diagram of a failure from the members' events and those that the supervisor saw. */
 
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import type { Diagram, DiagramRow, Lifeline } from '../../api/history/explanations.ts';
 import { type RecordedStep, termOf } from '../../engine/observation/observed-step.ts';
 import type { DisplayText } from '../../i18n/message.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import {
   type Fault,

@@ -1,6 +1,6 @@
 /** Why the service continued or stopped after a failure. */
 
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { findingImpact, findingText } from '../../api/findings/findings.ts';
 import { durationText } from '../../base/duration-text.ts';

@@ -3,7 +3,7 @@
  * idempotent and safe to call at any time.
  */
 
-import { byImplementation } from '../../api/engines/engines.ts';
+import { byImplementation } from '../../api/engine/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { DirectedLink, FaultPlan, FaultSchedule, ScheduleView } from '../../api/faults/fault-plans.ts';
 import { faultRefusal } from '../../api/faults/fault-support.ts';

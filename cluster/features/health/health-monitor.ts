@@ -1,6 +1,6 @@
 /** Runs the health rules and emits events when the ensemble's health or leader changes. */
-import type { EngineName } from '../../api/engines/engines.ts';
-import { defaultEngine } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
+import { defaultEngine } from '../../api/engine/engines.ts';
 import {
   findingText,
   isReportedElsewhere,

@@ -1,6 +1,6 @@
 /** Queries members for log entries, sessions, watches and ACLs. */
 import type { CommandInput } from '../../api/commands.ts';
-import { byImplementation } from '../../api/engines/engines.ts';
+import { byImplementation } from '../../api/engine/engines.ts';
 import { ok } from '../../base/result.ts';
 import {
   type InspectionEnvironment,

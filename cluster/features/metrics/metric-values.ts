@@ -1,7 +1,7 @@
 /** Derives metric values from member reports and workload statistics. */
 
-import type { EngineName } from '../../api/engines/engines.ts';
-import { entriesBetween, reportedValue } from '../../api/engines/reported-values.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
+import { entriesBetween, reportedValue } from '../../api/engine/reported-values.ts';
 import type { MemberReport, MemberView } from '../../api/ensemble/ensemble.ts';
 import type { Lag } from '../../api/ensemble/lag.ts';
 import type { ClientMetric, MemberMetric } from '../../api/history/metrics.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import { emptyView } from '../../app/testing/idle-ensemble.ts';
 import { ok } from '../../base/result.ts';
 import { type InspectionSource, inspectDirectories } from './inspection.ts';

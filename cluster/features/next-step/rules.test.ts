@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import { findingTodo } from '../../api/findings/advice.ts';
 import type { HealthReason } from '../../api/findings/health.ts';
 import { emptyView } from '../../app/testing/idle-ensemble.ts';

@@ -1,6 +1,6 @@
 /** Recovery operations for the supervised ensemble. They run one at a time and are logged to the timeline. */
 
-import { unavailableReason } from '../../api/engines/engine-capabilities.ts';
+import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { DirectoryAction } from '../../api/faults/faults.ts';
 import {

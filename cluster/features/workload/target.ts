@@ -1,5 +1,5 @@
 /** The ensemble that a workload runs on. */
-import { byImplementation } from '../../api/engines/engines.ts';
+import { byImplementation } from '../../api/engine/engines.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { ReadBarrier, RemoteAccess } from './messages.ts';
 

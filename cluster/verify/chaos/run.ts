@@ -1,6 +1,6 @@
 /** Runs a real ensemble under load and random faults, then heals it and checks the invariants. */
 
-import { defaultEngine, type EmbeddedEngineName } from '../../api/engines/engines.ts';
+import { defaultEngine, type EmbeddedEngineName } from '../../api/engine/engines.ts';
 import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload/workload.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { EngineName } from '../../api/engines/engines.ts';
+import type { EngineName } from '../../api/engine/engines.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { faultRequest } from '../../api/faults/faults.ts';
 import { workloadRequest } from '../../api/workload/workload.ts';

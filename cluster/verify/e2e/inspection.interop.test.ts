@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { engineNames } from '../../api/engines/engines.ts';
+import { engineNames } from '../../api/engine/engines.ts';
 import { hexId } from '../../base/ids.ts';
 import { createZkClient } from '../../client/client.ts';
 import { quickStartFlags } from '../../client/testing/apache.ts';

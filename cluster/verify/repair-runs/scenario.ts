@@ -1,6 +1,6 @@
 /** Generates a way to break a local ensemble: its engine, size and settings, and one to three failures. */
 
-import { type EngineName, engineNames } from '../../api/engines/engines.ts';
+import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import { availableFields, faultRefusal, kindUnavailableReason } from '../../api/faults/fault-support.ts';
 import { type Fault, type FaultKind, fault } from '../../api/faults/faults.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';

@@ -1,6 +1,6 @@
 /** Runs the consensus checkers on every engine step and outgoing message. */
 
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, type MemberId, previousIndex, type Term, term } from '../../base/ids.ts';
 import { type MemberIdentity, memberIdentities } from '../../base/membership.ts';

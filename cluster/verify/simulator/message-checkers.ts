@@ -1,5 +1,5 @@
 /** Checks what each algorithm's messages commit their sender to, which must also hold across restarts. */
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { paxosCodec } from '../../engine/paxos/codec.ts';

@@ -1,6 +1,6 @@
 /** Starts a replica on simulated ports and reports each consensus step to the checkers. */
 
-import type { EmbeddedEngineName } from '../../api/engines/engines.ts';
+import type { EmbeddedEngineName } from '../../api/engine/engines.ts';
 import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { allSafeguards, type Safeguards } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';

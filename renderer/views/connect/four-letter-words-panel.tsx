@@ -2,7 +2,7 @@
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import { byImplementation } from '../../../cluster/api/engines/engines.ts';
+import { byImplementation } from '../../../cluster/api/engine/engines.ts';
 import { type ReadOnlyWord, readOnlyWords } from '../../../cluster/api/ensemble/four-letter-words.ts';
 import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
 import type { Result } from '../../../cluster/base/result.ts';

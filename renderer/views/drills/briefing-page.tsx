@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { causeLabels } from '../../../cluster/api/drills/cause-labels.ts';
 import type { DrillBriefing } from '../../../cluster/api/drills/drill-commands.ts';
 import type { LocalText } from '../../../cluster/api/drills/drills.ts';
-import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import { lessonBefore } from '../../../cluster/drills/course/lessons.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';

@@ -1,7 +1,7 @@
 /** Form for naming a new campaign and selecting its drills. */
 import { type FormEvent, useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
-import { defaultEngine } from '../../../cluster/api/engines/engines.ts';
+import { defaultEngine } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';

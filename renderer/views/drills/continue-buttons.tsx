@@ -1,7 +1,7 @@
 /** The buttons of a debrief that open the next step, or start a surprise on the same engine and in the same mode. */
 
 import { ArrowRight, Shuffle } from 'lucide-react';
-import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

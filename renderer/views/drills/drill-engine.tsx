@@ -1,5 +1,5 @@
 /** The choice of a drill's engine, and the tag that names it. */
-import { defaultEngine, type EngineName, engineNames } from '../../../cluster/api/engines/engines.ts';
+import { defaultEngine, type EngineName, engineNames } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 

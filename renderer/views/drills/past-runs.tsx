@@ -5,7 +5,7 @@ import {
   headlineOf,
   type PastRun,
 } from '../../../cluster/api/drills/drill-report.ts';
-import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Panel } from '../../ui/panel.tsx';

@@ -2,7 +2,7 @@
 
 import { Flag, Lock, LockOpen, Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
-import { defaultEngine } from '../../../cluster/api/engines/engines.ts';
+import { defaultEngine } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectHidesDetails } from '../../store/abilities.ts';

@@ -1,6 +1,6 @@
 /** How the engine's log is shown. */
 
-import { byImplementation } from '../../../cluster/api/engines/engines.ts';
+import { byImplementation } from '../../../cluster/api/engine/engines.ts';
 import { type LogOperation, logOperation } from '../../../cluster/api/history/log.ts';
 import { hex } from '../../../cluster/base/ids.ts';
 import { selectEngine, selectShowsFiles } from '../../store/selectors.ts';

@@ -1,5 +1,5 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
-import { byImplementation, type EngineName } from '../../../cluster/api/engines/engines.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engine/engines.ts';
 import type { ClientMetric, MemberMetric } from '../../../cluster/api/history/metrics.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MetricQuantile } from '../../store/metrics-preferences.ts';

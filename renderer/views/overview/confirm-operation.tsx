@@ -1,6 +1,6 @@
 /** Confirmation dialog that shows how a member operation affects the process and the quorum. */
 import type { RefObject } from 'react';
-import { unresponsiveAfterMs } from '../../../cluster/api/engines/engine-terms.ts';
+import { unresponsiveAfterMs } from '../../../cluster/api/engine/engine-terms.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { toleranceOf } from '../../../cluster/api/findings/tolerance.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';

@@ -1,7 +1,7 @@
 /** How the diagram shows a member's log position and lag. */
 
-import { byImplementation, type EngineName } from '../../../cluster/api/engines/engines.ts';
-import { reportedValue } from '../../../cluster/api/engines/reported-values.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engine/engines.ts';
+import { reportedValue } from '../../../cluster/api/engine/reported-values.ts';
 import type { MemberReport } from '../../../cluster/api/ensemble/ensemble.ts';
 import { lagWarningThreshold } from '../lag-figure.tsx';
 

@@ -1,6 +1,6 @@
 /** Derives link states, replication flow and votes from member reports. */
-import { byImplementation, type EngineName } from '../../../cluster/api/engines/engines.ts';
-import { unreportedFields } from '../../../cluster/api/engines/unreported-fields.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engine/engines.ts';
+import { unreportedFields } from '../../../cluster/api/engine/unreported-fields.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { cutLinks } from '../../store/selectors.ts';
 import { conditionOf, isCurrent } from '../member-state.ts';

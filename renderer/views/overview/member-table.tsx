@@ -1,8 +1,8 @@
 /** Fills the server table from each member's latest status report. */
 import { Ellipsis } from 'lucide-react';
-import type { EngineName } from '../../../cluster/api/engines/engines.ts';
-import { reportedValue } from '../../../cluster/api/engines/reported-values.ts';
-import { unreportedFields } from '../../../cluster/api/engines/unreported-fields.ts';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
+import { reportedValue } from '../../../cluster/api/engine/reported-values.ts';
+import { unreportedFields } from '../../../cluster/api/engine/unreported-fields.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { hexId } from '../../../cluster/base/ids.ts';

@@ -11,7 +11,7 @@ import {
   Workflow,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { engineTerms } from '../../../cluster/api/engines/engine-terms.ts';
+import { engineTerms } from '../../../cluster/api/engine/engine-terms.ts';
 import type { MemberRole, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';

@@ -1,6 +1,6 @@
 /** One runbook page, arranged for the current engine. */
 import { useMemo } from 'react';
-import type { EngineName } from '../../../cluster/api/engines/engines.ts';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import type { PageName } from '../../../cluster/api/runbook/runbook.ts';
 import { groupOfPage } from '../../../cluster/api/runbook/runbook-groups.ts';
 import type { RunbookPage } from '../../../cluster/api/runbook/runbook-search.ts';

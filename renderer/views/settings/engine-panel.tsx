@@ -1,7 +1,7 @@
 /** The choice of engine. Only the desktop app can restart on another one. */
 
 import { useState } from 'react';
-import { type EngineName, engineNames, engineTitles } from '../../../cluster/api/engines/engines.ts';
+import { type EngineName, engineNames, engineTitles } from '../../../cluster/api/engine/engines.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine } from '../../store/selectors.ts';

@@ -1,4 +1,4 @@
-/** Converts `srvr` and `mntr` responses into a member's report. `api/engines/unreported-fields.ts` lists the gaps. */
+/** Converts `srvr` and `mntr` responses into a member's report. `api/engine/unreported-fields.ts` lists the gaps. */
 
 import type { MemberReport, RequestTimes } from '../../../api/ensemble/ensemble.ts';
 import type { MembershipView } from '../../../api/ensemble/membership.ts';

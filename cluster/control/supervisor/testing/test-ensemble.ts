@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { embeddedEngineName } from '../../../api/engines/engine-schemas.ts';
+import { embeddedEngineName } from '../../../api/engine/engine-schemas.ts';
 import type { EnsembleView, ProcessState } from '../../../api/ensemble/ensemble.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { createSupervisor } from '../../../app/create-supervisor.ts';

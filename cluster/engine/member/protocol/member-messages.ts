@@ -8,7 +8,7 @@
 
 import { z } from 'zod';
 import { displayText } from '../../../api/display-text.ts';
-import { embeddedEngineName } from '../../../api/engines/engine-schemas.ts';
+import { embeddedEngineName } from '../../../api/engine/engine-schemas.ts';
 import { memberReport } from '../../../api/ensemble/ensemble.ts';
 import { ensembleSettings } from '../../../api/ensemble/settings.ts';
 import { safeguards } from '../../../api/faults/faults.ts';

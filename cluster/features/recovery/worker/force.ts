@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { engineTerms } from '../../../api/engines/engine-terms.ts';
-import { defaultEngine } from '../../../api/engines/engines.ts';
+import { engineTerms } from '../../../api/engine/engine-terms.ts';
+import { defaultEngine } from '../../../api/engine/engines.ts';
 import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery/recovery.ts';
 import { incarnation, memberId, term } from '../../../base/ids.ts';
 import { termSafetyMargin } from '../../../base/limits.ts';

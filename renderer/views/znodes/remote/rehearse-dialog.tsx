@@ -6,7 +6,7 @@ import {
   type EngineName,
   engineNames,
   engineTitles,
-} from '../../../../cluster/api/engines/engines.ts';
+} from '../../../../cluster/api/engine/engines.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { entryRoutes } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';

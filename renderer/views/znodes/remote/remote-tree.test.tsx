@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { engineName } from '../../../../cluster/api/engines/engine-schemas.ts';
+import { engineName } from '../../../../cluster/api/engine/engine-schemas.ts';
 import { sampleRemote } from '../../../store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
 
