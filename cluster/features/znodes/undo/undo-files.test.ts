@@ -32,7 +32,7 @@ async function committedWriter(...znodes: readonly string[]) {
 describe('a later change', () => {
   const marks = [{ version: 2, zxid: 10 }];
   const statWith = (fields: StatFields) =>
-    ({ version: 2, aversion: 2, czxid: 9, mzxid: 10, ...fields }) as Stat;
+    ({ version: 2, aversion: 2, czxid: 9, mzxid: 10, ...fields }) as unknown as Stat;
   const ann: readonly Acl[] = [{ scheme: 'digest', id: 'ann:hash', permissions: 31 }];
   const otherPassword: readonly Acl[] = [{ scheme: 'digest', id: 'ann:other', permissions: 31 }];
   const auth: readonly Acl[] = [{ scheme: 'auth', id: '', permissions: 31 }];
