@@ -49,6 +49,20 @@ it.each([
   expect(checked).toEqual(expected);
 });
 
+it.each([
+  ['cannot be run', 1, 0],
+  ['cannot print its command', 2, 1],
+])('stops no server whose start script %s', async (_, failingCheck, approvals) => {
+  const expected = { flags: [], user: undefined, supervisor: undefined };
+  const start = { failed: {}, freeBytes: undefined, process: undefined, expected };
+  const { servers, run } = simulatedRun('stop3 start3', all, { start });
+  const approve = vi.fn(async () => true);
+  servers.intercept = () =>
+    servers.calls.length === failingCheck ? { exitCode: 1, output: 'No Java.' } : undefined;
+  expect(await run({ approve })).toMatch(/^waiting.*No Java/);
+  expect([servers.changes, approve.mock.calls.length]).toEqual([[], approvals]);
+});
+
 it('does not change the files of a container that runs', async () => {
   const { servers, run } = simulatedRun('clear3', undefined, { supervisor: 'docker' });
   servers.running.add(3);
