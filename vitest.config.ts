@@ -19,7 +19,7 @@ process.env['TEST_SEED'] ??= String(isSearching ? Math.floor(Math.random() * fir
 
 /** `npm run seeded-bugs` sets this variable. */
 const seededEdits = process.env['SEEDED_EDITS'];
-/** A relative import names its file in full, so the search of Vite's resolvers only costs time. */
+/** Relative imports include their file extension, so they can skip Vite's slower resolvers. */
 const exactImports: Plugin = {
   name: 'exact-imports',
   enforce: 'pre',

@@ -1,6 +1,6 @@
 // `npm run mutations -- [GROUP | PATH]...`: Stryker changes the code that guards production, and reports each
 // change that the quick tests accept. `--since=COMMIT` limits it to the lines that have changed since then.
-// It is installed in `.cache` on first use, because it would add over 100 packages.
+// Stryker is installed in `.cache` on first use, because it would add over 100 packages.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -23,7 +23,7 @@ const unsupportedTags = [
   ...(process.platform === 'win32' ? ['posix'] : []),
   ...(process.platform === 'linux' ? [] : ['linux']),
 ];
-/** These run side by side, because loading the console keeps only one core busy. */
+/** The two groups run in parallel, because loading the console uses only one core. */
 const quickProjects = [['unit'], ['dom', 'smoke']];
 /** Vitest's main process transforms every module, which leaves much short-lived garbage. */
 const v8Options = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
@@ -111,7 +111,7 @@ function quickOptions(projects) {
   ];
 }
 
-/** An option for Vitest may name an output file, so it gets a single run. @param {readonly string[]} filters @param {readonly string[]} omittedTags */
+/** With further options, one process runs all projects, so that an output file is written once. @param {readonly string[]} filters @param {readonly string[]} omittedTags */
 async function runQuickTests(filters, omittedTags) {
   const env = { TEST_SAMPLE: 'true', TEST_SLOW: 'false' };
   const groups = filters.length === 0 ? quickProjects : [quickProjects.flat()];

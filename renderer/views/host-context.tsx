@@ -15,7 +15,7 @@ export function CommandText({ text }: { readonly text: string }) {
   return text.replace(/^muster(?= )/, () => command);
 }
 
-/** The shell of a ZooKeeper server has `muster`. The command of a checkout would fail in that shell's folder. */
+/** Shows commands as `muster`, which a server's shell has on its PATH. `npm run` works only in the checkout. */
 export function ServerShellCommands({
   applies = true,
   children,

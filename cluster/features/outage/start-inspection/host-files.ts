@@ -15,7 +15,7 @@ export type QuestionKind =
   | 'group'
   | 'unit_state';
 
-/** A question about a path, which is its second group. */
+/** Matches a question about an absolute path. The second capture group is the path. */
 export const fileQuestion = /^(parts|content|entries|newest_change) (\/[^\0\t\n]*)$/;
 
 export const contentBytesMax = 2 ** 18;
@@ -148,7 +148,7 @@ export class HostFiles {
     return ['\x01', '\x02', '\x03'].some((byte) => content?.includes(byte)) ? undefined : content;
   }
 
-  /** Only these questions may be stored. Any other subject can be the value of a variable, and thus a secret. */
+  /** Only these may be stored, because a path that does not exist may be a secret from a variable. */
   questionsAboutExisting(): readonly string[] {
     return [...this.facts.asked].filter((question) => {
       const path = fileQuestion.exec(question)?.[2];

@@ -19,7 +19,7 @@ export interface StartCheck {
   readonly fingerprints: readonly string[];
   /** By the name of the server: the settings that an earlier check has seen in use. */
   readonly settings: ReadonlyMap<string, ReadonlyMap<string, string>>;
-  /** By the name of the server: what an earlier check has asked about its files. */
+  /** The file queries of the previous check, by server name. */
   readonly questions?: ReadonlyMap<string, readonly string[]>;
   readonly withTrial: boolean;
 }

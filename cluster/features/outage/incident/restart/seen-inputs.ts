@@ -44,7 +44,10 @@ export class SeenInputs {
     return new Map(recorded.map(([name, { settings }]) => [name, parseProperties(settings.join('\n'))]));
   }
 
-  /** They only save round trips: each check gets new answers. The kind of a question is run as a shell function. */
+  /**
+   * The file queries of the previous check, which save round trips. Their answers are not stored. They are validated
+   * because the first word of each is run as a shell function.
+   */
   get questions(): NonNullable<StartCheck['questions']> {
     return new Map(
       Object.entries(this.#seen).map(([name, { questions }]) => [
