@@ -34,11 +34,12 @@ export function storeSessions(): Sessions {
   return { anonymous: storeClient(log, []), ann: storeClient(log, [annId]), chroot: '' };
 }
 
-function storeClient(log: TestLog, auth: readonly AuthId[]): ZkClient {
+/** Opens a session, and returns the function that answers its requests. */
+export function openStoreSession(log: TestLog, auth: readonly AuthId[] = []) {
   const id = log.openSession();
   const resolve = (write: TreeWrite): TreeWrite =>
     'acl' in write ? { ...write, acl: unwrap(resolveAcl(write.acl, auth)) } : write;
-  const respond = (request: ClientRequest): ResponseBody => {
+  return (request: ClientRequest): ResponseBody => {
     switch (request.kind) {
       case 'sync':
         return { kind: 'synced', path: request.path };
@@ -53,6 +54,10 @@ function storeClient(log: TestLog, auth: readonly AuthId[]): ZkClient {
         return log.store.read(request as ReadRequest, auth);
     }
   };
+}
+
+function storeClient(log: TestLog, auth: readonly AuthId[]): ZkClient {
+  const respond = openStoreSession(log, auth);
   const submit = ({ request, done }: Call): void => {
     if ('path' in request && request.path.length > clientFrameBytesMax) {
       const loss = { code: 'connectionLoss', sent: true, reason: 'the packet is too large' } as const;
