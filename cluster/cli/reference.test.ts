@@ -27,16 +27,28 @@ function commonRows(program: Command): readonly string[] {
   );
 }
 
+/** Links to the top-level commands, in the groups of `muster --help`. */
+function commandIndex(program: Command): string {
+  const commands = program
+    .createHelp()
+    .visibleCommands(program)
+    .filter((command) => command.name() !== 'help');
+  const rows = [...new Set(commands.map((command) => command.helpGroup()))].map((group) => {
+    const names = commands.filter((command) => command.helpGroup() === group).map((it) => it.name());
+    return `| ${group.replace(/:$/, '')} | ${names.map((name) => `[${name}](#muster-${name})`).join(', ')} |`;
+  });
+  return `| Task | Commands |\n|---|---|\n${rows.join('\n')}\n`;
+}
+
 /** The heading names the command, so its section has no usage line, and each argument shows whether it is optional. */
 function sections(command: Command, name: string, rows: readonly string[]): readonly string[] {
   const common = command.options.filter((option) => !option.hidden && rows.includes(optionRow(option)));
   const settings = name === 'muster up' ? command.options.filter(isSetting) : [];
   for (const option of [...common, ...settings]) option.hideHelp();
-  // The sections that follow a group describe its commands. The first section lists the top-level ones by task.
-  const withoutList = command.parent === null ? {} : { visibleCommands: () => [] };
   command.helpOption(false).configureHelp({
     ...command.configureHelp(),
-    ...withoutList,
+    // The sections that follow a group describe its commands.
+    visibleCommands: () => [],
     helpWidth: helpWidthMax,
     commandDescription: () => '',
     argumentTerm: (argument) => {
@@ -72,7 +84,6 @@ it('keeps docs/reference/cli.md in sync with the command help', async () => {
     );
   const rows = commonRows(program);
   const common = `## Common options\n\nEach command lists the ones that it takes.\n\n| Option | Effect |\n|---|---|\n${rows.join('\n')}\n`;
-  await expect([heading, common, ...sections(program, 'muster', rows)].join('\n')).toMatchFileSnapshot(
-    '../../docs/reference/cli.md',
-  );
+  const parts = [heading, commandIndex(program), common, ...sections(program, 'muster', rows)];
+  await expect(parts.join('\n')).toMatchFileSnapshot('../../docs/reference/cli.md');
 });
