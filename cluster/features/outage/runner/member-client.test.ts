@@ -5,14 +5,16 @@ import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { ConnectionSettings } from '../../../api/remote/connections.ts';
-import { ok } from '../../../base/result.ts';
+import { fail, ok } from '../../../base/result.ts';
+import { apiFailure } from '../../../control/console-server/failures.ts';
 import { connectionsFile, hostContext } from '../../../control/console-server/state-folder.ts';
 import { issueIdentity } from '../../../control/supervisor/certificates/issue.ts';
 import { ConnectionStore } from '../../remote/connection-store.ts';
 import { defaultSettings } from '../../remote/connection-target.ts';
 import { sampleMember } from '../repair-plan/testing/sample-situation.ts';
-import { withMemberClient } from './member-client.ts';
+import { isReachableFrom, withMemberClient } from './member-client.ts';
 import { simulatedRun, skipDelays } from './testing/simulated-run.ts';
+import { statusServer } from './testing/status-server.ts';
 
 function saveConnection(home: string, settings: Partial<ConnectionSettings>): string {
   vi.stubEnv('MUSTER_HOME', home);
@@ -81,4 +83,28 @@ it.each([
   vi.useRealTimers();
   expect(await run({}, { hosts, connection })).toMatch(expected);
   expect(forward).toHaveBeenCalledWith(secureClient);
+});
+
+it.each([
+  ['localhost', 'zk-1'],
+  ['127.0.0.1', 'zk-1'],
+  ['::1', 'zk-1'],
+  ['192.0.2.1', '192.0.2.1'],
+  ['localhost-clients.test', 'localhost-clients.test'],
+])('has a peer ask the server with the client address %s at %s', async (host, asked) => {
+  const responses = ['Mode: follower\n', ''];
+  const server = await statusServer(() => responses.shift() ?? '');
+  onTestFinished(server.close);
+  const forward = vi.fn(server.forward);
+  const { site } = sampleMember(1);
+  const ask = (name: string | undefined) =>
+    isReachableFrom({
+      host: { forward },
+      site: { ...site, host: name, client: { ...site.client, host } },
+      connection: undefined,
+    });
+  expect([await ask('zk-1'), await ask('zk-1')]).toEqual([true, false]);
+  expect(forward).toHaveBeenLastCalledWith(expect.objectContaining({ host: asked }));
+  forward.mockResolvedValueOnce(fail(apiFailure('operationFailed', 'The peer is unreachable.')));
+  expect([await ask('zk-1'), await ask(undefined)]).toEqual([undefined, undefined]);
 });

@@ -1,7 +1,7 @@
 /** Reaches the client port of one server through its host. A saved connection gives only the login and the TLS files. */
 
 import type { ApiError, Outcome } from '../../../api/errors.ts';
-import { secretVariables } from '../../../api/remote/connection-rules.ts';
+import { isLoopbackHost, secretVariables } from '../../../api/remote/connection-rules.ts';
 import type { ConnectionSettings } from '../../../api/remote/connections.ts';
 import { assert } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -96,3 +96,15 @@ export const readSrvr = (member: MemberAddress): Outcome<Result<string, ApiError
       response.ok ? ok(response.value.text) : fail(apiFailure('operationFailed', response.error.message)),
     );
   });
+
+/** Whether the server answers `srvr` from `host`, which is that of a peer. Undefined if it cannot be asked. */
+export async function isReachableFrom({ site, ...peer }: MemberAddress): Promise<boolean | undefined> {
+  const { host: name, client, secureClient } = site;
+  if (name === undefined) return undefined;
+  // A server that listens on one address is asked there, and any other under its name in the server list.
+  const outside = <Port extends { readonly host: string }>(port: Port): Port =>
+    isLoopbackHost(port.host) ? { ...port, host: name } : port;
+  const ports = { client: outside(client), secureClient: secureClient && outside(secureClient) };
+  const asked = await readSrvr({ ...peer, site: { ...site, ...ports } });
+  return asked.ok ? asked.value.ok && asked.value.value !== '' : undefined;
+}

@@ -9,7 +9,7 @@ import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import { operationsOf } from '../../repair-plan/operations.ts';
 import { checkStarts } from '../../runner/check-starts.ts';
 import { testCommit } from '../../runner/commit-test.ts';
-import { readSrvr } from '../../runner/member-client.ts';
+import { isReachableFrom } from '../../runner/member-client.ts';
 import { reviewLines, runPhases } from '../../runner/run-phases.ts';
 import { hostOf } from '../../runner/step-runner.ts';
 import { removeCopies } from '../restart/restart-incident.ts';
@@ -70,17 +70,7 @@ function environmentOf(
     },
     async isReachable(member, peers) {
       const host = hostOf(peers[0], hosts);
-      const { site } = member;
-      if (host === undefined || site.host === undefined) return undefined;
-      // A server that listens on one address is asked there, and any other under its name in the server list.
-      const outside = <Port extends { readonly host: string }>(port: Port): Port =>
-        /^(?:localhost|127\.|::1)/.test(port.host) ? { ...port, host: site.host } : port;
-      const ports = {
-        client: outside(site.client),
-        secureClient: site.secureClient && outside(site.secureClient),
-      };
-      const asked = await readSrvr({ ...session, host, site: { ...site, ...ports } });
-      return asked.ok ? asked.value.ok && asked.value.value !== '' : undefined;
+      return host && isReachableFrom({ ...session, host, site: member.site });
     },
     report(text) {
       operator.report(text);
