@@ -23,7 +23,10 @@ const entryTests = 'cluster/cli/recovery/refusals.test.ts';
 const groups = {
   commands: { folders: ['cluster/cli/recovery'], tests: [] },
   incident: { folders: [`${outage}/incident`], tests: [entryTests] },
-  hosts: { folders: [`${outage}/hosts`], tests: [entryTests, `${outage}/incident/admit-hosts.test.ts`] },
+  hosts: {
+    folders: [`${outage}/hosts`],
+    tests: [entryTests, `${outage}/incident/{admit-hosts,judge-leftovers}.test.ts`],
+  },
   runner: { folders: [`${outage}/runner`], tests: [`${outage}/incident/recovery-run.test.ts`] },
   plan: { folders: [`${outage}/repair-plan`], tests: [`${outage}/runner/*.test.ts`] },
   check: {

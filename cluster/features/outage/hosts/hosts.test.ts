@@ -182,6 +182,37 @@ describe('a host', { tags: ['posix'] }, () => {
     ]);
   });
 
+  const running = 'process=running\npid=7\nstartedAt=1\nstartChecked=yes\njvmFlags=-Xmx1g';
+  const checked = `${running}\nnextStart=read\nnextFlags=-Xmx2g`;
+
+  it.each<[string, string[], (string | undefined)[]]>([
+    ['was stopped', ['process=stopped', running], ['yes', undefined]],
+    ['was stopped before that', [`${running}\nwasStopped=yes`], ['yes', undefined]],
+    ['was not reached at first', ['failed=yes', running], [undefined, '-Xmx1g']],
+    ['was not inspected', ['process=running\npid=7\njvmFlags=-Xmx1g'], [undefined, undefined]],
+    ['had other flags pending', [running, checked], [undefined, '-Xmx2g']],
+    ['could not start with those', [`${checked}\nstartFailure=heap`], [undefined, '-Xmx1g']],
+    ['was checked as a later process', [running, checked.replace('pid=7', 'pid=8')], [undefined, '-Xmx1g']],
+    [
+      'had a process before that',
+      [`${checked}\nformer_pid=6\nformer_jvmFlags=-Xmx3g`],
+      [undefined, '-Xmx3g'],
+    ],
+  ])('records what its next process is compared with, if it %s', async (_, manifests, expected) => {
+    const root = setUp();
+    const [host] = await testHosts(['ssh://zk-2']);
+    const earlier = manifests.map((manifest, index) => {
+      const file = join(root, `${index}/zk-2/manifest.txt`);
+      mkdirSync(join(file, '..'), { recursive: true });
+      writeFileSync(file, `# muster collect\n${manifest}\n`);
+      utimesSync(file, index, index);
+      return join(root, `${index}`);
+    });
+    await host.collect({ folder: join(root, 'now'), withData: false, earlier });
+    const values = valuesOf(join(root, 'now/zk-2'));
+    expect([values.get('wasStopped'), values.get('former_jvmFlags')]).toEqual(expected);
+  });
+
   it('is named in the plan as it was reached, and has unknown data if it was not', {
     tags: ['slow'],
   }, async () => {
