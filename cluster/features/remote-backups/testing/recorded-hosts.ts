@@ -21,12 +21,15 @@ export interface Server {
   /** Null if the server reports none. */
   readonly zxid?: number | null;
   readonly result?: string;
+  readonly configuration?: string;
 }
 
 export const [follower, leader] = [{ mode: 'follower' }, { mode: 'leader' }];
 
+export const serverList = 'tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n';
+
 export function hostOf(
-  { mode, files = stages.final[0], zxid = lastOf(files), result = '' }: Server,
+  { mode, files = stages.final[0], zxid = lastOf(files), result = '', configuration = serverList }: Server,
   index: number,
 ): Host {
   const name = `zk-${index + 1}`;
@@ -42,7 +45,7 @@ export function hostOf(
       const write = (path: string, text: string) => writeFileSync(join(folder, name, path), text);
       writeFiles(join(folder, name, 'data/version-2'), withData ? files : {});
       writeFiles(join(folder, name, 'conf'));
-      write('conf/zoo.cfg', 'server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2');
+      write('conf/zoo.cfg', configuration);
       write('data/myid', `${index + 1}`);
       write('srvr.txt', `Zxid: ${hex(zxid ?? 0)}\nMode: ${mode}`);
       write('result.txt', zxid === null ? result : `zxidBefore=${hex(zxid)}\n${result}`);

@@ -111,3 +111,11 @@ it('uses no server whose tree has another digest than its log, or whose files we
   ]);
   expect([server, String(notes)]).toEqual(['zk-1', expect.stringMatching(/zk-2 .*digest.*zk-3 .* purge/)]);
 });
+
+it('uses no stopped server while another is serving, because its log may end with proposals', async () => {
+  const { take } = setUp();
+  const lagging = { ...leader, files: stages.early[0], zxid: lastOf(stages.final[0]) };
+  expect(await take([lagging, { mode: '' }])).toMatchObject({
+    error: { facts: { reason: 'noUsableServer' } },
+  });
+});
