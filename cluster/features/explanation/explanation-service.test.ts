@@ -18,6 +18,7 @@ import {
   leads,
   type SampleMember,
   sampleMembers,
+  stopped,
 } from '../../control/supervisor/testing/sample-ensemble.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
@@ -257,6 +258,22 @@ describe('the explanation of a failure', () => {
     scene.fault(request.fault, 2).run(9).event('memberStopped', 2).event('leaderElected', 3, { term: 3 });
     expect(scene.texts.map(([cause]) => cause)).toEqual([
       'Member 2 lost all data, including the record of past elections.',
+    ]);
+  });
+
+  it.each<[string, (scene: Scene) => unknown]>([
+    ['the loss of the leader', (scene) => scene.event('leaderLost', 1)],
+    ['the loss of the quorum', (scene) => scene.service.update()],
+  ])('names the stop of a working leader, although %s is seen before its exit', (_, observe) => {
+    const scene = new Scene();
+    const stopping = { process: { kind: 'stopping', pid: 1 } } as const;
+    observe(scene.set([stopping, follows, follows], 'noQuorum'));
+    const reasons = [{ kind: 'memberDown', member: 1 }] as unknown as EnsembleView['health']['reasons'];
+    scene.view = { ...scene.view, health: { ...scene.view.health, reasons } };
+    scene.service.update();
+    scene.wait(50).set([stopped, follows, follows], 'noQuorum').service.update();
+    expect(scene.event('memberStopped', 1).texts.map(([cause]) => cause)).toEqual([
+      'The leader (member 1) was shut down.',
     ]);
   });
 

@@ -64,7 +64,7 @@ export class Failure {
     this.leaderBefore = start.leaderBefore;
     this.clockOffsetMs = start.clockOffsetMs;
     this.downBefore = view.members.flatMap(({ id, process }) =>
-      process.kind === 'up' || start.cause.members.includes(id) ? [] : id,
+      process.kind === 'up' || process.kind === 'stopping' || start.cause.members.includes(id) ? [] : id,
     );
     this.#affected = new Set(this.downBefore);
     this.#clients = workload.state === 'running' ? new ClientImpact() : null;
@@ -130,7 +130,12 @@ export class Failure {
 
   /** Returns the affected members that have just rejoined the leader. */
   followRecovery(view: EnsembleView): readonly number[] {
-    for (const finding of view.health.reasons) if ('member' in finding) this.#affected.add(finding.member);
+    // A stop causes findings before the exit is reported. They must not make that stop look like a repair.
+    const stopped = view.members.flatMap(({ id, process }) =>
+      process.kind === 'stopping' || process.kind === 'stopped' ? id : [],
+    );
+    for (const finding of view.health.reasons)
+      if ('member' in finding && !stopped.includes(finding.member)) this.#affected.add(finding.member);
     return this.recovery.observe(view, this.#affected);
   }
 
