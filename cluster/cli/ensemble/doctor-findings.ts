@@ -209,7 +209,14 @@ function details(finding: Finding, { members }: EnsembleView): readonly string[]
   const member = members.find((candidate) => candidate.id === id);
   if ('words' in finding) {
     const lastOutput = finding.words === null ? [] : [`last output: ${finding.words}`];
-    return member === undefined ? lastOutput : [...lastOutput, `log file: ${member.logFile}`];
+    const configured = finding.kind === 'directoryRefused' ? finding.configured : undefined;
+    return [
+      ...(configured === undefined
+        ? []
+        : [`configuration: line ${configured.line} of \`${configured.file}\``]),
+      ...lastOutput,
+      ...(member === undefined ? [] : [`log file: ${member.logFile}`]),
+    ];
   }
   switch (finding.kind) {
     case 'memberStandalone':
