@@ -133,6 +133,15 @@ describe('change validation', () => {
 });
 
 describe('change planning', () => {
+  it('takes a member for a learner as soon as the leader does', () => {
+    const context = {
+      ...contextOf({ standings: ['voter', 'learner'] }),
+      record: contextOf({ standings: ['voter', 'joining'] }).record,
+    };
+    expect(planChange({ kind: 'promote', member: 2 }, context).plan.refusals).toEqual([]);
+    expect(planChange({ kind: 'replace', member: 2 }, context).change.promote).toBe(false);
+  });
+
   it('transfers leadership first when removing the leader', () => {
     expect(pendingSteps({ kind: 'remove', member: 1 }, {})).toEqual([
       'handOver',

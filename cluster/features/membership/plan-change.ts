@@ -18,6 +18,7 @@ import { randomIncarnation } from '../../control/supervisor/plan.ts';
 import { membershipErrors, membershipMessages } from '../../i18n/messages/membership.en.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { includesIdentity, isInMembership, type LeaderView, leaderViewOf } from './leader-view.ts';
+import { reconcileMemberStatuses } from './member-status.ts';
 import { changeRunning, changeUnfinished, notLearner, portInUse, wouldLoseQuorum } from './refusals.ts';
 import { isStepDone } from './step-done.ts';
 import { stepsOf } from './steps.ts';
@@ -35,7 +36,11 @@ export interface PlannedChange {
   readonly change: ChangeRecord;
 }
 
-export function planChange(request: ChangeRequest, context: PlanContext): PlannedChange {
+export function planChange(request: ChangeRequest, recorded: PlanContext): PlannedChange {
+  // A change ends once the leader reports it, which can be before the record has the member's new status.
+  const leaderView = leaderViewOf(recorded.view);
+  const statuses = leaderView && reconcileMemberStatuses(recorded.record, leaderView, recorded.nowMs);
+  const context = { ...recorded, record: { ...recorded.record, ...statuses } };
   const change = changeOf(request, context);
   const { kind, member } = change;
   const refusals = refusalsOf(request, { change, context });

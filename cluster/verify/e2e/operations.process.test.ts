@@ -23,7 +23,7 @@ afterEach(() => ensembles.cleanUp());
 
 async function applyChange(supervisor: Supervisor, request: ChangeRequest): Promise<void> {
   const ended = await supervisor.changes.runToCompletion(request);
-  expect(ended).toMatchObject({ ok: true, value: { state: 'done', error: null } });
+  expect(ended, JSON.stringify(ended)).toMatchObject({ ok: true, value: { state: 'done', error: null } });
 }
 
 const votersOf = (supervisor: Supervisor): readonly number[] =>
