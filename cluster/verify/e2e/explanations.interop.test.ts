@@ -18,6 +18,7 @@ import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
 
 const seed = process.env['TEST_SEED'] ?? '1';
 const patiently = { timeout: 90_000, interval: 200 };
+const gapPattern = /was ([\d.]+) (ms|s)\b/;
 
 interface Scenario {
   /** Selects from the members, of which the leader is the first. */
@@ -148,6 +149,8 @@ async function check(
   const servedAtMs = Date.now();
   // The explanation stops measuring a few seconds after the service has returned.
   await sleep(4_000);
+  // Clients of a suspended member wait for their timeout, and the gap has no length until then.
+  await expect.poll(async () => String((await explained())?.sentences[2]), patiently).toMatch(gapPattern);
   const after = leaderOf(await readEnsemble(instance));
   const failure = await explained();
   const shown = await sendCommand(instance, 'explanation.show', { run: null, id: failure?.id ?? 0 });
@@ -155,7 +158,7 @@ async function check(
   if (name !== 'loseQuorum') await each(repair);
 
   const [what = '', why = '', clients = ''] = failure?.sentences.map(String) ?? [];
-  const [, figure, unit] = /was ([\d.]+) (ms|s)\b/.exec(clients) ?? [];
+  const [, figure, unit] = gapPattern.exec(clients) ?? [];
   const gapMs = Number(figure) * (unit === 's' ? 1_000 : 1);
   const realGapMs = {
     least: longestGapMs(times, injectedAtMs, servedAtMs),
