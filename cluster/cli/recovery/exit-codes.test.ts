@@ -1,5 +1,6 @@
-/** Exit code 0 of a repair, an import or a move must mean that it is complete. */
-import { existsSync } from 'node:fs';
+/** Exit code 0 of a repair, a verification, an import or a move must mean that it is complete. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { WrittenOutcome } from '../../api/tree/tree-operations.ts';
 import { fail, ok } from '../../base/result.ts';
@@ -7,6 +8,7 @@ import { apiFailure } from '../../control/console-server/failures.ts';
 import { temporaryFolder } from '../../control/supervisor/testing/temporary-folder.ts';
 import { Incident } from '../../features/outage/incident/incident-folder.ts';
 import type { SessionEnd } from '../../features/outage/incident/worker/session.ts';
+import { runCli } from '../run-cli.ts';
 import { runInTerminal } from './recover-hosts.ts';
 import { printWritten } from './restore.ts';
 
@@ -68,6 +70,35 @@ describe('a run on servers', () => {
     );
     expect([folders.map(existsSync), process.exitCode]).toEqual([areKept, exitCode]);
   });
+});
+
+it.each([
+  [[], 3],
+  [['--json'], 3],
+  [['--dry-run'], 2],
+  [['--no-trial'], 2],
+])(
+  'looks for the local member of `restart 2 %s` only if it can honour the options',
+  async (flags, exitCode) => {
+    vi.stubEnv('MUSTER_HOME', temporaryFolder());
+    await runCli(['restart', '2', ...flags]);
+    expect(process.exitCode).toBe(exitCode);
+  },
+);
+
+it('verifies neither a corrupt backup nor a connection without backups', async () => {
+  const file = join(temporaryFolder(), 'backup.gz');
+  vi.stubEnv('MUSTER_HOME', temporaryFolder());
+  writeFileSync(file, 'text');
+  await runCli(['connect', '127.0.0.1:1', '--name', 'prod', '--save-only']);
+  for (const [args, output] of [
+    [[file], `${file}: `],
+    [['--connection', 'prod'], 'There are no backups.'],
+  ] as const) {
+    process.exitCode = undefined;
+    await runCli(['backup', 'verify', ...args]);
+    expect([printed, process.exitCode]).toEqual([expect.stringContaining(output), 1]);
+  }
 });
 
 describe('a bulk write', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { epochZxids } from '../../../../api/history/log-ranges.ts';
 import { opcodes } from '../../../../engine/store/wire/opcodes.ts';
 import { dataSet, txn } from '../../../../zookeeper-files/format/testing/txn-bytes.ts';
 import type { Files } from '../../copies/testing/recording.ts';
@@ -8,6 +9,8 @@ import { activeCauses, diagnoseFiles, writeEvidence } from '../testing/outages.t
 
 const oldest = create(first + 1, 1);
 const creations = Array.from({ length: 29 }, (_, index) => create(first + index + 2, index + 2));
+const startOf = (release: string) =>
+  `2026-03-01 10:00:00,000 [myid:1] - INFO  [main:Environment@109] - Server environment:zookeeper.version=${release}-abc, built on 01/06/2021\n`;
 const ensemble = (...disks: readonly Files[]) =>
   collected(disks.map((files, index) => ({ files, mode: index === 0 ? 'leader' : 'follower' })));
 
@@ -34,6 +37,15 @@ describe('a server whose files give 33 znodes', () => {
     expect(summary).not.toMatch(/--without|Restore access/);
   });
 
+  it('is not trusted if the quorum serves far fewer early in a later epoch', async () => {
+    const zxid = first + epochZxids + 1;
+    expect(await summaryOf([zxid, 12], [zxid, 12])).toMatch(/reports 12 znodes .* files give 33/);
+  });
+
+  it('is not contradicted by one server that lacks znodes', async () => {
+    expect(await summaryOf([last, 34], [last, 12])).not.toMatch(/files give 33/);
+  });
+
   it.each<[string, number, number]>([
     ['serves as many', last, 34],
     ['has since had enough transactions to delete the others', last + 25, 12],
@@ -51,9 +63,22 @@ it.each([
   const [renamed = Buffer.alloc(0)] = Object.values(log(create(first + 2, 2)));
   const diagnosis = await diagnoseFiles({
     ...collected([{ files: { ...files, 'log.100000002.bak': renamed } }, { files }, { files }]),
-    'zk-1/logs/zookeeper.log': `2026-03-01 10:00:00,000 [myid:1] - INFO  [main:Environment@109] - Server environment:zookeeper.version=${release}-abc, built on 01/06/2021\n`,
+    'zk-1/logs/zookeeper.log': startOf(release),
   });
   expect(`${outline(diagnosis)} ${diagnosis.plan?.summary}`).toMatch(expected);
+});
+
+it('ignores a renamed copy of a log that is still present', async () => {
+  const files = { ...snapshot(0), ...log(oldest), ...epochs('1', '1') };
+  const diagnosis = await diagnoseFiles({
+    ...collected([
+      { files: { ...files, 'log.100000001.bak': Object.values(log(oldest))[0] ?? Buffer.alloc(0) } },
+      { files },
+      { files },
+    ]),
+    'zk-1/logs/zookeeper.log': startOf('3.5.9'),
+  });
+  expect(outline(diagnosis)).toMatch(/^repair/);
 });
 
 describe('servers without digests, whose logs begin after an update', () => {
@@ -74,6 +99,16 @@ describe('servers without digests, whose logs begin after an update', () => {
     const diagnosis = await diagnoseFiles(ensemble(...[current, current, current].with(index, outdated)));
     expect(activeCauses(diagnosis)).toEqual([`incompleteTree on ${index + 1}`]);
     expect(outline(diagnosis)).toContain(`clear${index + 1}`);
+  });
+
+  it('clear no server without a majority for the other tree', async () => {
+    const diagnosis = await diagnoseFiles(ensemble(current, outdated, disk(update(34, 'other'))));
+    expect(outline(diagnosis)).not.toContain('clear');
+  });
+
+  it('clear no server that alone has a znode', async () => {
+    const diagnosis = await diagnoseFiles(ensemble(current, current, disk(create(first + 36, 31))));
+    expect(outline(diagnosis)).not.toContain('clear');
   });
 
   it('do not overwrite the only server that has the new value', async () => {
