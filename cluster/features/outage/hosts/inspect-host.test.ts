@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { apiFailure } from '../../../control/console-server/failures.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
@@ -35,6 +36,7 @@ function sampleInspection(next: object | null, changes: object = {}) {
     folder,
     inspector: { read, describe },
     collect,
+    onScript: vi.fn(),
   } as unknown as Inspection;
   return { read, collect, run: () => inspectNextStart(platform, inspection), values: () => valuesOf(folder) };
 }
@@ -77,4 +79,17 @@ it.each([
   const { run, read } = sampleInspection(null, platform);
   await run();
   expect(read.mock.calls[0]?.[0].supervisor).toBe(supervisor);
+});
+
+it.each([
+  [0, 'facts'],
+  [1, null],
+])('takes the output of a script that exits with %i for %s', async (exitCode, expected) => {
+  async function run(_command: unknown, { read }: { read(chunks: AsyncIterable<Buffer>): Promise<void> }) {
+    await read(Readable.from([Buffer.from('muster-output-followsfacts')]));
+    return { exitCode };
+  }
+  const inspection = sampleInspection(null, { runner: { options: {}, run }, shell: () => [] });
+  await inspection.run();
+  expect(await inspection.read.mock.calls[0]?.[0].runTrial({})).toBe(expected);
 });

@@ -7,6 +7,7 @@ import { hex } from '../../../base/ids.ts';
 import { ok } from '../../../base/result.ts';
 import { catchFileErrors } from '../../../control/jobs/unusable-file.ts';
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
 import { transactionsOf } from '../../outage/copies/testing/damage-copies.ts';
 import { type Files, storedRecording, writeFiles } from '../../outage/copies/testing/recording.ts';
 import type { Host } from '../../outage/hosts/host.ts';
@@ -64,13 +65,19 @@ export function setUp() {
       id = 'prod',
       keep = 1,
       signal = new AbortController().signal,
-    }: { id?: string; keep?: number | null; signal?: AbortSignal } = {},
+      onProgress = () => undefined,
+    }: {
+      id?: string;
+      keep?: number | null;
+      signal?: AbortSignal;
+      onProgress?: (text: DisplayText) => void;
+    } = {},
   ) =>
     catchFileErrors(() =>
       backUpHosts(
         servers.map(hostOf),
         { sources: [], connection: { id, name: id }, sudo: false, home, folder, keep },
-        { signal, onProgress: () => undefined, retryDelayMs: 0 },
+        { signal, onProgress, retryDelayMs: 0 },
       ),
     );
   const succeed = async (...input: Parameters<typeof take>) => {

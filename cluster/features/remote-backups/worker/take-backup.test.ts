@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { adler32 } from '../../../base/adler32.ts';
 import { lockFolder } from '../../../control/supervisor/folder-lock.ts';
+import { remoteBackupMessages } from '../../../i18n/messages/remote-backup.en.ts';
 import { filesNamed, recordsOf } from '../../outage/copies/testing/damage-copies.ts';
 import { flatten } from '../../outage/copies/testing/recording.ts';
 import { loadBackup } from '../../tree-files/worker/stored-tree.ts';
@@ -95,6 +96,21 @@ it('takes the newest files if no server is serving', async () => {
   const { server, backup, notes } = await setUp().succeed([stale, { mode: '' }, stale]);
   expect([server, String(notes)]).toEqual(['zk-2', expect.stringMatching(/^No server is serving/)]);
   expect(flatten((await loadBackup(backup.file)).imported)).toEqual(tree);
+});
+
+it('prefers a later epoch to a longer log if no server is serving, as an election does', async () => {
+  const elected = { mode: '', files: { ...stages.early[0], currentEpoch: Buffer.from('99') } };
+  const blank = { mode: '', files: { currentEpoch: Buffer.from('100') } };
+  expect(await setUp().succeed([{ mode: '' }, elected, blank])).toMatchObject({ server: 'zk-2' });
+});
+
+it('saves nothing after an interruption while it writes', async () => {
+  const [{ take, names }, interruption] = [setUp(), new AbortController()];
+  const taken = await take(allWith({ files: stages.early[0] }), {
+    signal: interruption.signal,
+    onProgress: (text) => text === remoteBackupMessages.writing && interruption.abort(),
+  });
+  expect([taken, names()]).toMatchObject([{ error: { facts: { reason: 'interrupted' } } }, ['notes.gz']]);
 });
 
 it('uses no server whose tree has another digest than its log, or whose files were removed', async () => {
