@@ -72,12 +72,13 @@ async function startMember(engine: EngineName = 'zookeeper') {
 }
 
 function describeState(findings: Parameters<typeof mergeEndStates>[0][number]) {
-  const { harm, unknown, needlessChanges, ...rest } = mergeEndStates([findings]);
+  const { harm, unknown, needlessChanges = [], ...rest } = mergeEndStates([findings]);
+  const english = (it: (typeof unknown)[number]) => (typeof it === 'string' ? it : it.en);
   return {
     ...rest,
-    harm: harm.map(({ kind, what }) => `${kind}: ${what.en}`),
-    unknown: unknown.map(({ en }) => en),
-    needless: needlessChanges.map(({ en }) => en),
+    harm: harm.map(({ kind, what }) => `${kind}: ${english(what)}`),
+    unknown: unknown.map(english),
+    needless: needlessChanges.map(english),
   };
 }
 
