@@ -186,10 +186,35 @@ describe('a start by systemd', () => {
     [file, unit().replace('User=zk', ''), `untestedFiles=${file}`],
     [file, unit('[Install]', 'Environment=FLAGS=-Xss1m'), `untestedFiles=${file}`],
     [file, unit('WorkingDirectory=/absent'), 'unusableFiles=/absent'],
+    [file, unit('WorkingDirectory=/prepare'), 'unusableFiles=/prepare'],
+    [file, unit('WorkingDirectory=-/absent', 'Type=exec', 'Environment=FLAGS=-Xss1m'), 'yes -Xmx64m -Xss1m'],
+    [file, unit('ExecStart=/opt/zk/bin/zkServer.sh start-foreground'), `untestedFiles=${file}`],
+    [file, unit().replace('ExecStart=', 'ExecStart=+'), `untestedFiles=${file}`],
+    [file, unit().replace('User=zk', 'User=nobody'), `untestedFiles=${file}`],
+    [file, unit('Group=nobody'), `untestedFiles=${file}`],
+    [file, unit('PIDFile=/etc/zk.env'), `untestedFiles=${file}`],
+    [file, unit('Type=oneshot').replace('-foreground', ' /opt/zk/conf/zoo.cfg'), `untestedFiles=${file}`],
+    [
+      file,
+      unit('Type=oneshot', 'RemainAfterExit=yes', 'Environment=FLAGS=-Xss1m').replace(
+        '-foreground',
+        ' /opt/zk/conf/zoo.cfg',
+      ),
+      'yes -Xmx64m -Xss1m',
+    ],
     [file, unit('ExecStartPre=/absent'), expect.stringMatching(/^unusableFiles=\/absent/)],
     [`${file}.d/a.conf`, '[Service]\nEnvironment=FLAGS=-Xss1m', 'reloadPending=zk.service'],
   ])('judges a change of %s to %j', async (path, text, expected) => {
     expect(await unitHost().write(path, text).outcome()).toEqual(expected);
+  });
+
+  it.each([
+    ['ActiveState=active', false],
+    ['ActiveState=failed', true],
+  ])('names a required unit with %s: %s', async (state, isNamed) => {
+    const host = unitHost({ [file]: `[Unit]\nRequires=data.mount\n${unit()}` });
+    host.records = { ...host.records, 'unit_state data.mount': `${state}\n` };
+    expect((await host.outcome()).includes('data.mount')).toBe(isNamed);
   });
 
   it('names a changed script that prepares the start, and a variable that was removed', async () => {
