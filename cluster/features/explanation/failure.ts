@@ -130,7 +130,8 @@ export class Failure {
 
   /** Returns the affected members that have just rejoined the leader. */
   followRecovery(view: EnsembleView): readonly number[] {
-    // A stop causes findings before the exit is reported. They must not make that stop look like a repair.
+    // Stopping a member causes findings before its exit is reported. If they marked the member as affected, its exit
+    // would be classified as a repair instead of a cause.
     const stopped = view.members.flatMap(({ id, process }) =>
       process.kind === 'stopping' || process.kind === 'stopped' ? id : [],
     );

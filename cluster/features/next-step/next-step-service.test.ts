@@ -28,7 +28,7 @@ const notServing: SampleMember = { report: { serving: false } };
 beforeEach(() => vi.useFakeTimers({ toFake: ['performance'] }));
 afterEach(() => vi.useRealTimers());
 
-/** Three members. A test changes `state`, and member 1 is the one that fails. */
+/** A service for three members. Tests modify `state` to simulate failures. */
 function sampleService(engine: EngineName = 'raft', { hidesFaults = false } = {}) {
   const { ensembleStore, directory, configuration } = serverFolder();
   const usable: object = engine === 'zookeeper' ? intact : readable;
@@ -88,7 +88,7 @@ function sampleService(engine: EngineName = 'raft', { hidesFaults = false } = {}
     changes: { plan: () => ok({ refusals: state.refusals }) },
     backgroundTasks: { run: (task: () => unknown) => tasks.push(task()) },
   } as unknown as ConstructorParameters<typeof NextStepService>[0]);
-  /** The steps once the inspection that is due has ended. */
+  /** Waits for any pending inspection, and returns the applicable steps. */
   async function steps(): Promise<string[]> {
     service.update();
     service.applicable();

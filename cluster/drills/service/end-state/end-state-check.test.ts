@@ -19,7 +19,7 @@ const configuration = 'clientPort=2181\nserver.1=127.0.0.1:2888:3888\n';
 const intact = { kind: 'server', start: { zxid: '9' }, damage: [] as object[] };
 const run = { resolve: (value: unknown) => value, recoverableZxid: null };
 
-/** One member with the znode `/app`. A test changes `state` to play the operator, or the member's next start. */
+/** One member with the znode `/app`. Tests modify `state` to simulate an operator's action or a failed restart. */
 async function startMember(engine: EngineName = 'zookeeper') {
   const state = {
     respond: openStoreSession(new TestLog()),

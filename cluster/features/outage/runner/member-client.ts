@@ -97,11 +97,11 @@ export const readSrvr = (member: MemberAddress): Outcome<Result<string, ApiError
     );
   });
 
-/** Whether the server answers `srvr` from `host`, which is that of a peer. Undefined if it cannot be asked. */
+/** Whether the server responds to `srvr` sent from a peer's `host`. Undefined if the request cannot be sent. */
 export async function isReachableFrom({ site, ...peer }: MemberAddress): Promise<boolean | undefined> {
   const { host: name, client, secureClient } = site;
   if (name === undefined) return undefined;
-  // A server that listens on one address is asked there, and any other under its name in the server list.
+  // A peer cannot use the server's loopback address, so it uses the host name from the server list instead.
   const outside = <Port extends { readonly host: string }>(port: Port): Port =>
     isLoopbackHost(port.host) ? { ...port, host: name } : port;
   const ports = { client: outside(client), secureClient: secureClient && outside(secureClient) };

@@ -9,7 +9,7 @@ import { surveyCluster } from './survey-cluster.ts';
 
 const [stopped, standalone] = [{ mode: '' }, { mode: 'standalone' }];
 
-/** Each server reports zxid 9, unless it has its own. */
+/** Each server reports zxid 9 by default. */
 function survey(servers: readonly Server[], forward?: Host['forward']) {
   const hosts = servers.map((it, index) => hostOf({ zxid: 9, ...it }, index));
   return surveyCluster(forward ? hosts.map((it) => ({ ...it, forward })) : hosts, temporaryFolder());
