@@ -19,9 +19,11 @@ const interruption = new AbortController();
 let app;
 
 function interrupt() {
-  // On Windows, Ctrl-C reaches the app through the console and kill() is never graceful.
-  if (process.platform === 'win32') setTimeout(() => app?.kill(), 5_000).unref();
-  else app?.kill('SIGTERM');
+  // On Windows, Ctrl-C reaches the app through the console and kill() is never graceful. The app may have to start a
+  // server that it has stopped, so only a second Ctrl-C ends it at once.
+  if (process.platform !== 'win32' || interruption.signal.aborted) app?.kill('SIGTERM');
+  else if (app !== undefined)
+    console.error('Waiting for Muster to stop. Press Ctrl-C again to end it at once.');
   interruption.abort();
 }
 

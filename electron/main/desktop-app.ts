@@ -21,7 +21,7 @@ import { type Messages, messagesFor } from './locale.ts';
 import { type MenuAction, menuTemplate } from './menu.ts';
 import { showNotification } from './notifications.ts';
 import { OutageNotices } from './outage-notices.ts';
-import { createQuit } from './quitting.ts';
+import { createQuit, finishHostChanges } from './quitting.ts';
 import { createRequestListener } from './requests.ts';
 import { createServices, openPath } from './services.ts';
 import { showStatusPage } from './status-page.ts';
@@ -63,7 +63,10 @@ export class DesktopApp {
     this.#window = window;
     this.shown = shown;
     this.quit = createQuit({
-      finish: () => this.#finishHostChanges(),
+      finish: () =>
+        finishHostChanges(this.#host.instance?.hostChanges, () =>
+          showStatusPage(this.#window, this.#messages.finishingHosts),
+        ),
       close: async () => {
         if (!this.#window.isDestroyed()) this.#window.destroy();
         await engines.close();
@@ -165,6 +168,12 @@ export class DesktopApp {
       event.preventDefault();
       void this.#confirmQuit();
     });
+    // Windows emits no `before-quit` at a shutdown or a logout.
+    this.#window.on('query-session-end', (event) => {
+      if (!this.#host.instance?.hostChanges.servers().length) return;
+      event.preventDefault();
+      void this.quit();
+    });
     this.#window.on('close', (event) => {
       event.preventDefault();
       // On macOS the app outlives its window. Hiding it keeps edits and notifications.
@@ -220,15 +229,6 @@ export class DesktopApp {
       ...(hasEdits ? [unsavedEdits] : []),
       ...(this.#host.isDrillRunning() ? [drillRunning] : []),
     ];
-  }
-
-  /** The window stays open meanwhile, so that nobody takes the app for closed and shuts the computer down. */
-  async #finishHostChanges(): Promise<void> {
-    const changes = this.#host.instance?.hostChanges;
-    if (changes === undefined || changes.servers().length === 0) return;
-    const shown = Promise.allSettled([showStatusPage(this.#window, this.#messages.finishingHosts)]);
-    await changes.interrupt();
-    await shown;
   }
 
   async #confirmQuit(): Promise<void> {

@@ -81,7 +81,8 @@ async function runCommand(args: readonly string[]): Promise<void> {
   // successful.
   app.on('before-quit', () => app.exit(130));
   await Promise.all([app.whenReady(), prepareEnvironment()]);
-  if (args[0] === 'drill') powerSaveBlocker.start('prevent-app-suspension');
+  if (['drill', 'restart', 'recover'].includes(args[0] ?? ''))
+    powerSaveBlocker.start('prevent-app-suspension');
   await runCli(args);
   await exit();
 }

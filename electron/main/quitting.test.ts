@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { createQuit } from './quitting.ts';
+import { createQuit, finishHostChanges } from './quitting.ts';
 
 function recordingQuit(close: () => Promise<void>, finish = () => Promise.resolve()) {
   const steps: string[] = [];
@@ -45,7 +45,11 @@ it('kills the members if closing fails', async () => {
 it('waits beyond the deadline for a stopped server to start', async () => {
   const { quit, steps } = recordingQuit(
     () => Promise.resolve(),
-    () => sleep(90).then(() => void steps.push('started')),
+    () =>
+      finishHostChanges(
+        { servers: () => ['zk-1'], interrupt: () => sleep(90).then(() => void steps.push('started')) },
+        () => Promise.reject(new Error('The window is closed.')),
+      ),
   );
   await quit();
   expect(steps).toEqual(['started', 'close', 'exit 0']);

@@ -11,6 +11,17 @@ export interface QuitSteps {
   readonly deadlineMs: number;
 }
 
+/** The window shows the status meanwhile, so that nobody takes the app for closed and shuts the computer down. */
+export async function finishHostChanges(
+  changes: { servers(): readonly string[]; interrupt(): Promise<unknown> } | undefined,
+  showStatus: () => Promise<unknown>,
+): Promise<void> {
+  if (changes === undefined || changes.servers().length === 0) return;
+  const shown = Promise.allSettled([showStatus()]);
+  await changes.interrupt();
+  await shown;
+}
+
 /** The returned function is idempotent: later calls wait for the same shutdown. */
 export function createQuit(steps: QuitSteps): () => Promise<void> {
   let quitting: Promise<void> | null = null;
