@@ -25,6 +25,7 @@ export const consoleWording = new Map<
   ['plan.otherwiseSkip', messages.otherwiseCollect],
   ['plan.confirm', messages.confirm],
   ['incident.lossNotAccepted', messages.confirm],
+  ['incident.acceptInstead', messages.choose],
   ['incident.unnamedServers', messages.unnamedServers],
   ['incident.orUseSudo', messages.useSudo],
   ['dataRepair.giveLogin', dataRepairMessages.giveLoginInConsole],
@@ -41,6 +42,7 @@ export const consoleWording = new Map<
   ['restart.noBackup', restartMessages.noBackupInConsole],
   ['restart.oldBackup', restartMessages.oldBackupInConsole],
   ['hosts.needsSudoAdvice', messages.useSudo],
+  ['hosts.trySudo', messages.useSudo],
   ['hosts.helperDeclinedAdvice', messages.allowHelper],
 ]);
 

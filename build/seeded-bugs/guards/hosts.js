@@ -122,7 +122,7 @@ const rows = [
   [
     'trial-with-peers',
     'a trial gets no peer, port or metrics provider',
-    'start-inspection/trial.ts',
+    'start-inspection/flags.ts',
     '!outsideSetting.test(line)',
     'true',
     inspection,

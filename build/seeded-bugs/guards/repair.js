@@ -219,15 +219,27 @@ export const bugs = [
     tests: ['cluster/features/outage/repair-plan/decision-table.test.ts'],
   },
   {
-    name: 'start-ignores-leader-log',
-    breaks: 'a start without a copy needs the last transaction on the leader',
+    name: 'unloaded-log-accepted',
+    breaks: 'nothing is written while a server is behind the committed transactions of its own files',
     edits: [
       {
-        file: 'cluster/features/outage/hosts/log-ends.ts',
-        original: ' && hasLogged(leader, last.zxid, last.identity)',
+        file: 'cluster/features/outage/diagnosis/worker/find-shortfall.ts',
+        original: 'isBehind || lacksZnodes',
+        replacement: 'lacksZnodes',
+      },
+    ],
+    tests: ['cluster/features/outage/diagnosis/worker/find-shortfall.test.ts'],
+  },
+  {
+    name: 'secure-port-not-probed',
+    breaks: 'a restart ends at the first server on which a client port no longer works',
+    edits: [
+      {
+        file: 'cluster/features/outage/runner/client-access.ts',
+        original: '{ port: secureClient, probe: probeHandshakes },',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/outage/hosts/log-ends.test.ts'],
+    tests: ['cluster/features/outage/runner/client-access.test.ts'],
   },
 ];

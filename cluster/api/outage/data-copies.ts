@@ -66,7 +66,7 @@ const comparedHistory = z.object({
   id: z.string(),
   /**
    * Its relation to the selected or recommended history, which is `main`.
-   * `uncommitted`: a later leader rightly discarded its last transactions.
+   * `uncommitted`: a later leader discarded its last transactions, rightly unless its majority had lost data.
    * `altered`: one of its records was changed after the server had written it.
    * `diverged`: both have transactions that were committed.
    * `unknown`: the files do not show whether it is `uncommitted` or `diverged`.
@@ -152,7 +152,12 @@ const copiesPlan = z.object({
 });
 export type CopiesPlan = z.infer<typeof copiesPlan>;
 
+/** What these copies hold, and all others lack. `unlogged` counts the transactions that are only in a snapshot. */
+const ownWrites = z.object({ copies: z.array(z.string()), writes: z.number(), unlogged: z.number() });
+export type OwnWrites = z.infer<typeof ownWrites>;
+
 export const copiesComparison = z.object({
+  ownWrites: z.array(ownWrites),
   copies: z.array(comparedCopy),
   histories: z.array(comparedHistory),
   /** Null while a survivor must be chosen. */

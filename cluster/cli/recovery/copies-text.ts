@@ -1,5 +1,6 @@
 /** Formats the comparison of copies of ZooKeeper's data directories, and the plan of their recovery. */
 
+import { copiesAnswer } from '../../api/outage/copies-answer.ts';
 import type {
   ComparedCopy,
   ComparedHistory,
@@ -24,7 +25,7 @@ const entriesShown = 5;
 const rangeText = ({ from, to }: ZxidRange) => (from === to ? hexId(from) : `${hexId(from)} to ${hexId(to)}`);
 
 export function comparisonText(
-  { copies, histories, plan }: CopiesComparison,
+  { copies, histories, plan, ownWrites }: CopiesComparison,
   losses: readonly HistoryLoss[] = [],
 ): string {
   const head = [
@@ -44,6 +45,7 @@ export function comparisonText(
     .map(({ name, state }) => (state === 'damaged' ? `${name} (damaged)` : name));
   const hasRivals = histories.filter(({ isCandidate }) => isCandidate).length > 1;
   return [
+    copiesAnswer({ copies, ownWrites }).join('\n'),
     unreadText(copies),
     ...losses.map((loss) => lossText(loss, histories.find(({ relation }) => relation === 'main')?.id ?? '')),
     ...(plan === null ? [] : lossSections(plan)),
@@ -57,7 +59,7 @@ export function comparisonText(
     ...histories
       .filter(({ relation }) => hasRivals || relation !== 'main')
       .map((history) => historyText(history, plan === null)),
-    ...(plan === null ? [] : planSections(plan)),
+    ...(plan === null ? [] : planSections(plan, histories)),
   ]
     .filter((section) => section !== '')
     .join('\n\n');
@@ -146,7 +148,13 @@ const digestTexts = {
   absent: 'none in these files; ZooKeeper logs one since 3.6',
 } as const;
 
-function planSections(plan: CopiesPlan): readonly string[] {
+function planSections(plan: CopiesPlan, histories: readonly ComparedHistory[]): readonly string[] {
+  const leftOut = histories
+    .filter(({ relation, writes }) => relation === 'uncommitted' && writes > 0)
+    .map(
+      ({ id, writes }) =>
+        `The result leaves out ${countText(writes, 'write')} of history ${id}. To keep that history instead, add \`--survivor ${id}\`.`,
+    );
   const { snapshot, sources } = plan;
   const replayed = sources.map(
     ({ copy, transactions }) => `${countText(transactions, 'transaction')} from ${copy}`,
@@ -159,7 +167,8 @@ function planSections(plan: CopiesPlan): readonly string[] {
       `  digest    ${digestTexts[plan.digest]}`,
     ].join('\n'),
     plan.notes.map((note) => `* ${note}`).join('\n'),
-    plan.isComplete ? 'No transaction known from the input is missing.' : '',
+    ...leftOut,
+    plan.isComplete && leftOut.length === 0 ? 'No transaction known from the input is missing.' : '',
   ];
 }
 

@@ -23,6 +23,7 @@ export interface NextStep {
 
 function headingOf({ outcome, confirm, choices = [], next }: RecoveryEnd): string {
   if (choices.length > 0 || next?.survivor !== undefined) return 'To take the recommended choice, run:';
+  if (next?.avoidsLoss) return 'To continue without the loss, run:';
   if (confirm !== undefined) return 'To accept this, run:';
   if (outcome === 'planned') return 'To carry out this plan, run:';
   return outcome === 'declined' || outcome === 'interrupted' ? 'To continue, run:' : 'Then run:';
@@ -40,7 +41,9 @@ export function nextStep(
 ): NextStep | null {
   const { outcome, confirm, next } = ending;
   if (outcome === 'verified' || next === null) return null;
-  const confirmed = new Set([options.confirm?.split(',') ?? [], confirm ?? []].flat());
+  const confirmed = new Set(
+    [options.confirm?.split(',') ?? [], next?.avoidsLoss ? [] : (confirm ?? [])].flat(),
+  );
   const flags = {
     yes: options.yes || (outcome === 'declined' && !hasTerminal),
     'dry-run': options.dryRun && outcome !== 'planned',

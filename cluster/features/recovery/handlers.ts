@@ -21,9 +21,9 @@ export function recoveryHandlers(recovery: RecoveryService) {
     'recovery.compare': async ({ member }) => {
       const compared = await recovery.recoverServers(null, null);
       if (!compared.ok) return compared;
-      const { copies, histories, plan } = compared.value;
+      const { copies, histories, plan, ownWrites } = compared.value;
       const zxid = copies.find(({ myid }) => myid === member)?.lastZxid ?? null;
-      return ok({ copies, histories, plan, lastEpoch: zxid && String(epochOf(Number(zxid))) });
+      return ok({ copies, histories, plan, ownWrites, lastEpoch: zxid && String(epochOf(Number(zxid))) });
     },
     'recovery.planServers': ({ survivor }) => recovery.recoverServers(survivor, null),
     'recovery.runServers': ({ survivor, plan }) => recovery.recoverServers(survivor, plan),

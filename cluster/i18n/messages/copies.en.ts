@@ -55,7 +55,21 @@ export const copiesMessages = defineMessages('copies', {
   purgedLogs:
     'Its last transactions may be uncommitted proposals. The logs that would show where the histories part have been purged.',
   uncommitted:
-    'Its own transactions were never committed: a majority entered epoch {epoch} without having logged them. This holds unless those servers had lost data, as with `forceSync=no` or a restored disk image.',
+    'A majority entered epoch {epoch} without its own transactions, as after a leader’s crash. Clients may still have seen them committed if those servers had lost data, as with `forceSync=no` or a restored disk image. The files do not show that.',
+  noOwnWrites: 'No copy holds a write that the others lack.',
+  ownWrites: {
+    one: 'Only in {copies}: 1 write that the other copies lack.',
+    other: 'Only in {copies}: {count} writes that the other copies lack.',
+  },
+  ownSnapshot: {
+    one: 'Only in a snapshot of {copies}: 1 transaction, which may be a write.',
+    other: 'Only in a snapshot of {copies}: {count} transactions, which may be writes.',
+  },
+  nothingOwn: {
+    one: 'Copy {copies} holds no write that the others lack.',
+    other: 'The {count} copies {copies} hold no write that the others lack.',
+  },
+  ownWritesUnknown: 'It is unknown which writes are in {copies}.',
   missingUnreadable: 'No copy has a valid record.',
   missingEnd: 'No copy has a valid record. More transactions may have followed.',
   missingTorn:

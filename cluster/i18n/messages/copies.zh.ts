@@ -48,7 +48,12 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
     '文件无法表明它独有的事务是否已提交。多数服务器没有这些事务，但其领导者持续提议的时间，超过了通常的 `initLimit` 和 `syncLimit` 在没有法定人数时所允许的时长。这些服务器可能是从较旧的文件启动的。',
   purgedLogs: '它最后的事务可能是未提交的提议。能表明两段历史从何处分开的日志已被清理。',
   uncommitted:
-    '它独有的事务从未提交：多数服务器进入 epoch {epoch} 时并未记录这些事务。前提是这些服务器没有丢失数据，例如因 `forceSync=no` 或恢复磁盘镜像。',
+    '多数服务器在没有其独有事务的情况下进入了 epoch {epoch}，领导者崩溃后即会如此。如果这些服务器曾丢失数据（例如使用了 `forceSync=no` 或恢复了磁盘镜像），客户端仍可能已看到这些事务提交。文件无法说明这一点。',
+  noOwnWrites: '没有任何副本持有其他副本缺少的写入。',
+  ownWrites: '仅 {copies} 持有其他副本缺少的 {count} 次写入。',
+  ownSnapshot: '仅 {copies} 的快照包含 {count} 个事务，它们可能是写入。',
+  nothingOwn: '{copies}（{count} 个副本）没有其他副本缺少的写入。',
+  ownWritesUnknown: '无法确定 {copies} 中有哪些写入。',
   missingUnreadable: '所有副本都没有有效的记录。',
   missingEnd: '所有副本都没有有效的记录。其后可能还有更多事务。',
   missingTorn:

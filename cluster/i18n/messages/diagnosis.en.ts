@@ -282,6 +282,8 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
     'On the server that did not answer, look for a stopped process, swapping or long garbage collections.',
   compareSnapshotSize:
     'If it times out while it joins, check whether the snapshot can be sent and loaded within `initLimit` × `tickTime`.',
+  raiseInitLimit:
+    'Raise `initLimit` in `zoo.cfg`, for example to ten times its value, so that the snapshot can be transferred. A leader that is serving needs a restart to use it.',
   raiseLimits:
     'If the delay cannot be removed, raise `initLimit` or `syncLimit` in `zoo.cfg`. Keep the data: an empty server needs a whole snapshot.',
   lowerHeap:

@@ -256,6 +256,8 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
     '双向放行法定人数端口和选举端口。位于 NAT 或服务网格之后时，请设置 `quorumListenOnAllIPs=true`。',
   findPause: '在未响应的服务器上，检查进程是否被暂停、是否发生换页或长时间的垃圾回收。',
   compareSnapshotSize: '如果它在加入时超时，请检查快照能否在 `initLimit` × `tickTime` 内传输并加载完毕。',
+  raiseInitLimit:
+    '请提高 `zoo.cfg` 中的 `initLimit`（例如提高到十倍），以便完成快照传输。正在提供服务的领导者需要重启才能使用新值。',
   raiseLimits:
     '如果无法消除延迟，请调大 `zoo.cfg` 中的 `initLimit` 或 `syncLimit`。请保留数据：空的服务器需要完整的快照。',
   lowerHeap: '将 `-Xms` 和 `-Xmx` 与主机或容器的可用内存比较，然后调低它们或增加内存。',

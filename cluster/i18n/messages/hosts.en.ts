@@ -8,6 +8,7 @@ export const hostsMessages = defineMessages('hosts', {
   waitingForHost: '{name} has not answered for {seconds} seconds. Muster waits for up to {limit} seconds.',
   waitingForCollection:
     'The collection on {name} has sent nothing for {seconds} seconds. Muster waits for up to {limit} seconds.',
+  trySudo: 'The login may lack permission to see the files, so try `--sudo` first.',
   cancelled: 'The command was cancelled.',
   notInstalled: '`{program}` was not found. Install it, or add it to PATH.',
   silent: 'The command made no progress for {minutes} minutes.',

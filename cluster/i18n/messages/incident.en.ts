@@ -20,18 +20,20 @@ export const incidentMessages = defineMessages('incident', {
     'The configuration also lists {servers}. Add a source for each, or give it up with `--without ID`.',
   lossNotAccepted:
     'If you have a backup or another copy, add it with `--verify PATH`. To accept the above, repeat this command with `--confirm {id}`.',
+  acceptInstead: 'Only to accept the loss instead, add `--confirm {id}`.',
   commits: 'A test transaction was committed.',
   commitUntested: 'Muster could not test whether transactions are committed through {server}. {reason}',
   commitRefused:
     'The client port gave no session. If it needs TLS or a login, name a saved connection with `--connection`.',
+  commitRejected:
+    'The server granted a session, but rejected its request. To test with a login, name a saved connection with `--connection`.',
   commitSlow: 'The test transaction timed out, but others were committed meanwhile.',
   testingCommit: 'Testing whether the ensemble commits',
   notVerifiedAdvice: 'Restore access to the servers named above, or wait until they have caught up.',
   remainStopped: 'These servers remain stopped: {servers}.',
   remainEmpty:
     'The data of {servers} has been moved aside, so no start is safe until the recovery makes it or asks for it.',
-  restartFailed:
-    'Muster has started {servers}, and another restart would not help. Correct the error, and try again.',
+  restartFailed: 'Muster has started {servers}, and another restart would not help.',
   followPlan:
     'Follow the plan. It compares the data of all servers, keeps the newest, and names any loss before it changes anything.',
   applyFix: 'Apply the fix.',
@@ -82,8 +84,10 @@ export const incidentMessages = defineMessages('incident', {
   stepRefused: 'The ensemble was not as expected at the step “{step}” {detail}',
   stepFailed: 'A step has failed: “{step}” {detail}',
   planAgain: 'Muster now collects and plans again.',
-  evidenceUnchanged: 'Nothing has changed, so the same plan would fail again. Correct the following.',
-  planFailed: 'The same plan has failed twice. Correct the following, and try again.',
+  evidenceUnchanged: 'The evidence has not changed, so Muster does not repeat the step.',
+  planFailed: 'The plan has not had its effect, so Muster does not repeat it.',
+  readLogs:
+    'Muster knows no further step. Unless the error above names the cause, read the end of the log of {servers} and of the leader; {folder} has copies. Remove the cause before you try again.',
   tooManyPlans: 'The ensemble is not repaired after {limit} plans. The journal shows what each one did.',
 });
 

@@ -24,15 +24,18 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   unnamedServers: '配置中还列出了{servers}。请为每台添加来源，或用 `--without ID` 放弃它。',
   lossNotAccepted:
     '如果有备份或其他副本，请用 `--verify PATH` 加入。如要接受上述结果，请加上 `--confirm {id}` 重新运行此命令。',
+  acceptInstead: '仅当要改为接受该损失时，才添加 `--confirm {id}`。',
   commits: '测试事务已提交。',
   commitUntested: 'Muster 无法测试{server}能否提交。{reason}',
   commitRefused: '其客户端端口没有建立会话。如果它需要 TLS 或登录，请用 `--connection` 指定已保存的连接。',
+  commitRejected:
+    '服务器建立了会话，但拒绝了其请求。要使用登录凭据测试，请用 `--connection` 指定已保存的连接。',
   commitSlow: '测试事务超时，但在此期间有其他事务被提交。',
   testingCommit: '正在测试集群能否提交',
   notVerifiedAdvice: '请恢复对上述服务器的访问，或等待它们完成同步。',
   remainStopped: '这些服务器仍处于停止状态：{servers}。',
   remainEmpty: '{servers}的数据已被移开，因此只能由恢复流程启动，或在它要求时启动。',
-  restartFailed: 'Muster 已启动{servers}，再次重启无济于事。请纠正错误后重试。',
+  restartFailed: 'Muster 已启动 {servers}，再次重启也无济于事。',
   followPlan: '请按计划操作。它会比较所有服务器的数据、保留最新的数据，并在做任何更改之前列出可能的损失。',
   applyFix: '实施修复。',
   onlyServer: '该服务器',
@@ -78,8 +81,10 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   stepRefused: '执行步骤“{step}”时，集群状态与预期不符。{detail}',
   stepFailed: '步骤“{step}”失败。{detail}',
   planAgain: 'Muster 将重新收集并规划。',
-  evidenceUnchanged: '情况没有变化，同样的计划会再次失败。请先解决以下问题。',
-  planFailed: '同一计划已失败两次。请纠正以下问题后重试。',
+  evidenceUnchanged: '证据没有变化，因此 Muster 不会重复该步骤。',
+  planFailed: '该计划没有产生预期效果，因此 Muster 不会重复执行。',
+  readLogs:
+    'Muster 没有其他可执行的步骤。如果上述错误未指明原因，请查看 {servers} 和领导者日志的末尾；{folder} 中有副本。请先消除原因再重试。',
   tooManyPlans: '执行 {limit} 个计划后集群仍未修复。日志记录了每个计划的操作。',
   alreadyRunning: {
     what: '这些服务器的另一个恢复正在运行（进程 {pid}）。',

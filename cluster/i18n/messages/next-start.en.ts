@@ -6,7 +6,9 @@ export const nextStartMessages = defineMessages('nextStart', {
   scriptFails:
     'Its start script would fail, with or without the login profile. If you start it in another way, append `?supervisor=manual` to its source. Otherwise correct this error: {output}',
   reloadPending:
-    'The files of {unit} differ from what systemd has loaded, so a restart and a reboot would run different commands. Run `systemctl daemon-reload`.',
+    'The files of {unit} have changed since systemd loaded them, so a restart would not apply them, but a reboot would. Run `systemctl daemon-reload`.',
+  unitRejected:
+    'systemd cannot load what the start needs: {units}. Find the reason with `systemctl status`, and correct the unit.',
   unusableInputs:
     'Its start needs these paths, but they are missing or its user lacks permission: {files}. Restore them.',
   unreadInputs: 'Its start depends on these files, which Muster could not read: {files}. Use `--sudo`.',
@@ -38,6 +40,8 @@ export const nextStartMessages = defineMessages('nextStart', {
   stoppedUnits:
     'An interrupted restart or repair has left these units stopped: {units}. Start them with `systemctl start`.',
   pendingJars: 'Its libraries have changed.',
+  addedSetting: 'The setting `{line}` is added.',
+  removedSetting: 'The setting `{line}` is removed.',
   addedFlag: 'The flag `{flag}` is added.',
   removedFlag: 'The flag `{flag}` is removed.',
   stopsListening: 'It stops listening on {running}.',

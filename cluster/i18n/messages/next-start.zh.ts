@@ -7,7 +7,8 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   scriptFails:
     '无论是否使用登录配置文件，它的启动脚本都会失败。如果你用其他方式启动它，请在其来源后追加 `?supervisor=manual`。否则请更正此错误：{output}',
   reloadPending:
-    '{unit} 的文件与 systemd 已加载的内容不同，因此重启服务和重启主机会运行不同的命令。请运行 `systemctl daemon-reload`。',
+    '{unit} 的文件在 systemd 加载后已更改，因此重启服务不会应用它们，但重启主机会。请运行 `systemctl daemon-reload`。',
+  unitRejected: 'systemd 无法加载启动所需的单元：{units}。请用 `systemctl status` 查找原因并修正该单元。',
   unusableInputs: '它的启动需要这些路径，但它们不存在或其用户没有权限：{files}。请将其恢复。',
   unreadInputs: '它的启动依赖这些文件，但 Muster 无法读取：{files}。请使用 `--sudo`。',
   untriedFlags:
@@ -34,6 +35,8 @@ export const nextStart: Translation<typeof nextStartMessages> = {
     '另一个进程正在监听端口 {port}，因此 AdminServer 无法启动。请更改 `admin.serverPort`，或设置 `admin.enableServer=false`。',
   stoppedUnits: '被中断的重启或修复使这些单元仍处于停止状态：{units}。请用 `systemctl start` 启动它们。',
   pendingJars: '它的库已更改。',
+  addedSetting: '将添加设置 `{line}`。',
+  removedSetting: '将移除设置 `{line}`。',
   addedFlag: '将新增参数 `{flag}`。',
   removedFlag: '将移除参数 `{flag}`。',
   stopsListening: '它将不再监听 {running}。',

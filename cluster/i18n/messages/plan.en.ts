@@ -40,6 +40,8 @@ export const planMessages = defineMessages('plan', {
     'Every server is serving, but their files do not yet show the same transactions. A server may have been synchronizing.',
   hierarchical:
     'The plan stops here, because with these weights the servers that lack transactions can form a quorum of their own. To install the newest data on every server, add `--survivor A`.',
+  foreignStandalone:
+    '{server} does not belong to an ensemble with {other}: both run standalone, without a server list, and each has its own data. Nothing was changed. Leave it out and name one server at a time.',
   foreignServer:
     '{server} does not belong to the ensemble of {other}: neither the server lists nor the transactions show it to be a member. Nothing was changed. Leave it out and try again.',
   foreignData:
@@ -221,6 +223,8 @@ export const planMessages = defineMessages('plan', {
   nothingToCompare: 'No server has a readable snapshot or transaction.',
   memoryLoss:
     'A restart of {servers} loses the writes that are only in memory. To keep them, restore the quorum without that restart, and collect again.',
+  mountVolumes:
+    'If the data volumes of {servers} still exist, stop those servers and mount them. Otherwise add any backup or other copy that you have.',
   emptyMajority:
     'A majority of the voters has no data: {servers}. Any writes that only they had, after zxid {zxid}, would be lost. Check that their volumes are mounted.',
   confirm:

@@ -36,6 +36,8 @@ export const plan: Translation<typeof planMessages> = {
   stillSynchronizing: '所有服务器都在提供服务，但它们的文件尚未显示相同的事务。可能有服务器当时正在同步。',
   hierarchical:
     '按照这些权重，缺少事务的服务器可以自行组成法定人数，计划到此为止。要把最新数据安装到每台服务器，请加上 `--survivor A`。',
+  foreignStandalone:
+    '{server} 与 {other} 不属于同一集群：两者都以单机模式运行，没有服务器列表，且各有自己的数据。未做任何更改。请去掉它，每次只指定一台服务器。',
   foreignServer:
     '{server} 不属于 {other} 所在的集群：服务器列表和事务都不能表明它是成员。未做任何改动。请去掉它后重试。',
   foreignData:
@@ -183,6 +185,8 @@ export const plan: Translation<typeof planMessages> = {
   nothingToCompare: '没有任何服务器拥有可读的快照或事务。',
   memoryLoss:
     '重启{servers}会丢失只存在于内存中的写入。如要保留，请在不重启的情况下恢复多数派，然后重新收集。',
+  mountVolumes:
+    '如果 {servers} 的数据卷仍然存在，请停止这些服务器并挂载数据卷。否则请添加现有的备份或其他副本。',
   emptyMajority:
     '多数投票者没有数据：{servers}。zxid {zxid} 之后只有它们才有的写入将会丢失。请检查它们的卷是否已挂载。',
   confirm:

@@ -24,7 +24,7 @@ export const restartMessages = defineMessages('restart', {
   wildcard:
     'Its own server line has `0.0.0.0`, so this release may not rejoin (ZOOKEEPER-2164). Use its host name and `quorumListenOnAllIPs=true`.',
   untestedSetting:
-    'The configuration was edited after the start, and Muster cannot tell whether the server rejoins with `{line}`. Check that setting.',
+    'The configuration was edited after the start, and Muster cannot tell whether the server rejoins and accepts its clients with `{line}`. Check that setting.',
   untestedFiles:
     'These files changed after the start, and Muster cannot tell the effect: {files}. `muster restart` can try them on one follower first, and ends if that server does not return as it was.',
   smallHeap:
@@ -113,6 +113,18 @@ export const restartMessages = defineMessages('restart', {
   stalled: 'Its requests make no progress. Run `muster recover`.',
   lostAddress: '{server} no longer listens on {address}.',
   lostAccess: 'The other servers can no longer reach the client port of {server}.',
+  clientLost: 'On port {port} of {server}, a client without credentials can no longer {stage}.',
+  savedClientLost: 'On port {port} of {server}, a client with the saved connection can no longer {stage}.',
+  stageTls: 'negotiate TLS {version}',
+  stageAnonymousTls: 'get a response over TLS',
+  stageConnection: 'get a response',
+  stageSession: 'open a session',
+  stageRequest: 'have a request accepted',
+  stageRead: 'read `/`',
+  readUntested:
+    'Muster could not read through port {ports} before the restart, so it does not know whether clients still can. To test that, name a saved connection with their credentials.',
+  restoreAccess:
+    'The restart has applied a change that locks those clients out. Undo it on every server, and restart the one named above.',
   lostFlag: '{server} now runs without the flag `{flag}`.',
   lostSecurity: '{server} may now admit clients that it rejected, because the flag `{flag}` has changed.',
   lostHeap: '{server} now has a heap of {actual}, and not of {expected}.',

@@ -20,7 +20,8 @@ export const restart: Translation<typeof restartMessages> = {
   unresolved: '其服务器列表中的这些名称在其主机上无法解析：{hosts}。请更正名称或其 DNS 记录。',
   wildcard:
     '它自己的服务器行使用了 `0.0.0.0`，此版本可能无法重新加入（ZOOKEEPER-2164）。请改用其主机名并设置 `quorumListenOnAllIPs=true`。',
-  untestedSetting: '配置在启动后被修改过，Muster 无法判断服务器使用 `{line}` 能否重新加入。请检查该设置。',
+  untestedSetting:
+    '配置在启动后被编辑过，Muster 无法判断服务器使用 `{line}` 后能否重新加入并接受其客户端。请检查该设置。',
   untestedFiles:
     '这些文件在启动后发生了变化，Muster 无法判断其影响：{files}。`muster restart` 可以先在一台跟随者上尝试；如果该服务器未能恢复原状，重启即告结束。',
   smallHeap: '下次启动的堆为 {heap}，但它的树和 `-Xms` 至少需要 {needed}。请调高 `-Xmx`。',
@@ -96,6 +97,17 @@ export const restart: Translation<typeof restartMessages> = {
   stalled: '它的请求没有进展。请运行 `muster recover`。',
   lostAddress: '{server} 不再监听 {address}。',
   lostAccess: '其他服务器已无法访问 {server} 的客户端端口。',
+  clientLost: '在 {server} 的端口 {port} 上，没有凭据的客户端无法再{stage}。',
+  savedClientLost: '在 {server} 的端口 {port} 上，使用已保存连接的客户端无法再{stage}。',
+  stageTls: '协商 TLS {version} 连接',
+  stageAnonymousTls: '通过 TLS 获得响应',
+  stageConnection: '获得响应',
+  stageSession: '建立会话',
+  stageRequest: '使请求被接受',
+  stageRead: '读取 `/`',
+  readUntested:
+    '重启前 Muster 无法通过端口 {ports} 读取，因此不知道客户端是否仍能读取。要测试这一点，请指定一个带有其凭据的已保存连接。',
+  restoreAccess: '重启应用了一项使这些客户端无法访问的更改。请在每台服务器上撤销它，并重启上述服务器。',
   lostFlag: '{server} 现在运行时没有参数 `{flag}`。',
   lostSecurity: '由于参数 `{flag}` 已更改，{server} 现在可能接纳之前被拒绝的客户端。',
   lostHeap: '{server} 现在的堆为 {actual}，而不是 {expected}。',

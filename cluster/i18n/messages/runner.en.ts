@@ -10,6 +10,7 @@ export const runnerMessages = defineMessages('runner', {
   synchronizing: 'Waiting for {server} to synchronize with the leader ({seconds} s)',
   waitExpired: 'After {seconds} s, {server} is still not serving.',
   keepsFailing: 'After {seconds} s, {server} is not serving, and the same error keeps recurring.',
+  transferRepeated: 'After {seconds} s, the transfer of a snapshot to {server} has begun a second time.',
   evidence: 'Evidence: {lines}',
   exited: 'The process of {server} has exited.',
   noTlsResponse: 'The process of {server} is running, but does not answer `srvr` over TLS. {reason}',

@@ -11,6 +11,7 @@ export const runner: Translation<typeof runnerMessages> & ErrorTranslation<typeo
   synchronizing: '正在等待{server}与领导者同步（{seconds} 秒）',
   waitExpired: '{seconds} 秒后，{server}仍未提供服务。',
   keepsFailing: '{seconds} 秒后，{server}仍未提供服务，且同一错误反复出现。',
+  transferRepeated: '{seconds} 秒后，向 {server} 传输快照已第二次开始。',
   evidence: '证据：{lines}',
   exited: '{server}的进程已退出。',
   noTlsResponse: '{server}的进程正在运行，但未通过 TLS 响应 `srvr`。{reason}',

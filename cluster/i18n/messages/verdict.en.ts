@@ -2,6 +2,19 @@
 import { defineMessages } from '../message.ts';
 
 export const verdictMessages = defineMessages('verdict', {
+  shortfall:
+    'The process of {server} has not loaded its files: it reports {served} znodes at zxid {servedZxid}, but they hold {stored} znodes at zxid {storedZxid}.',
+  shortfallFix:
+    'Copy its data folders and stop it now, because even a new session can overwrite those transactions. Then run `muster recover`.',
+  stopUnloaded:
+    'Stop {servers} now, because any client’s session can overwrite the transactions that were not loaded.',
+  exportUnloaded:
+    'The memory of {servers} may also hold writes that are in no file. Stop the clients, copy the data folders, and save the served tree with `muster export`. Then stop {servers}.',
+  stoppedUnloaded:
+    'Muster has stopped {servers} again, because any client’s session could overwrite those transactions.',
+  safeCopy: 'A copy of these files is safe in {paths}.',
+  correctLoading:
+    'Keep the clients away, and read in the server’s log what it loaded. Correct the release, the settings or the start script so that it reads these files.',
   wouldStart: 'Every server would start again.',
   notSafeToRestart: 'In service, but not safe to restart.',
   startUnknown: 'Muster could not judge the next start of {servers}. {reason}',

@@ -3,6 +3,17 @@ import type { Translation } from '../template.ts';
 import type { verdictMessages } from './verdict.en.ts';
 
 export const verdict: Translation<typeof verdictMessages> = {
+  shortfall:
+    '{server} 的进程没有加载其文件：它报告在 zxid {servedZxid} 处有 {served} 个 znode，但文件在 zxid {storedZxid} 处有 {stored} 个 znode。',
+  shortfallFix:
+    '请立即复制其数据目录并停止它，因为即使是一个新会话也可能覆盖这些事务。然后运行 `muster recover`。',
+  stopUnloaded: '请立即停止 {servers}，因为任何客户端的会话都可能覆盖未加载的事务。',
+  exportUnloaded:
+    '{servers} 的内存中还可能有不在任何文件中的写入。请先停止客户端，复制数据目录，并用 `muster export` 保存当前提供的树，然后停止 {servers}。',
+  stoppedUnloaded: 'Muster 已再次停止 {servers}，因为任何客户端的会话都可能覆盖这些事务。',
+  safeCopy: '这些文件的副本已安全保存在 {paths}。',
+  correctLoading:
+    '请阻止客户端连接，并在服务器日志中查看它加载了什么。修正版本、设置或启动脚本，使其读取这些文件。',
   wouldStart: '每台服务器都能再次启动。',
   notSafeToRestart: '服务已恢复，但重启不安全。',
   startUnknown: 'Muster 无法判断 {servers} 的下一次启动。{reason}',

@@ -1,6 +1,8 @@
 /** Shows the history of each copy on one zxid axis, with snapshots, damage, gaps and points of divergence. */
+
 import { Diamond, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { copiesAnswer } from '../../../cluster/api/outage/copies-answer.ts';
 import type { ComparedCopy, CopiesComparison, ZxidRange } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import type { CopyRow } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
@@ -59,6 +61,11 @@ export function HistoryChart({
   ];
   return (
     <Panel title={title ?? t('copies.copies')}>
+      <p className="px-3 pb-2 font-medium empty:hidden">
+        {copiesAnswer(view)
+          .map((text) => localize(text))
+          .join(' ')}
+      </p>
       <div className={columns} aria-hidden>
         <div className="mx-1.5 flex text-xs text-ink-3 @2xl:col-start-2">
           {axis.epochs.map(({ epoch, from, to }) => (

@@ -220,7 +220,7 @@ add_configuration() {
   # A second container is not expected to have the generated configuration.
   [ "$mode" != volumes ] || [ -f "$1" ] || is_copied "$1" || return 0
   [ -n "$1" ] || { missing 'No configuration was found. Name it with '"$config_option."; return; }
-  [ -f "$1" ] && [ -r "$1" ] || is_copied "$1" || { [ ! -f "$1" ] || unreadable=yes; missing "Cannot read the configuration $1."; return; }
+  [ -f "$1" ] && [ -r "$1" ] || is_copied "$1" || { is_absent "$1" || unreadable=yes; missing "Cannot read the configuration $1."; return; }
   lines=$(logical_lines "$1")
   # Selecting the lines to keep removes every value if grep fails.
   kept=$({
@@ -302,6 +302,14 @@ find_open_files() {
   deleted=$(printf '%s\n' "$open" | sed -n 's|.*/\(.*\) (deleted)$|\1|p' | sort -u | tr '\n' ' ')
   file=$(printf '%s\n' "$open" | grep -v ' (deleted)$' | head -n 1)
   if [ -f "$file" ] && ! is_in_data_folder "$file"; then renamed=$file; fi
+}
+
+# Prints the logs in the data folder that the process has open, or `none`. A mount can hide an open file with that name.
+open_logs() {
+  links=$(as_owner ls -l "/proc/${pid:-0}/fd/" | grep -F ' -> ') || return 0
+  printf '%s\n' "$links" | sed -n 's|.* \([0-9]*\) -> .*/\(log[.][0-9a-f]*\)$|\1 \2|p' | while read -r descriptor file; do
+    ! as_owner test "/proc/$pid/fd/$descriptor" -ef "$data_log_dir/version-2/$file" || printf '%s ' "$file"
+  done | grep . || echo none
 }
 
 check_folders() {
@@ -463,6 +471,7 @@ runningId=$running_id
 zxidBefore=$zxid_before
 znodesBefore=$(printf '%s\n' "$first_status" | sed -n 's/^Node count: \([0-9]*\).*/\1/p')
 deletedFiles=${deleted% }
+openLogs=$([ -z "$with_data" ] || open_logs)
 client=${port:+$host:$port}
 clientHost=$client_host
 silence=$silence
@@ -475,6 +484,7 @@ outputFile=$output_file
 removedFiles=$removed
 renamedFile=$renamed
 unreadable=$unreadable
+unprivileged=$([ "$(id -u)" = 0 ] || echo yes)
 readOnly=$read_only
 scriptUnused=$([ -n "$has_source" ] && is_script_unused && echo yes)
 freeKiB=$free_kib

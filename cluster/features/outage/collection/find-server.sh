@@ -15,8 +15,7 @@ server_processes() {
 # match_processes TEST takes the process that passes the test, which sees its configuration as `found`.
 match_processes() {
   for candidate in $candidates; do
-    argument=$(arguments_of "$candidate" | sed -n -e '/^org\.apache\..*\.QuorumPeerMain$/{n;p;}' \
-      -e '/^org\.apache\..*\.ZooKeeperServerMain$/{n;p;}')
+    argument=$(main='org[.]apache[.][a-z.]*(QuorumPeer|ZooKeeperServer)Main' && config_of "$candidate" 2>/dev/null)
     case $argument in '' | */muster-trial.*) continue ;; esac
     folder=$(cd -P "/proc/$candidate/cwd" 2>/dev/null && pwd)
     found=$(absolute "$argument" "$folder")

@@ -99,7 +99,7 @@ running_state() {
   [ -n "$descriptors" ] && [ -n "$started" ] && stat -Lc %Z / >/dev/null || return 0
   find_server_ids
   echo "startedAt=$started"
-  echo "libraryVersion=$(printf '%s\n' "$descriptors" | sed -En 's|.*/zookeeper-([0-9]+[.][0-9]+[.][0-9]+)[^/]*[.]jar.*|\1|p' | head -n 1)"
+  echo "libraryVersion=$(printf '%s\n' "$descriptors" | release_in_names | head -n 1)"
   echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
   echo "listeningPorts=$(listening_ports cat)"
   echo "ownPorts=$(listening_ports own_sockets)"

@@ -4,6 +4,7 @@ import { shellQuote } from '../../../base/command-text.ts';
 import { secretSettingPattern } from '../../../base/secrets.ts';
 import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
+import processes from '../repair-plan/steps/processes.sh?raw';
 import units from '../repair-plan/steps/units.sh?raw';
 import changedFiles from './changed-files.sh?raw';
 import body from './collect.sh?raw';
@@ -146,6 +147,7 @@ export function collectScript(settings: CollectSettings): string {
     findServer,
     findSupervisor,
     functionsOf(units, ['unit_property', 'dependent_units']),
+    functionsOf(processes, ['config_of']),
     startFacts,
     runningServer,
     changedFiles,

@@ -57,6 +57,20 @@ check_unit() {
   if is_absent "$program"; then echo "missingProgram=$program"; fi
 }
 
+# Prints the release of the installed jar, unless there are several. A class path is read, but no script is run.
+installed_release() {
+  script=${start_script:-$(command -v zkServer.sh)} && root=${script%/bin/*} || return 0
+  listed=$(sed -n 's/^\(export \)\{0,1\}CLASSPATH=//p' "$root/bin/zkEnv.sh" "${config%/*}/environment" | tr ":\"'" '\n\n\n' | grep '^/')
+  releases=$(for jar in "$root"/*.jar "$root"/lib*/*.jar $listed; do
+    case $jar in */zookeeper.jar | */zookeeper-[0-9]*.jar) ;; *) continue ;; esac
+    # A package has a second name for its jar, with the release in it.
+    for other in "${jar%/*}"/zookeeper-[0-9]*.jar; do [ ! "$other" -ef "$jar" ] || echo "$other"; done
+  done | release_in_names | sort -u)
+  case $releases in *"$newline"*) ;; *) printf %s "$releases" ;; esac
+} 2>/dev/null
+
+release_in_names() { sed -En 's|.*/zookeeper-([0-9]+[.][0-9]+[.][0-9]+)[^/]*[.]jar.*|\1|p'; }
+
 # start_facts FOLDER... prints lines for the manifest.
 start_facts() {
   echo startChecked=yes
@@ -67,6 +81,7 @@ start_facts() {
     case $java in java) have java || java=$(readlink "/proc/$pid/exe" 2>/dev/null) ;; esac
     if is_absent "${java% (deleted)}"; then printf 'missingJava=%s\n' "${java% (deleted)}"; fi
   fi
+  [ -n "$pid" ] || echo "libraryVersion=$(installed_release)"
   [ -z "$unit" ] || check_unit
   [ -z "$mode" ] || return 0
   for file in "$login_file" "$dynamic" "$config"; do ! is_absent "$file" || printf 'missingFile=%s\n' "$file"; done

@@ -15,6 +15,7 @@ import { unknownReasons } from '../../../zookeeper-files/input/data-state.ts';
 import { epochAfter } from '../../tree-files/worker/version-folder.ts';
 import { type ComparedScan, describeCopy, describeHistories } from './describe-copies.ts';
 import { listMissing, listWarnings } from './list-missing.ts';
+import { findOwnWrites } from './own-writes.ts';
 import { type RebuiltTree, rebuildPart, rebuildTree } from './rebuild-tree.ts';
 import { relateHistories, serverLinesOf } from './relate-histories.ts';
 import type { Scan } from './scan-copies.ts';
@@ -62,6 +63,7 @@ export async function compareCopies(
   const isDecided = chosen !== null || histories.filter(({ isCandidate }) => isCandidate).length === 1;
   const wrong = tree.hasPartialMulti ? [...tree.wrong, tree.base] : tree.wrong;
   const view = {
+    ownWrites: findOwnWrites(compared),
     copies: scan.copies.map((copy) => describeCopy(copy, compared, wrong)),
     histories: describeHistories(compared),
     plan: isDecided ? planRecovery(compared, seen) : null,

@@ -62,6 +62,10 @@ export async function rebuildTree(
   // An empty snapshot has the same system znodes as its release, so it is preferred to the empty tree.
   const [oldest = best.base] = proven.filter((base) => (base?.last ?? 0) === (proven.at(-1)?.last ?? 0));
   const isFromStart = (oldest?.last ?? 0) === 0;
+  // A server that failed to write its log may have discarded or omitted transactions where that epoch ended.
+  const hasTornEnd = [...history.epochEnds.values()].some(
+    ({ logs }) => logs.length > 0 && logs.every(({ damage }) => damage.length > 0),
+  );
   const candidates = best.digest === 'differs' ? bases : isFromStart ? [] : proven;
   const newest = scan.copies.flatMap((copy) => candidates.find((base) => base?.copy === copy) ?? []);
   let disagreement: DisplayText | null = null;
@@ -69,7 +73,8 @@ export async function rebuildTree(
     const other = await replay(base);
     const paths = differingPaths(best, other);
     const isVerified = other.digest === 'matches' && best.digest === 'differs';
-    if (isVerified || (paths.length > 0 && base === oldest && isFromStart && other.gaps.length === 0))
+    const isWhole = base === oldest && isFromStart && other.gaps.length === 0 && !hasTornEnd;
+    if (isVerified || (paths.length > 0 && isWhole))
       return { ...other, disagreement: null, wrong: paths.length > 0 ? [...wrong, best.base] : wrong };
     if (paths.length === 0) continue;
     if (preferred === undefined && defectsOf(other) < defectsOf(best)) {

@@ -1,4 +1,5 @@
 /** Runs the collection script on one server, and stores its evidence with what the platform knows. */
+
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { join, posix, resolve } from 'node:path';
@@ -10,6 +11,7 @@ import { sizeText } from '../../../base/size-text.ts';
 import { withLocalNetworkAdvice } from '../../../client/connection-failure.ts';
 import { tryFileOperation } from '../../../control/jobs/file-errors.ts';
 import { renameDurably } from '../../../engine/runtime/durable-file.ts';
+import { concatText } from '../../../i18n/message.ts';
 import { hostsErrors, hostsMessages as messages } from '../../../i18n/messages/hosts.en.ts';
 import { manifestLines } from '../../../zookeeper-files/input/collection.ts';
 import { type CollectSettings, collectScript } from '../collection/script.ts';
@@ -237,20 +239,31 @@ class Collection {
     });
     if (values.has('otherMount'))
       return hostsErrors.otherMount({ name, path: escapeControls(`${values.get('otherMount')}`) });
-    if (values.has('unreadable') && this.#platform.container === null && !this.#platform.runner.options.sudo)
-      return hostsErrors.needsSudo({ name });
+    const canUseSudo = this.#platform.container === null && !this.#platform.runner.options.sudo;
+    if (values.has('unreadable') && canUseSudo) return hostsErrors.needsSudo({ name });
+    // A file in a folder that the login cannot enter looks as if it were missing.
+    const withSudo = (error: ApiError): ApiError =>
+      canUseSudo && values.has('unprivileged')
+        ? {
+            ...error,
+            todo: concatText`${messages.trySudo} ${error.todo}`,
+            facts: { ...error.facts, mayNeedSudo: 'yes' },
+          }
+        : error;
     if (!values.has('config') && !values.has('dataDir'))
-      return hostsErrors.noServer({
-        name,
-        source: formatSource({
-          ...this.#platform.source,
-          ...(this.#platform.container === null
-            ? { config: '/path/to/zoo.cfg' }
-            : { dataDir: '/PATH', dataLogDir: '/PATH' }),
+      return withSudo(
+        hostsErrors.noServer({
+          name,
+          source: formatSource({
+            ...this.#platform.source,
+            ...(this.#platform.container === null
+              ? { config: '/path/to/zoo.cfg' }
+              : { dataDir: '/PATH', dataLogDir: '/PATH' }),
+          }),
         }),
-      });
+      );
     return this.#request.withData && values.get('data') !== 'complete'
-      ? hostsErrors.incomplete({ name, problem })
+      ? withSudo(hostsErrors.incomplete({ name, problem }))
       : null;
   }
 }

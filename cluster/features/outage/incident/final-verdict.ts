@@ -1,4 +1,5 @@
 /** The part of the verification that needs the running servers: they commit, and each would start again. */
+import type { Outcome } from '../../../api/errors.ts';
 import type { RunEnding } from '../../../api/outage/incidents.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
@@ -8,8 +9,9 @@ import type { Host } from '../hosts/host.ts';
 import { memberName } from '../repair-plan/names.ts';
 import { isListed, isServing } from '../repair-plan/predicates.ts';
 import type { Site } from '../repair-plan/site.ts';
-import type { Situation } from '../repair-plan/situation.ts';
+import type { Member, Situation } from '../repair-plan/situation.ts';
 import { verdictText } from '../repair-plan/verification.ts';
+import type { ClientAccess } from '../runner/client-access.ts';
 import type { CommitResult } from '../runner/commit-test.ts';
 import { hostOf } from '../runner/step-runner.ts';
 import { stepsWithoutFault } from './next-steps.ts';
@@ -20,6 +22,7 @@ export interface LiveChecks {
   /** The servers are local copies, whose addresses and folders mean nothing to the operator. */
   readonly isRehearsal?: boolean;
   testCommit(host: Host, site: Site): Promise<CommitResult>;
+  probeAccess(member: Member): Outcome<ClientAccess>;
   /** Whether each member would start again. */
   judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
 }
@@ -40,7 +43,7 @@ export async function testCommits(
   const stalled = results.flatMap(({ kind, member }) => (kind === 'stalled' ? member : []));
   // Every transaction passes through the leader.
   const leaders = stalled.filter(({ isLeader }) => isLeader);
-  const untested = results.flatMap((it) => (it.kind === 'untested' ? it : []));
+  const untested = results.flatMap((it) => ('reason' in it ? it : []));
   const server = joinText(
     untested.map(({ member }) => memberName(member)),
     ', ',

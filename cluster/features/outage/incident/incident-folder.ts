@@ -1,4 +1,5 @@
 /** An incident: a private folder with the evidence, the safety copies, a journal, and the state from which a run continues. */
+
 import { randomUUID } from 'node:crypto';
 import {
   appendFileSync,
@@ -20,6 +21,7 @@ import { errorText } from '../../../i18n/error.ts';
 import { incidentErrors } from '../../../i18n/messages/incident.en.ts';
 import { sourceKey } from '../hosts/sources.ts';
 import { shortId } from '../repair-plan/losses.ts';
+import { clientAccess } from '../runner/client-access.ts';
 import { Progress } from './progress.ts';
 
 const texts = z.array(z.string()).default([]);
@@ -34,6 +36,7 @@ export const processFacts = z
     supervisor: z.string(),
     /** Another server can reach its client port. */
     isReachable: z.boolean(),
+    access: clientAccess,
   })
   .partial();
 const baseline = z.object({
@@ -69,6 +72,8 @@ const incidentState = baseline.extend({
   decisions: z.object({ open: texts, completed: texts }).default({ open: [], completed: [] }),
   /** The names of the servers on which Muster has added each temporary setting. */
   temporarySettings: z.record(z.string(), texts).default({}),
+  /** What clients could do on each server that a recovery has stopped, until they can do it again. */
+  accessBefore: z.record(z.string(), clientAccess).default({}),
   /** What a person was last asked to do. The next run assumes that it is done. */
   requested: texts,
   /** A person was asked for the login that an import needs. The next run continues with or without it. */

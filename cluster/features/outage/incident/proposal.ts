@@ -34,6 +34,7 @@ export function requestsOf(
       .filter(
         (step) =>
           !isBeforeStart ||
+          step.isRequired ||
           (isRequired &&
             !step.isRestart &&
             (step.command === null || step.user !== undefined) &&

@@ -99,6 +99,7 @@ function outage(sketches: readonly Sketch[], refused?: RegExp) {
       choices: {},
       collect: async () => [],
       testCommit: async () => ({ kind: 'committed' }),
+      probeAccess: async () => ok([]),
       judgeStarts: async () => [],
       examineCollections,
       runMuster: () => Promise.reject(new Error('These repairs need no local command')),
@@ -199,7 +200,7 @@ it('does not start a server again that has exited, while the causes are the same
   skipDelays();
   expect(await run()).toEqual({
     summary: 'failed start3',
-    text: expect.stringMatching(/remain stopped.*Nothing has changed/),
+    text: expect.stringMatching(/remain stopped.*evidence has not changed/),
   });
 });
 
@@ -693,3 +694,54 @@ it.each([
     });
   },
 );
+
+describe('a server that has not loaded its files', () => {
+  const fail = () => expect.fail('A session was opened.');
+  const noSession = { testCommit: fail, probeAccess: fail };
+
+  it('is left running if Muster finds it so, and nothing is changed', async () => {
+    const shortfall = { served: { zxid: 0, znodes: 5 }, stored: { zxid: 9, znodes: 12 } };
+    expect(
+      await outage([{ ...quorum[0], files: { shortfall } }, ...oneDamaged.slice(1)]).run({}, noSession),
+    ).toEqual({
+      summary: 'failed',
+      text: expect.stringMatching(
+        /5 znodes at zxid 0x0.*12 znodes at zxid 0x9.*safe in \S*zk-3.*Stop server 1 .*server 2 /,
+      ),
+    });
+  });
+
+  it('is stopped again with its new quorum, before the third server starts', async () => {
+    const { run, servers } = outage([1, 2, 3].map(() => ({ zxid: 9, files: { znodes: 12 } })));
+    servers.responses.set(2, 'Zxid: 0x9\nMode: leader\nNode count: 5\n');
+    expect((await run({}, noSession)).summary).toBe('failed start1 start2 stop1 stop2');
+  });
+});
+
+it('needs consent for the next stop after a restarted server has locked clients out', async () => {
+  const damaged = { ...follower, isIntact: false };
+  const { run, servers } = outage([...quorum, follower, damaged, damaged]);
+  const probeAccess: RecoveryEnvironment['probeAccess'] = async ({ id }) =>
+    ok(servers.changes.includes(`start${id}`) ? [] : [{ port: '2281', isSaved: false, stage: 'tls12' }]);
+  const { summary, text } = await run({}, { probeAccess });
+  expect([summary, (await run({}, { probeAccess })).summary]).toEqual(
+    Array(2).fill('blocked stop4 mv4 start4'),
+  );
+  const choices = { confirm: [/--confirm (\w+)/.exec(text)?.[1] ?? ''] };
+  expect((await run({}, { probeAccess, choices })).summary).toMatch(/^verified .* start5$/);
+});
+
+it('resynchronizes a server once, although the next plan differs', async () => {
+  const sketches = [...quorum, { ...follower, isIntact: false }];
+  const { run, examining, compared } = outage(sketches);
+  const members = sketchMembers(sketches);
+  const repair = await chooseRepair(sampleSituation(members));
+  const changing = examining(({ context }) => ({
+    context: { ...context, members },
+    repair: { ...repair, kind: 'evidence', decision: String(compared.length) } as ChosenRepair,
+  }));
+  expect(await run({}, changing)).toEqual({
+    summary: 'failed stop3 mv3 start3',
+    text: expect.stringContaining('the log of server 3'),
+  });
+});

@@ -5,6 +5,7 @@ import type { ApiError } from '../../../api/errors.ts';
 import type { RunEnding } from '../../../api/outage/incidents.ts';
 import type { OutageDiagnosis } from '../../../api/outage/outage-diagnosis.ts';
 import { isListId, type PlanChoice } from '../../../api/outage/repair-plan.ts';
+import { escapeControls } from '../../../base/command-text.ts';
 import type { Result } from '../../../base/result.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
@@ -17,16 +18,20 @@ import { valuesOf } from '../hosts/collection-files.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
-import { memberNames } from '../repair-plan/names.ts';
+import { memberName, memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
-import { hasUnusableFiles } from '../repair-plan/predicates.ts';
+import { hasUnusableFiles, isServing } from '../repair-plan/predicates.ts';
 import { editTexts } from '../repair-plan/setting-edits.ts';
+import { hasShortfall, mayOpenSession, shortfallAdvice, shortfallText } from '../repair-plan/shortfall.ts';
+import type { Member } from '../repair-plan/situation.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
 import type { Operator, RunnerEnvironment } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
 import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
+import { stopUnloaded } from '../runner/stop-unloaded.ts';
+import { blockedByAccess, findAccessLoss, guardStop } from './access-guard.ts';
 import type { DeferredInterruption } from './deferred-interruption.ts';
 import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
@@ -84,6 +89,8 @@ export interface RecoveryEnd extends RunEnding {
 
 export interface NextCommand {
   readonly sudo?: boolean;
+  /** The command follows a remedy, so it does not confirm the loss. */
+  readonly avoidsLoss?: boolean;
   readonly survivor?: string | undefined;
 }
 
@@ -108,9 +115,9 @@ export class RecoveryRun {
   readonly #environment: RecoveryEnvironment;
   /** The ids of the plans so far. */
   readonly #attempts: string[] = [];
-  /** The keys of the plans that changed no file, and after which a server did not serve. */
+  /** The keys of the plans in which a step has run without its effect. */
   readonly #fruitless = new Set<string>();
-  #needsSudo = false;
+  #collectionFailures: readonly ApiError[] = [];
   /** The last plan, if all its steps have succeeded. */
   #previous: string | undefined;
   #lastFailure: DisplayText | null = null;
@@ -131,9 +138,12 @@ export class RecoveryRun {
       result = await this.#round();
     if (signal.aborted) result = end('interrupted', messages.interrupted);
     result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
+    const needsSudo = this.#collectionFailures.some(
+      ({ facts }) => facts['reason'] === 'needsSudo' || facts['mayNeedSudo'],
+    );
     result = {
-      ...(this.#needsSudo && { next: { sudo: true } }),
       ...result,
+      ...(needsSudo && { next: { ...result.next, sudo: true } }),
       texts: withState(result, [...this.#servers.describeStopped(), ...temporaryTexts(incident)]),
     };
     incident.record('result', result);
@@ -151,10 +161,15 @@ export class RecoveryRun {
     if (start !== null) return this.#follow(collection.folder, start);
     const failures = await collect(collection);
     if (signal.aborted) return null;
-    this.#needsSudo = failures.some(({ facts }) => facts['reason'] === 'needsSudo');
+    this.#collectionFailures = failures;
     for (const { what, meaning, todo } of failures) this.#report(concatText`${what} ${meaning} ${todo}`);
     if (this.#environment.hosts.every(({ name }) => valuesOf(join(collection.folder, name)).has('failed')))
       return end('blocked', messages.noneReached);
+    // Only other sources can help, so the same command is not offered.
+    if (
+      failures.filter(({ facts }) => facts['reason'] === 'noServer').length === this.#environment.hosts.length
+    )
+      return { ...end('blocked', ...failures.map(({ todo }) => todo)), next: null };
     return this.#plan(collection.folder);
   }
 
@@ -198,7 +213,11 @@ export class RecoveryRun {
     const advice =
       repair === null ? [] : requestsOf(allActions(repair, context), this.#environment.hosts, false);
     if (verificationFailures(context).length > 0) {
-      const next = [...this.#unnamed(context), ...advice];
+      const next = [
+        ...this.#unnamed(context),
+        ...advice,
+        ...uniqueTexts(this.#collectionFailures.map(({ todo }) => todo)),
+      ];
       const general = context.members.some(hasUnusableFiles) ? [] : [messages.notVerifiedAdvice];
       const steps = next.length > 0 ? next : [...general, messages.repeatCommand];
       return end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
@@ -212,10 +231,40 @@ export class RecoveryRun {
     return finalVerdict(examined, { commits, advice, hasChanges }, this.#environment);
   }
 
+  /** Stops what this run has started on data that is not loaded. With a sound leader, that is only the server itself. */
+  async #endUnloaded(unloaded: readonly Member[], reasons: readonly DisplayText[], context: PlanContext) {
+    const { incident, interruption } = this.#environment;
+    const hasSoundLeader = context.members.some((it) => it.isLeader && !unloaded.includes(it));
+    const own = this.#servers.startedAmong(hasSoundLeader ? unloaded : context.members);
+    const environment = { ...this.#environment, signal: interruption.signal, onDone: this.#record };
+    const stopped = own.length === 0 ? [] : await stopUnloaded(own, context, environment);
+    // A later verification needs this copy if a client overwrites the files.
+    incident.keepEvidence();
+    const copy = verdictMessages.safeCopy({ paths: escapeControls(incident.earlierPaths.join(', ')) });
+    const advice = unloaded.every((it) => own.includes(it)) ? [] : [shortfallAdvice(context.members)];
+    return end('failed', ...reasons, copy, ...stopped, ...advice, messages.repeatCommand);
+  }
+
+  /** What the clients get from the servers comes before any plan. */
   async #follow(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
+    const { context, repair } = examined;
+    const { members, confirmed } = context;
+    this.#servers.observe(context);
+    if (repair?.decision === 'unloadedData') {
+      saveExamination(this.#environment.incident, folder, examined);
+      const reasons = members.flatMap((it) =>
+        it.data.files?.shortfall ? shortfallText(memberName(it), it.data.files.shortfall) : [],
+      );
+      return this.#endUnloaded(members.filter(hasShortfall), reasons, context);
+    }
+    const probed = mayOpenSession(members) && !this.#environment.isDryRun ? members.filter(isServing) : [];
+    const loss = await findAccessLoss(probed, { ...this.#environment, confirmed });
+    return this.#propose(folder, loss === undefined ? examined : blockedByAccess(examined, loss));
+  }
+
+  async #propose(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
     const { incident, operator, hosts } = this.#environment;
     const { diagnosis, context, repair } = examined;
-    this.#servers.observe(context);
     if (repair === null) {
       saveExamination(incident, folder, examined);
       return this.#conclude(folder, examined);
@@ -244,7 +293,7 @@ export class RecoveryRun {
     if (repeated.length > 0 && requestsOf(actions, hosts, true).length === 0)
       return this.#giveUp(messages.restartFailed({ servers: memberNames(repeated) }), actions, context);
     if (this.#decisions.isRepeated(repair, context))
-      return this.#giveUp(verdictMessages.repeated, [], context);
+      return { ...this.#giveUp(verdictMessages.repeated, [], context), next: null };
     const login = requestLogin(examined, this.#environment, this.#lastFailure !== null);
     if (login.length > 0) {
       // The whole summary would also offer another history, as if that were a way around the login.
@@ -272,12 +321,20 @@ export class RecoveryRun {
     const typed = isDryRun ? null : await operator.acceptLoss(id, choices);
     const choice = choices.find((it) => it.id === typed);
     if (typed !== id && choice === undefined) {
-      const howToAccept = (isAboutList ? membershipPlanMessages.confirm : messages.lossNotAccepted)({ id });
+      const howToAccept = (
+        isAboutList
+          ? membershipPlanMessages.confirm
+          : loss?.remedy
+            ? messages.acceptInstead
+            : messages.lossNotAccepted
+      )({ id });
       // The recommended choice is printed last, next to the prompt of the shell.
       const offers = choices
         .map((it, index) => (index === 0 ? { ...it, text: planMessages.recommended(it) } : it))
         .toReversed();
       const texts = choices.length > 0 ? offers.map(planMessages.choice) : [howToAccept];
+      if (loss?.remedy && choices.length === 0)
+        return { ...end('blocked', loss.remedy, howToAccept), confirm: id, next: { avoidsLoss: true } };
       return { ...end('blocked', ...texts), confirm: id, choices };
     }
     incident.update({ confirmed: [...incident.state.confirmed, choice?.id ?? id] });
@@ -327,12 +384,17 @@ export class RecoveryRun {
   #giveUp(reason: DisplayText, actions: readonly Action[], context: PlanContext): RecoveryEnd {
     const causes = context.faults.flatMap(({ isConsequence, what }) => (isConsequence ? [] : what));
     const failures = verificationFailures(context).length > 0 ? [verdictText(context)] : [];
+    const requests = requestsOf(actions, this.#environment.hosts, false);
+    const faulty = context.members.filter((it) => !isServing(it) || !it.isIntact);
+    const servers = memberNames(faulty.length > 0 ? faulty : context.members);
     return end(
       'failed',
       reason,
       ...(this.#lastFailure === null ? failures : [this.#lastFailure]),
       ...causes,
-      ...requestsOf(actions, this.#environment.hosts, false),
+      ...(requests.length > 0
+        ? requests
+        : [messages.readLogs({ servers, folder: this.#environment.incident.folder })]),
     );
   }
 
@@ -349,18 +411,30 @@ export class RecoveryRun {
     return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
   }
 
+  readonly #record = (action: Action): void => {
+    const { incident } = this.#environment;
+    this.#servers.record(action);
+    recordTemporary(incident, action);
+    incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
+  };
+
   /** An interruption does not leave a server stopped that the plan only restarts, if it can start by itself. */
   #runPhases(phases: readonly Phase[], context: PlanContext): Promise<RunResult> {
-    const { incident, signal, interruption } = this.#environment;
+    const { signal, interruption } = this.#environment;
     const plan = phases.flatMap(({ actions }) => actions);
     const done: Action[] = [];
     const onDone = (action: Action) => {
       done.push(action);
-      this.#servers.record(action);
-      recordTemporary(incident, action);
-      incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
+      this.#record(action);
+      this.#decisions.record(done, context);
     };
-    const environment = { ...this.#environment, onDone };
+    const beforeStop = async (member: Member) => {
+      const isRestarted = isServing(member) && plan.some((it) => it.kind === 'start' && it.member === member);
+      if (!isRestarted || !mayOpenSession(context.members)) return null;
+      const restarted = done.flatMap((it) => (it.kind === 'wait' ? it.member : []));
+      return guardStop(member, restarted, { ...this.#environment, confirmed: context.confirmed });
+    };
+    const environment = { ...this.#environment, onDone, beforeStop };
     if (onlyRestarted(plan).length === 0) return runPhases(phases, context, environment);
     const runOrStartAgain = async () => {
       const result = await runPhases(phases, context, environment);
@@ -386,13 +460,9 @@ export class RecoveryRun {
     incident.update({ approvedRoles });
     const result = await this.#runPhases(phases, context);
     if (result.outcome === 'failed') {
+      if (result.unloaded) return this.#endUnloaded([result.unloaded], [result.failure], context);
       this.#lastFailure = result.failure;
-      const isOnly = (...kinds: readonly Action['kind'][]) =>
-        repair.actions.every(({ kind }) => kinds.includes(kind));
-      // A second wait would end like the first, and so would a second start with the same causes.
-      if (isOnly('wait', 'advice')) this.#attempts.push(planId(repair));
-      if (result.isWait && isOnly('stop', 'start', 'wait', 'advice'))
-        this.#fruitless.add(evidenceKey(repair, context));
+      if (result.isConclusive) this.#fruitless.add(evidenceKey(repair, context));
       this.#report(concatText`${result.failure} ${messages.planAgain}`);
       incident.update({ requested: [] });
       return null;

@@ -14,6 +14,7 @@ const onlyAccepting: readonly ChosenRepair['decision'][] = [
   'irreparableLoss',
   'changedMembership',
   'unfinishedRepair',
+  'confirmAccess',
 ];
 
 const isDisruptive = ({ kind, member }: Action) =>
@@ -30,6 +31,14 @@ function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: Sit
   return shortId(decision, known, loss === undefined && [...new Set(disrupted)].sort());
 }
 
+/** A second resynchronization of a server from the same leader would give it the same tree. */
+const resynchronizationKey = ({ member }: Action, { members }: Situation) =>
+  shortId(
+    'clear',
+    member?.site.name,
+    ...members.filter((it) => it.isLeader).map(({ site }) => [site.name, site.pid]),
+  );
+
 export class RepeatedDecisions {
   readonly #incident: Incident;
 
@@ -42,9 +51,22 @@ export class RepeatedDecisions {
     const key = decisionKey(repair, situation);
     const { open, completed } = this.#incident.state.decisions;
     if (key === null) return false;
-    if (completed.includes(key)) return true;
+    const cleared = repair.actions.flatMap((it) =>
+      it.kind === 'clear' ? resynchronizationKey(it, situation) : [],
+    );
+    if ([key, ...cleared].some((it) => completed.includes(it))) return true;
     this.#incident.update({ decisions: { open: [...new Set([...open, key])], completed } });
     return false;
+  }
+
+  /** Notes a resynchronization that the last of these steps has completed, whatever becomes of the rest of its plan. */
+  record(done: readonly Action[], situation: Situation): void {
+    const last = done.at(-1);
+    if (last?.kind !== 'wait' || !done.some((it) => it.kind === 'clear' && it.member === last.member)) return;
+    const { open, completed } = this.#incident.state.decisions;
+    this.#incident.update({
+      decisions: { open, completed: [...completed, resynchronizationKey(last, situation)] },
+    });
   }
 
   /** Every step of a repair has succeeded. */

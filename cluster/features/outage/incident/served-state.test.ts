@@ -49,6 +49,7 @@ it.each([true, false])(
     const checks = {
       hosts: [],
       testCommit: () => Promise.reject(new Error('unused')),
+      probeAccess: () => expect.fail('a verdict probes no port'),
       judgeStarts: async () => [],
     };
     const outcomeWith = async (clients: string) =>

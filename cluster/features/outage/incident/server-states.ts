@@ -6,10 +6,12 @@ import { memberNames } from '../repair-plan/names.ts';
 import type { Member, Situation } from '../repair-plan/situation.ts';
 
 export class ServerStates {
-  /** These three collections are keyed by site name. */
+  /** These collections are keyed by site name. */
   readonly #stopped = new Map<string, Member>();
   readonly #cleared = new Set<string>();
+  /** The started servers that have not served since. */
   readonly #started = new Set<string>();
+  readonly #everStarted = new Set<string>();
 
   /** A server that could not be reached keeps its last known state. */
   observe({ members, omitted }: Situation): void {
@@ -28,6 +30,7 @@ export class ServerStates {
     if (kind === 'wait') this.#started.delete(name);
     if (kind !== 'start') return;
     this.#started.add(name);
+    this.#everStarted.add(name);
     this.#stopped.delete(name);
     this.#cleared.delete(name);
   }
@@ -39,6 +42,11 @@ export class ServerStates {
       actions.every(({ kind }) => ['stop', 'copy', 'start', 'wait', 'advice'].includes(kind)) &&
       started.every(({ state, site }) => state === 'running' && this.#started.has(site.name));
     return isRepetition ? started : [];
+  }
+
+  /** Selects the running servers that this run has started. */
+  startedAmong(members: readonly Member[]): readonly Member[] {
+    return members.filter(({ site }) => this.#everStarted.has(site.name) && !this.#stopped.has(site.name));
   }
 
   describeStopped(): readonly DisplayText[] {

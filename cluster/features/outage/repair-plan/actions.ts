@@ -36,6 +36,8 @@ export interface Loss {
   readonly id: string;
   readonly texts: readonly DisplayText[];
   readonly ranges: readonly IndexRange[];
+  /** What a person can do to avoid the loss. */
+  readonly remedy?: DisplayText | undefined;
   /** The ids under which later plans would ask for the same decision. */
   readonly covers?: readonly string[];
   /** The histories that are imported once it is accepted, by this plan or by the one after its stop. */

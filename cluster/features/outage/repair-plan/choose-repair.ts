@@ -11,7 +11,7 @@ import { findUnsafe } from './safety.ts';
 import type { Situation } from './situation.ts';
 
 export interface ChosenRepair extends Repair {
-  readonly decision: Decision | 'unsafe' | 'confirmList';
+  readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess';
   /** The id that a person must confirm before the repair has steps. */
   readonly confirm: string | null;
   /** The transactions that a person has given up, for this repair or an earlier one. */

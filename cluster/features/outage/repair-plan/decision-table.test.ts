@@ -78,9 +78,16 @@ const cases: Readonly<Record<Decision, Case>> = {
   ],
   noElectionListener: ['blocked:', [{ ...leader, lacksElectionListener: true }, follower, waitingFor(1)]],
   unfinishedRepair: ['blocked:', [leader, follower], { faults: [], unfinished: [unfinished] }],
-  startFollowers: [
-    'repair: start3',
-    [{ state: 'serving', isLeader: true }, { state: 'serving' }, { behind: 'zk-1', wasCollected: false }],
+  unloadedData: [
+    'blocked:',
+    [
+      {
+        ...leader,
+        files: { shortfall: { served: { zxid: 0, znodes: 5 }, stored: { zxid: 9, znodes: 12 } } },
+      },
+      follower,
+      { zxid: 9 },
+    ],
   ],
   unknownData: ['blocked:', [stopped, stopped, {}]],
   quorumAroundMemory: [
@@ -250,8 +257,6 @@ it.each<[...Case]>([
     'repair: stop3 clear3 start3',
     [{ ...leader, files: { hasFlawedLogs: true, logsCompleteFrom: 6 } }, follower, { zxid: 5 }],
   ],
-  ['evidence:', [leader, follower, { behind: 'zk-2', wasCollected: false }]],
-  ['evidence:', [leader, follower, { behind: 'zk-1', wasCollected: false, myid: 'wrong' }]],
   ['repair: start1 start3 start2', [stopped, stopped, { zxid: 5 }], weighted(1, 1, 2)],
   ['blocked:', [stopped, stopped, { zxid: 5 }], weighted(1, 1, 3)],
   ['blocked:', [leader, follower, { ...follower, ...damaged }], weighted(1, 1, 2)],
@@ -349,6 +354,7 @@ it.each<[string, Partial<Situation>]>([
   ['^Verified.*evidence\\. Whether', { ownRepairId: 'a1' }],
   ['^Verified.*except.*/incident on desk', { confirmed: ['abandon-a1'] }],
   ['^Verified.*evidence\\. Whether', { unfinished: [{ ...unfinished, endIds: [endIdOf(9, 0)] }] }],
+  ['^Not verified', { unfinished: [{ ...unfinished, endIds: [endIdOf(9, 0), endIdOf(12, 0)] }] }],
   ['^Not verified', { unfinished: [{ ...unfinished, endIds: [] }] }],
 ])('gives the verdict %s after an unfinished repair (%#)', (expected, rest) => {
   const situation = situationOf(['', [leader, follower], { unfinished: [unfinished], ...rest }]);

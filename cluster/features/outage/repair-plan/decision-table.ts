@@ -22,10 +22,11 @@ import {
   stopStrays,
   withoutRepair,
 } from './procedures/gather-evidence.ts';
-import { isReady, restart } from './procedures/prepare-member.ts';
+import { restart } from './procedures/prepare-member.ts';
 import { repairInQuorum } from './procedures/repair-in-quorum.ts';
 import { recoverAll, startComplete } from './procedures/restore-quorum.ts';
 import { forceSnapshots, formQuorumAroundMemory, resynchronizeFollowers } from './procedures/save-memory.ts';
+import { hasShortfall, shortfallAdvice } from './shortfall.ts';
 import { openRepairs } from './unfinished-repairs.ts';
 
 interface Row<Input extends readonly unknown[] = [Facts]> {
@@ -53,6 +54,12 @@ export const decisionTable = {
     reason: 'A server or a copy of another ensemble must be neither changed nor used.',
     when: ({ foreign }) => foreign.length > 0,
     repair: ({ foreign }) => ({ kind: 'blocked', reasons: foreign, actions: [] }),
+  },
+  unloadedData: {
+    reason:
+      'A session, a write or a synchronization could replace the transactions that a server has not loaded.',
+    when: ({ members }) => members.some(hasShortfall),
+    repair: ({ members }) => ({ kind: 'blocked', reasons: [shortfallAdvice(members)], actions: [] }),
   },
   onlyAdvice: {
     reason: 'No fault needs a start or a change of data.',
@@ -83,20 +90,6 @@ export const decisionTable = {
       actions: members.flatMap((member) => restart(member, 'keep')),
     }),
   },
-  startFollowers: inQuorum({
-    reason: 'The leader has logged the last transaction of each stopped server, so a start discards nothing.',
-    when: ({ targets, leader }, { hasDataFault, unsaved, earlier }) =>
-      targets.length > 0 &&
-      targets.every((it) => it.state === 'stopped' && it.behind === leader.site.name && isReady(it)) &&
-      !hasDataFault &&
-      unsaved.length === 0 &&
-      earlier === null,
-    repair: ({ targets, leader }) => ({
-      kind: 'repair',
-      reasons: [messages.quorumHolds({ servers: memberNames(targets), source: memberName(leader) })],
-      actions: targets.flatMap((member) => restart(member, 'keep')),
-    }),
-  }),
   unknownData: {
     reason:
       'Unknown data may be the only copy of a write. A quorum needs only that of the leader and the targets.',

@@ -55,10 +55,13 @@ export function emptyMajorityLoss(situation: Situation): Loss | undefined {
     ...(formsQuorum(empty, situation) ? [messages.emptyMajority({ servers: memberNames(empty), zxid })] : []),
     ...unproven,
   ];
+  const remedy = formsQuorum(empty, situation)
+    ? messages.mountVolumes({ servers: memberNames(empty) })
+    : undefined;
   const ends = members.map(({ data }) => data.files?.endId);
   return texts.length === 0
     ? undefined
-    : { id: confirmationId(situation, ...texts, ...ends), texts, ranges: [] };
+    : { id: confirmationId(situation, ...texts, ...ends), texts, ranges: [], remedy };
 }
 
 export const markDiscarded = (
@@ -143,6 +146,7 @@ export function recoveryLoss(recovery: Recovery, situation: Situation): Loss | u
     id,
     texts: [...unreadable, ...historyNotes(recovery), ...warnings, ...(empty?.texts ?? [])],
     ranges: missingRanges(recovery),
+    remedy: empty?.remedy,
     imports: recovery.branches,
   };
 }

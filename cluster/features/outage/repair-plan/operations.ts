@@ -4,7 +4,7 @@
  */
 import type { Action } from './actions.ts';
 import { type Check, checksOf } from './checks.ts';
-import type { AdviceStep, Fault, Member, Recovery, Situation } from './situation.ts';
+import type { AdviceStep, Fault, Member, Recovery, Shortfall, Situation } from './situation.ts';
 import {
   type FileChange,
   fileChangeOf,
@@ -32,7 +32,7 @@ type ClientWords = (connection: string) => readonly string[];
 /** `result` is the file on the operator's computer that shows its success. */
 type ServerChange =
   | { readonly kind: 'stop' | 'start' }
-  | { readonly kind: 'wait'; readonly secondsMax: number }
+  | { readonly kind: 'wait'; readonly secondsMax: number; readonly stored: Shortfall['stored'] | undefined }
   | { readonly kind: 'copy'; readonly result: string }
   | ({ readonly kind: 'files' } & FileChange)
   | {
@@ -131,16 +131,26 @@ function changesOf(action: Action, all: readonly Action[], context: OperationCon
       return [{ kind, target, result: `before-${context.folder}-${target.site.name}.tar.gz` }];
     case 'checkSpace':
       return [checkSpace(target, all, context)];
-    case 'wait':
-      return [
-        { kind, target, secondsMax: joinSecondsMax + Math.ceil((target.site.initLimitMs ?? 20_000) / 1_000) },
-      ];
+    case 'wait': {
+      const secondsMax = joinSecondsMax + Math.ceil((target.site.initLimitMs ?? 20_000) / 1_000);
+      return [{ kind, target, secondsMax, stored: storedAtStart(target, all) }];
+    }
     case 'stop':
     case 'start':
       return [{ kind, target }];
     default:
       return [{ kind: 'files', target, ...fileChangeOf(action) }];
   }
+}
+
+/** Returns the state of the files with which the plan starts a server, if it starts that server with data. */
+function storedAtStart(member: Member, actions: readonly Action[]): Shortfall['stored'] | undefined {
+  const own = actions.filter((it) => it.member === member);
+  const plan = own.flatMap((it) => (it.kind === 'install' ? it.recovery.plan : []))[0];
+  if (plan !== undefined) return { zxid: Number(plan.zxid), znodes: plan.znodes };
+  const { lastZxid: zxid = 0, znodes } = member.data.files ?? {};
+  const keepsFiles = own.some(({ kind }) => kind === 'start') && !own.some(({ kind }) => kind === 'clear');
+  return keepsFiles && znodes !== undefined ? { zxid, znodes } : undefined;
 }
 
 function checkSpace(target: Member, actions: readonly Action[], { members }: Situation): Change {

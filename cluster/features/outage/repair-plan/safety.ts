@@ -213,10 +213,6 @@ class Simulation {
   /** A leader truncates whatever it does not have, and passes on its own tree. */
   #canJoin({ member, disk }: Server): boolean {
     const serving = this.#serving();
-    if (
-      serving.some((it) => it.member.isLeader && !it.hasUnsavedTree && it.member.site.name === member.behind)
-    )
-      return disk === 'original';
     const damagedLeader = serving.find(
       (it) => it.member.isLeader && !it.member.isIntact && it.disk === 'original',
     );

@@ -69,7 +69,13 @@ export interface Site {
   /** Neither a process nor a log shows that its pod exists. */
   readonly mayBeAbsent?: boolean;
   /** The client port as it is reached from its own host. */
-  readonly client: { readonly host: string; readonly port: string; readonly isLoopbackOnly: boolean };
+  readonly client: {
+    readonly host: string;
+    readonly port: string;
+    readonly isLoopbackOnly: boolean;
+    /** With `client.portUnification`, the plaintext port also accepts TLS. */
+    readonly mayUseTls?: boolean;
+  };
   /** The address of `secureClientPort`. `isOnly` means that the server has no plaintext client port. */
   readonly secureClient?:
     | { readonly host: string; readonly port: string; readonly isOnly: boolean }

@@ -21,7 +21,7 @@ export interface Difference {
   /** The files prove that both copies have committed transactions of their own. */
   readonly isDiverged: boolean;
   /** The transactions of the other copy that may be uncommitted, and that a later leader lacks. */
-  readonly proposals?: IndexRange;
+  readonly proposals?: IndexRange & { readonly writes?: readonly string[] };
   /** The other server has since joined the history of this one, and has them only in files that it no longer loads. */
   readonly isInOldFiles?: boolean;
 }
@@ -34,12 +34,19 @@ export interface Listing {
   readonly checksums: Readonly<Record<string, string>>;
 }
 
+/** What a server reports in `srvr`, and the larger state that its own files hold. */
+export type Shortfall = Readonly<
+  Record<'served' | 'stored', { readonly zxid: number; readonly znodes: number }>
+>;
+
 /** One copy of a server's data files. */
 export interface DataFiles {
   /** The files and folders in the input that hold it. */
   readonly paths: readonly string[];
   /** 0 without transactions. */
   readonly lastZxid: number;
+  /** The size of the tree that these files give. */
+  readonly znodes?: number;
   /** Identifies its last transaction. It is among the confirmed ids once a person has chosen to do without this copy. */
   readonly endId: string;
   /** The zxid with which it votes, which can be the start of a later epoch. */
@@ -64,6 +71,8 @@ export interface DataFiles {
   readonly needed: { readonly snapshot: number; readonly log: number } | null;
   readonly snapshotBytes: number;
   readonly listing: Listing;
+  /** The server of these files is serving without having loaded them. */
+  readonly shortfall?: Shortfall | undefined;
   /** Has no entry for a copy that could not be compared. */
   readonly lacks: Map<DataFiles, Difference>;
 }
@@ -88,6 +97,8 @@ export interface AdviceStep extends Pick<PlanStep, 'text' | 'command' | 'runOn'>
   readonly edit?: SettingEdit | undefined;
   /** It asks for a restart, so it is left out if the plan has one. */
   readonly isRestart?: boolean | undefined;
+  /** A start would fail again until a person has followed this step. */
+  readonly isRequired?: boolean | undefined;
   /** It concerns all servers and not only the one with the fault. */
   readonly isForAll?: boolean | undefined;
 }
@@ -134,8 +145,6 @@ export interface Member {
     /** The connection was refused, which also happens while the other server is starting. */
     readonly isRefused?: boolean;
   }[];
-  /** The name of the site whose log has its last transaction, if that was shown without a copy of the files. */
-  readonly behind?: string | undefined;
   /** The last transaction in its memory, if it has reported one. */
   readonly memoryZxid: number | null;
   /** Its process has a tree that its files cannot produce. */
@@ -198,7 +207,7 @@ export interface OtherHistory extends Pick<ExportedHistory, 'history' | 'file'>,
 }
 
 /** What `muster recover --from` would do with the evidence. */
-export interface Recovery extends Omit<CopiesComparison, 'plan'> {
+export interface Recovery extends Pick<CopiesComparison, 'copies' | 'histories'> {
   readonly plan: CopiesPlan;
   /** The arguments of `--from`. */
   readonly inputs: readonly string[];

@@ -121,7 +121,7 @@ export function summarize(
 /** For an operator who does not run the steps: the loss, where the newest data is, and why this plan was chosen. */
 export function briefSummary(repair: ChosenRepair, situation: Situation): readonly DisplayText[] {
   const { loss, reasons, kind } = repair;
-  if (kind === 'advice' || ['foreignInput', 'startFollowers'].includes(repair.decision)) return reasons;
+  if (kind === 'advice' || ['foreignInput', 'unloadedData'].includes(repair.decision)) return reasons;
   return [
     ...(loss?.texts ?? []),
     ...situation.members.flatMap((it) =>

@@ -12,6 +12,7 @@ import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
 import { refusedClientsTexts } from './refused-clients.ts';
+import { shortfallText } from './shortfall.ts';
 import type { DataFiles, Member, Situation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
 import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
@@ -47,6 +48,7 @@ function failureOf(member: Member, leader: Member, { earlier }: Situation): Disp
   if (member.data.kind === 'unknown')
     return joinText([messages.isUnknown({ server }), ...member.data.reasons.slice(0, 1)], ' ');
   const [own, leaders] = [member.data.files, leader.data.files];
+  if (own.shortfall !== undefined) return shortfallText(server, own.shortfall);
   if (member.hasUnsavedTree) return messages.isUnsaved({ server });
   if (!member.isIntact) return messages.isDamaged({ server });
   // The leader's own failure is listed instead.
@@ -88,7 +90,7 @@ export function savedProposals(copies: readonly DataFiles[], { members }: Situat
   return [...new Map(found.map((it) => [it.range.from, it])).values()].map(({ range, copy }) =>
     messages.proposalsSaved({
       count: range.to - range.from + 1,
-      zxids: rangeText(range),
+      zxids: range.writes?.length ? `${rangeText(range)}: ${range.writes.join(', ')}` : rangeText(range),
       path: placeOf(copy),
     }),
   );

@@ -1,4 +1,5 @@
 /** What the runner needs from its caller: the hosts, a person who consents, and a journal. */
+
 import type { Outcome } from '../../../api/errors.ts';
 import type { IncidentPhase } from '../../../api/outage/incidents.ts';
 import type { PlanPhase } from '../../../api/outage/repair-plan.ts';
@@ -6,8 +7,10 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
 import type { Action } from '../repair-plan/actions.ts';
+import type { Member } from '../repair-plan/situation.ts';
 import type { Phase } from './group-phases.ts';
 import type { Credentials } from './member-client.ts';
+import type { Attempt } from './problem.ts';
 
 /** The person who decides. Each question resolves to false if there is nobody to ask. */
 export interface Operator {
@@ -49,6 +52,8 @@ export interface RunnerEnvironment extends Credentials {
   readonly examineCollections: (folder: string) => Outcome<Examination>;
   /** The caller has just passed `checkStarts` for these actions. */
   readonly areStartsChecked?: boolean;
+  /** A problem keeps that server from being stopped. */
+  readonly beforeStop?: (member: Member) => Attempt;
   /** Called for each action that has succeeded, or that a person has marked as done. */
   readonly onDone?: (action: Action) => void;
   readonly onProgress?: (text: DisplayText) => void;

@@ -28,12 +28,13 @@ export interface Credentials {
   readonly variables?: Readonly<Record<string, string>>;
 }
 
-interface MemberAddress extends Credentials {
+export interface MemberAddress extends Credentials {
   readonly host: Pick<Host, 'forward'>;
   readonly site: Pick<Site, 'name' | 'host' | 'client' | 'secureClient'>;
 }
 
 interface MemberClient extends ConnectionTarget {
+  readonly server: ConnectionTarget['servers'][number];
   /** The forwarded port, as a connection string. */
   readonly address: string;
   /** The value of MUSTER_RELAY with which a `muster` command uses that port. */
@@ -81,7 +82,9 @@ export async function withMemberClient<Value>(
     const target = withSecrets(throughRelay(saved.value, relay), variables);
     if (!target.ok) return target;
     await prepareLogin(target.value);
-    return await use({ ...target.value, address, relay });
+    const [server] = target.value.servers;
+    assert(server !== undefined, 'a relay has an address');
+    return await use({ ...target.value, server, address, relay });
   } finally {
     close();
   }
@@ -89,8 +92,7 @@ export async function withMemberClient<Value>(
 
 /** The server's response to `srvr`. The inner result fails if the port gives none, and the outer if it cannot be asked. */
 export const readSrvr = (member: MemberAddress): Outcome<Result<string, ApiError>> =>
-  withMemberClient(member, async ({ servers: [server], tls }) => {
-    assert(server !== undefined, 'a relay has an address');
+  withMemberClient(member, async ({ server, tls }) => {
     const response = await sendFourLetterWord(server, { word: 'srvr', tls, deadlineMs: responseMsMax });
     return ok(
       response.ok ? ok(response.value.text) : fail(apiFailure('operationFailed', response.error.message)),

@@ -1,8 +1,10 @@
 /** Why an operation has not succeeded. */
+
 import type { ApiError } from '../../../api/errors.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import type { CommandResult } from '../hosts/host.ts';
 import { problemOf } from '../hosts/program-runner.ts';
+import type { Member } from '../repair-plan/situation.ts';
 import { refusedExitCode } from '../repair-plan/steps/shell-script.ts';
 
 export interface Problem {
@@ -11,6 +13,10 @@ export interface Problem {
   readonly text: DisplayText;
   /** The output of the command that has failed. */
   readonly output?: string;
+  /** The step did not reach its host or was cut off, so a later connection is new evidence. */
+  readonly isTransient?: boolean;
+  /** This server is serving without having loaded its files. */
+  readonly unloaded?: Member;
 }
 
 /** Null means success. */
@@ -18,7 +24,10 @@ export type Attempt = Promise<Problem | null>;
 
 export const refused = (text: DisplayText): Problem => ({ kind: 'refused', text });
 export const failed = (text: DisplayText): Problem => ({ kind: 'failed', text });
-export const errorProblem = ({ what, todo }: ApiError): Problem => failed(concatText`${what} ${todo}`);
+export const errorProblem = ({ what, todo }: ApiError): Problem => ({
+  ...failed(concatText`${what} ${todo}`),
+  isTransient: true,
+});
 
 /** `request` is what a person can do if the command has run and failed. */
 export function commandProblem(result: CommandResult, request?: DisplayText): Problem | null {
@@ -29,5 +38,6 @@ export function commandProblem(result: CommandResult, request?: DisplayText): Pr
       kind: 'obstacle',
       text: output.trim() === '' ? request : concatText`${request} ${problemOf(result)}`,
     };
-  return exitCode === refusedExitCode ? refused(problemOf(result)) : { ...failed(problemOf(result)), output };
+  if (exitCode === refusedExitCode) return refused(problemOf(result));
+  return { ...failed(problemOf(result)), output, isTransient: exitCode === null || exitCode === 255 };
 }

@@ -1,4 +1,5 @@
 /** Runs the phases of a plan. Each needs the operator's consent, and nothing runs after a failure. */
+
 import { assert } from '../../../base/assert.ts';
 import { shellQuote } from '../../../base/command-text.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
@@ -6,6 +7,7 @@ import { incidentMessages as messages } from '../../../i18n/messages/incident.en
 import type { Host } from '../hosts/host.ts';
 import { checksText } from '../repair-plan/checks.ts';
 import { type Operation, type OperationContext, operationsOf } from '../repair-plan/operations.ts';
+import type { Member } from '../repair-plan/situation.ts';
 import { musterCommand } from '../repair-plan/steps/muster-commands.ts';
 import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import { checkStarts } from './check-starts.ts';
@@ -16,12 +18,17 @@ import { actionText, hostOf, isAutomatic, StepRunner } from './step-runner.ts';
 
 export type RunResult =
   | { readonly outcome: 'done' }
-  | { readonly outcome: 'failed'; readonly failure: DisplayText; readonly isWait?: boolean }
+  /** `isConclusive`: the step has run without its effect, and would do so again. */
+  | {
+      readonly outcome: 'failed';
+      readonly failure: DisplayText;
+      readonly isConclusive?: boolean;
+      readonly unloaded?: Member;
+    }
   | { readonly outcome: 'declined' | 'waiting' | 'interrupted'; readonly texts: readonly DisplayText[] };
 
 interface Step {
   readonly text: DisplayText;
-  readonly isWait?: boolean;
   run(): Attempt;
 }
 
@@ -61,9 +68,7 @@ export async function runPhases(
     incident.keepEvidence();
     incident.progress.setPhase(phase.name, 'running');
     if (isTicked) for (const action of phase.actions) environment.onDone?.(action);
-    const steps = isTicked
-      ? []
-      : own.map((it) => ({ text: titleOf(it), isWait: it.kind === 'wait', run: () => runner.run(it) }));
+    const steps = isTicked ? [] : own.map((it) => ({ text: titleOf(it), run: () => runner.run(it) }));
     for (const step of [...steps, { text: messages.observe, run: () => runner.observe(phase.expected) }]) {
       incident.progress.beginStep(step.text);
       incident.record('step', { phase: phase.name, text: step.text });
@@ -81,11 +86,12 @@ async function runStep(step: Step, environment: RunnerEnvironment): Promise<RunR
   const problem = await step.run();
   if (environment.signal.aborted) return { outcome: 'interrupted', texts: [] };
   if (problem === null) return { outcome: 'done' };
-  const { kind, text } = problem;
+  const { kind, text, unloaded } = problem;
+  if (unloaded !== undefined) return { outcome: 'failed', failure: text, unloaded };
   if (kind === 'refused' || kind === 'failed') {
     const describe = kind === 'refused' ? messages.stepRefused : messages.stepFailed;
-    const isWait = kind === 'failed' && step.isWait === true;
-    return { outcome: 'failed', failure: describe({ step: step.text, detail: text }), isWait };
+    const isConclusive = kind === 'failed' && !problem.isTransient;
+    return { outcome: 'failed', failure: describe({ step: step.text, detail: text }), isConclusive };
   }
   if (!(await environment.operator.request([text])))
     return { outcome: 'waiting', texts: [text, messages.repeatCommand] };

@@ -1,4 +1,5 @@
 /** Observes one server from its own host, so that no firewall is in the way, and waits for it. */
+
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { isServingStatus, parseStatus, type ServerStatus } from '../../../base/server-status.ts';
 import { concatText } from '../../../i18n/message.ts';
@@ -7,10 +8,12 @@ import { controlOf } from '../hosts/control.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
 import { checkName, isMet, type PeerCondition } from '../repair-plan/checks.ts';
 import { memberName } from '../repair-plan/names.ts';
-import type { Member } from '../repair-plan/situation.ts';
+import { shortfallText } from '../repair-plan/shortfall.ts';
+import type { Member, Shortfall } from '../repair-plan/situation.ts';
 import { refusedExitCode, shellScript } from '../repair-plan/steps/shell-script.ts';
 import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import type { RunnerEnvironment } from './environment.ts';
+import { shortfallAfterStart } from './loaded-data.ts';
 import { readSrvr } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
 import { inspectStart, reportText, type Start } from './server-log.ts';
@@ -63,9 +66,19 @@ export class ServerProbe {
   }
 
   /** The wait also ends if one of `others`, which the same plan has started, exits. */
-  async waitUntilServing(secondsMax: number, others: readonly ServerProbe[] = []): Attempt {
+  async waitUntilServing(
+    secondsMax: number,
+    others: readonly ServerProbe[] = [],
+    stored?: Shortfall['stored'],
+  ): Attempt {
     const seen = await this.#wait(goals.serving, secondsMax, others);
-    return seen.ok ? null : seen.error;
+    if (!seen.ok) return seen.error;
+    const { status } = seen.value;
+    if (stored === undefined || status === null) return null;
+    const found = await shortfallAfterStart(this.#host, { status, stored }, this.#environment);
+    if (!found.ok) return errorProblem(found.error);
+    const unloaded = this.#member;
+    return found.value ? { ...failed(shortfallText(memberName(unloaded), found.value)), unloaded } : null;
   }
 
   /** Null unless the server has no process. A failed observation is left to the wait for this server. */

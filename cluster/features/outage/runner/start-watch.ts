@@ -33,6 +33,8 @@ export class StartWatch {
   readonly #server: DisplayText;
   readonly #isContainer: boolean;
   readonly #inspect: Inspect;
+  /** The log lines with which the transfers of a snapshot began. */
+  readonly #transfers = new Set<string>();
   #limit: number;
   #absences = 0;
   #hasRun = false;
@@ -85,6 +87,8 @@ export class StartWatch {
     if (hasCrashed || this.#absences >= absencesMax) return end(messages.exited({ server }));
     // A server that is still loading its data does not answer, and has not yet contacted any peer.
     const isStuck = status === null ? report.cause?.isFatal : synchronization === undefined;
+    if (synchronization?.includes('snapshot') && this.#transfers.add(synchronization).size > 1)
+      return end(messages.transferRepeated({ server, seconds }));
     if (recurs && isStuck) return end(messages.keepsFailing({ server, seconds }));
     if (!hasExpired || this.#extendFor(synchronization, seconds)) return null;
     return end(messages.waitExpired({ server, seconds }));

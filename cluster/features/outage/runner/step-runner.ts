@@ -8,7 +8,7 @@ import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../i18n/messages/incident.en.ts';
 import { planMessages } from '../../../i18n/messages/plan.en.ts';
 import { runnerMessages } from '../../../i18n/messages/runner.en.ts';
-import { type ControlledHost, controlOf, type ScriptRequest } from '../hosts/control.ts';
+import { controlOf, type ScriptRequest } from '../hosts/control.ts';
 import type { CommandResult, Host } from '../hosts/host.ts';
 import { problemOf } from '../hosts/program-runner.ts';
 import { type Action, recoveredFolder } from '../repair-plan/actions.ts';
@@ -44,6 +44,12 @@ export const isAutomatic = (
 
 export const hostOf = (member: Member | undefined, hosts: readonly Host[]): Host | undefined =>
   hosts.find(({ name }) => name === member?.site.name);
+
+export function namedHost(member: Member, hosts: readonly Host[]): Host {
+  const host = hostOf(member, hosts);
+  assert(host !== undefined, 'the user has named every server of the plan');
+  return host;
+}
 
 export const actionText = ({ kind, member }: Action): DisplayText => stepText(kind, member?.site.name ?? '');
 
@@ -168,9 +174,10 @@ export class StepRunner {
         return this.#probe(operation.target).waitUntilServing(
           operation.secondsMax,
           this.#startedBesides(operation.target).map(this.#probe),
+          operation.stored,
         );
       case 'stop':
-        return this.#control(operation);
+        return (await this.#environment.beforeStop?.(operation.target)) ?? this.#control(operation);
       case 'start':
         return this.#start(operation);
       case 'files': {
@@ -212,11 +219,7 @@ export class StepRunner {
   #probe = (member: Member) =>
     new ServerProbe(this.#environment, this.#host(member), member, this.#starts.get(member));
 
-  #host(member: Member): ControlledHost {
-    const host = hostOf(member, this.#environment.hosts);
-    assert(host !== undefined, 'the user has named every server of the plan');
-    return controlOf(host);
-  }
+  #host = (member: Member) => controlOf(namedHost(member, this.#environment.hosts));
 
   #report(result: CommandResult, request?: DisplayText): Problem | null {
     this.#lastOutput = result.output;

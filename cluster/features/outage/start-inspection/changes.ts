@@ -1,6 +1,7 @@
 /**
  * Finds the inputs of a start that have changed since the server started, and those changes that Muster does not
- * understand. A change is understood if it reaches nothing but the Java command, which is then checked and tried.
+ * understand. A change is understood if it is a plain assignment that reaches nothing but the Java command, which is
+ * then checked and tried.
  */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
@@ -47,6 +48,16 @@ const systemVariable =
 const replaceableVariable =
   /JVM|JAVA|JMX|OPTS|FLAGS|HEAP|^(?:_|SHLVL|(?:OLD)?PWD|HOME|USER|LOGNAME|LANG|CLASSPATH|JOURNAL_STREAM|SYSTEMD\w*|MEMORY_PRESSURE\w*|NOTIFY_SOCKET|PIDFILE|MAINPID)$/;
 
+/** A value may name other variables, but it runs no command and has no other expansion. */
+const valuePart = String.raw`\$\w|\$\{\w+(?::?-[\w./-]*)?\}`;
+const plainLine = new RegExp(
+  String.raw`^[ \t]*(?:(?:export +)?[A-Za-z_]\w*=(?:[\w.,:/=+*@%-]|'[^']*'|"(?:[^"$\`\\]|\\\n|${valuePart})*"|${valuePart})*|export +\w+)?[ \t]*(?:(?<!\S)#.*)?(?:\n|$(?!\r))`,
+  'gm',
+);
+
+/** Returns a script without its comments and its lines with one plain assignment. */
+const otherLines = (text = '') => text.replace(plainLine, '');
+
 /** The key has random addresses that only the host knows, so a fingerprint does not help to guess a password. */
 function fingerprinter({ running: { collected }, files }: Pick<Request, 'running' | 'files'>) {
   const key = [files.facts.record('key'), collected.get('pid'), collected.get('startedAt')];
@@ -69,6 +80,7 @@ function fingerprinter({ running: { collected }, files }: Pick<Request, 'running
         posix.normalize(file),
         steps.flatMap((it) => (it.file === file ? it.text : [])),
       ),
+    otherLines: (file: string) => of(posix.normalize(file), otherLines(files.text(file))),
     /** Shows that the steps of this file were recorded. */
     seen: (file: string) => of(posix.normalize(file)),
   };
@@ -94,6 +106,8 @@ export function findChanges(request: Request): StartChanges {
   return compare({ ...request, fingerprints }, former.start.reader.reading.steps);
 }
 
+const shown = (paths: readonly string[]) => [...new Set(paths.map((path) => posix.normalize(path)))].sort();
+
 function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
   const { running, files, fingerprints } = request;
   const fingerprint = fingerprinter(request);
@@ -110,6 +124,7 @@ function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
   const command = (isFromFiles && start.launch?.command) || running.command;
   const named = sortFlags(command.flags).namingFiles.map((flag) => literal(flag));
   addNamedFiles(start.reader, named, topFrame(false), shellWith(running.environment, command.folder));
+  const logFiles = logSettingsOf(command, files);
   const inputs = ownInputs(reading, running, command);
   const isPresent = (path: string) => files.status(path)?.kind === 'file';
   const changed = inputs.filter(hasChanged);
@@ -123,18 +138,23 @@ function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
             (formerSteps.length > 0 && step.isQuery && /\/bin\/[^/]+$/.test(step.file));
           return isAsBefore || isKnown(fingerprint.steps(step.file, reading.steps));
         });
-  // An earlier check shows a step that has been removed.
-  const hasOtherSteps = (path: string) =>
-    formerSteps.length === 0 &&
-    isKnown(fingerprint.seen(path)) &&
-    !isKnown(fingerprint.steps(path, reading.steps));
+  const hasOtherEdits = (path: string) => {
+    if (formerSteps.length === 0 && isKnown(fingerprint.seen(path)))
+      return !isKnown(
+        reading.shellScripts.has(path)
+          ? fingerprint.otherLines(path)
+          : fingerprint.steps(path, reading.steps),
+      );
+    // Without an earlier text, the scripts of the release itself can be judged only by the commands that they reach.
+    const isOwn = reading.shellScripts.has(path) && !reading.isOfRelease(path);
+    return isOwn && otherLines(files.text(path)) !== '' && !isKnown(fingerprint.otherLines(path));
+  };
   const notUnderstood = [
-    ...changed.filter((path) => !isUnderstood(path) || hasOtherSteps(path)),
+    ...changed.filter((path) => !isUnderstood(path) || hasOtherEdits(path)),
     ...unexplained,
   ];
   const scripts = inputs.filter((path) => reading.inputs.get(path) === 'script');
   const isAsStarted = notUnderstood.length === 0 && !changed.some(isPresent) && formerSteps.length === 0;
-  const shown = (paths: readonly string[]) => [...new Set(paths.map((path) => posix.normalize(path)))].sort();
   return {
     start,
     command,
@@ -142,21 +162,33 @@ function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
     changed: shown([
       ...changed.filter((path) => isPresent(path) && reading.inputs.get(path) !== 'tested'),
       ...notUnderstood,
+      ...logFiles.filter(hasChanged),
     ]),
     notUnderstood: shown(notUnderstood),
     unreadable: shown(inputs.filter((path) => isUnreadable(path, reading))),
     fingerprints: [
-      ...inputs.flatMap((path) =>
+      ...[...inputs, ...logFiles].flatMap((path) =>
         (reading.inputs.get(path) === 'tested' && isPresent(path)) || hasChanged(path)
           ? []
           : (fingerprint.file(path, files) ?? []),
       ),
       ...(isAsStarted
-        ? scripts.flatMap((path) => [fingerprint.seen(path), fingerprint.steps(path, reading.steps)])
+        ? scripts.flatMap((path) => [
+            fingerprint.seen(path),
+            fingerprint.otherLines(path),
+            fingerprint.steps(path, reading.steps),
+          ])
         : []),
     ],
   };
 }
+
+/** The logging library finds its settings through a flag, or beside the configuration. */
+const logSettingsOf = ({ flags, config }: JavaCommand, files: HostFiles) =>
+  [
+    ...flags.flatMap((flag) => /^-Dlog\w+\.configuration\w*=(?:file:)?(\/.*)/.exec(flag)?.[1] ?? []),
+    ...['logback.xml', 'log4j.properties'].map((name) => posix.join(config, '..', name)),
+  ].filter((path) => files.status(path)?.kind === 'file');
 
 /** Other checks judge the configuration, the credentials, the Java and the libraries. */
 function ownInputs(

@@ -35,7 +35,7 @@ it('does not trust an agent on another major release of Java', async () => {
       [env]: flags,
     });
     host.words.splice(2, 0, '-javaagent:/agent.jar');
-    return host.write(env, `${flags} JAVA_HOME=/next`).outcome();
+    return host.write(env, `${flags}\nJAVA_HOME=/next`).outcome();
   };
   expect(await outcomeWith('17.0.15')).toMatch(/^yes/);
   expect(await outcomeWith('21.0.1')).toBe('untriedFlags=-javaagent:/agent.jar');

@@ -47,7 +47,7 @@ describe_process() {
   record ephemeralPorts cat /proc/sys/net/ipv4/ip_local_port_range
   [ -z "$login_user" ] || record login sh -c "$as_user" "$login_user" cat /proc/self/environ
   [ -n "$unit" ] || return 0
-  record unit show_unit FragmentPath,DropInPaths,NeedDaemonReload,ExecStart,Environment,EnvironmentFiles,User,WorkingDirectory "$unit"
+  record unit show_unit FragmentPath,DropInPaths,NeedDaemonReload,LoadState "$unit"
   record managerEnvironment timeout 10 systemctl show-environment
 }
 
@@ -71,4 +71,4 @@ entries() { [ -r "$1" ] && [ -x "$1" ] && echo . && ls -- "$1"; }
 newest_change() { find -L "$1/bin" "$1/lib" "$1/conf" -maxdepth 3 ! -name cacerts -exec stat -Lc %Z {} + | sort -n | tail -n 1; }
 addresses() { timeout 2 getent ahosts "$1"; }
 group() { getent group "$1"; }
-unit_state() { show_unit ActiveState "$1"; }
+unit_state() { show_unit ActiveState,LoadState "$1"; }

@@ -1,4 +1,4 @@
-/** Sorts the flags of a JVM by how they can be tried beside a running server. */
+/** Sorts the flags and the settings of a server by how they can be tried beside a running server. */
 
 const sizeFlag =
   /^-(?:Xm[sxn]|XX:(?:(?:Max|Initial|Min|SoftMax)Heap|(?:Max)?New|Old|G1HeapRegion)Size=)\d+[kKmMgG]?$/;
@@ -50,3 +50,11 @@ export function isPlainJmxFlag(flag: string, flags: readonly string[]): boolean 
   );
   return port > 1023 && port < 65_536 && isOpen;
 }
+
+/** These settings name a file, a port or a peer. The metrics provider of some releases cannot be bound to loopback. */
+const outsideSetting =
+  /^(?:server\.|group\.|weight\.|data|client[Pp]ort|admin\.(?!enableServer)|metricsProvider\.|dynamicConfigFile|peerType|reconfigEnabled|standaloneEnabled|observerMasterPort|oraclePath|quorumListen|version=)/;
+
+/** Whether the trial server gets this line of the configuration. */
+export const isTriedSetting = (line: string): boolean =>
+  !outsideSetting.test(line) && !securityName.test(line) && !/[/\\\n]|=\[removed\]$/.test(line);

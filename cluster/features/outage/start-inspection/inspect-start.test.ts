@@ -15,12 +15,15 @@ describe('a start by a script', () => {
 
   it.each([
     ['HEAP=512', 'yes -Xmx512m'],
-    ['# A comment\nA=-Xss1m; export FLAGS="$A ${B:--Xms8m}"', 'yes -Xmx64m -Xss1m -Xms8m'],
-    ['if [ "$(hostname)" = zk-1 ]; then HEAP=1; else HEAP=2; fi', 'yes -Xmx1m'],
-    ['IS_BIG=0; (( IS_BIG )) && HEAP=9; (( HEAP )) && HEAP=8', 'yes -Xmx8m'],
-    ['echo a-test.jar | grep -E "(b|-t.*\\.jar)$" && HEAP=7', 'yes -Xmx7m'],
-    ['. /etc/site/$SITE*.env', 'yes -Xmx99m'],
-    ['export JAVA_TOOL_OPTIONS=-Xss2m JAVA_HOME=/jdk PATH=/jdk/bin:$PATH', 'yes -Xss2m -Xmx64m'],
+    ['# A comment\nA=-Xss1m\nexport FLAGS="$A ${B:--Xms8m}"', 'yes -Xmx64m -Xss1m -Xms8m'],
+    ['if [ "$(hostname)" = zk-1 ]; then HEAP=1; else HEAP=2; fi', unknown],
+    ['IS_BIG=0; (( IS_BIG )) && HEAP=9; (( HEAP )) && HEAP=8', unknown],
+    ['echo a-test.jar | grep -E "(b|-t.*\\.jar)$" && HEAP=7', unknown],
+    ['. /etc/site/$SITE*.env', unknown],
+    [
+      'export JAVA_TOOL_OPTIONS=-Xss2m\nexport JAVA_HOME=/jdk\nexport PATH=/jdk/bin:$PATH',
+      'yes -Xss2m -Xmx64m',
+    ],
     [
       'FLAGS=-Dzookeeper.ssl.keyStore.password=hunter22',
       'yes -Xmx64m -Dzookeeper.ssl.keyStore.password=[removed]',
@@ -31,6 +34,11 @@ describe('a start by a script', () => {
     ['FLAGS=-javaagent:/etc/site/a.env=9', 'untriedFlags=-javaagent:/etc/site/a.env'],
     ['echo No licence; exit 1', `startFailure=No licence ${unknown}`],
     ['set -e\ntest -d /absent', expect.stringMatching(/^startFailure/)],
+    ['FLAGS="-Xss1m \\\n  -Xms8m" # Two flags', 'yes -Xmx64m -Xss1m -Xms8m'],
+    [
+      'install -d /absent\nFLAGS=-Xlog:gc:file=/absent/gc.log',
+      expect.stringMatching(/^untestedFiles=[^=]*$/),
+    ],
     ['exit 0', unknown],
     ['ulimit -n 8', unknown],
     ['HEAP=$(cat /etc/site/a.env)', unknown],
@@ -57,6 +65,31 @@ describe('a start by a script', () => {
     expect(await host.write(env, text).outcome()).toEqual(expected);
   });
 
+  it.each(['FLAGS=(-Xss1m -Xms8m)', 'local FLAGS=-Xss1m', 'FLAGS=-Xss1m true', 'eval FLAGS=-Xss1m'])(
+    'does not accept %j in any changed script',
+    async (line) => {
+      expect(await installedHost().write(env, line).outcome()).toBe(unknown);
+      const host = installedHost().write(
+        '/opt/zk-1/bin/zkServer.sh',
+        script(1).replace('case', `${line}\ncase`),
+      );
+      expect(await host.outcome()).toBe('untestedFiles=/opt/zk/bin/zkServer.sh');
+    },
+  );
+
+  it.each([
+    ['if [ "$(hostname)" = zk-1 ]; then HEAP=1; else HEAP=2; fi', 1],
+    ['IS_BIG=0; (( IS_BIG )) && HEAP=9; (( HEAP )) && HEAP=8', 8],
+    ['echo a-test.jar | grep -E "(b|-t.*\\.jar)$" && HEAP=7', 7],
+  ])('follows %j in a script that has not changed', async (text, heap) => {
+    expect(await installedHost({ [env]: text }).outcome()).toBe(`yes -Xmx${heap}m`);
+  });
+
+  it('lists changed log settings, which cannot keep a server from starting', async () => {
+    const lines = await installedHost().write('/opt/zk-1/conf/logback.xml', '<a/>').inspect();
+    expect(lines).toMatchObject({ editedFiles: '/opt/zk/conf/logback.xml', untestedFiles: '' });
+  });
+
   it('keeps the choice that an unchanged script makes with a command, as Kafka does for its GC log', async () => {
     const choice =
       'if [ "$LOGGED" ]; then if [ "$(java -version)" -ge 9 ]; then GC=-Dnew; else GC=-Dold; fi; fi';
@@ -68,7 +101,7 @@ describe('a start by a script', () => {
       [env]: 'LOGGED=1',
     });
     host.words.splice(2, 0, '-Dnew');
-    expect(await host.write(env, 'LOGGED=1 HEAP=80').outcome()).toBe('yes -Xmx80m -Dnew');
+    expect(await host.write(env, 'LOGGED=1\nHEAP=80').outcome()).toBe('yes -Xmx80m -Dnew');
   });
 
   it('sees the flags of a file that was removed', async () => {
@@ -78,9 +111,9 @@ describe('a start by a script', () => {
   });
 
   it('accepts a command in a changed file only if an earlier check has seen it', async () => {
-    const host = installedHost({ [env]: 'ulimit -n 9999; umask 027' });
+    const host = installedHost({ [env]: 'ulimit -n 9999; umask 027\n' });
     await host.inspect();
-    expect(await host.write(env, 'ulimit -n 9999; umask 027; HEAP=80').outcome()).toBe('yes -Xmx80m');
+    expect(await host.write(env, 'ulimit -n 9999; umask 027\nHEAP=80').outcome()).toBe('yes -Xmx80m');
     for (const text of ['ulimit -n 8; umask 027', 'HEAP=80'])
       expect(await host.write(env, text).outcome()).toBe(unknown);
   });
@@ -215,6 +248,20 @@ describe('a start by systemd', () => {
     const host = unitHost({ [file]: `[Unit]\nRequires=data.mount\n${unit()}` });
     host.records = { ...host.records, 'unit_state data.mount': `${state}\n` };
     expect((await host.outcome()).includes('data.mount')).toBe(isNamed);
+  });
+
+  it.each([
+    ['NeedDaemonReload=yes', 'loaded', { reloadPending: 'zk.service', rejectedUnits: '' }],
+    ['LoadState=bad-setting', 'loaded', { rejectedUnits: 'zk.service (bad-setting)' }],
+    ['LoadState=loaded', 'not-found', { rejectedUnits: 'other.target (not-found)' }],
+    ['LoadState=loaded', 'loaded', { reloadPending: undefined, rejectedUnits: '', untestedFiles: '' }],
+  ])('believes systemd about %s and a required target that is %s', async (own, state, expected) => {
+    const host = unitHost().write(file, `[Unit]\nRequires=other.target\n${unit('LimitNOFILE=65536')}`);
+    host.records = {
+      unit: `FragmentPath=${file}\n${own}`,
+      'unit_state other.target': `ActiveState=inactive\nLoadState=${state}\n`,
+    };
+    expect(await host.inspect()).toMatchObject(expected);
   });
 
   it('names a changed script that prepares the start, and a variable that was removed', async () => {

@@ -7,7 +7,7 @@ import { parseServerSetting } from '../../../base/server-setting.ts';
 import { withoutSecrets } from '../collection/script.ts';
 import { findChanges, type StartChanges } from './changes.ts';
 import { type CheckedCommand, checkCommand } from './check-command.ts';
-import { propertyIn, sortFlags } from './flags.ts';
+import { isTriedSetting, propertyIn, sortFlags } from './flags.ts';
 import { type GivenSupervisor, startScriptOf } from './follow-start.ts';
 import { HostFacts, HostFiles } from './host-files.ts';
 import { type RunningProcess, runningProcess } from './running-process.ts';
@@ -118,20 +118,16 @@ export class StartInspector {
     const { changes, command, files } = next;
     const { start } = changes;
     const mounts = judgeMounts(next, server.values);
-    const unusable = [...start.unusable, ...command.unusable, ...mounts.unusable];
-    const notUnderstood = [
-      ...changes.notUnderstood,
-      ...command.notUnderstood,
-      ...start.inactive,
-      ...mounts.notUnderstood,
-    ];
+    const { unusable, notUnderstood } = sortObstacles(next, mounts);
     const { hasNewJava, hasNewJars, hasNewFlags, hasNewSizes } = command;
     const hasChange =
       hasNewJava || hasNewJars || hasNewFlags || hasNewSizes || server.values.has('editedConfig');
     // The running command cannot stand in for a start that was not followed and has changed.
     const isCommandKnown = !start.fails && (start.launch !== null || changes.notUnderstood.length === 0);
     const trial =
-      hasChange && isCommandKnown && unusable.length === 0 ? await this.#try(host, server, next, check) : {};
+      hasChange && isCommandKnown && unusable.length === 0 && !command.unusable.includes(command.java)
+        ? await this.#try(host, server, next, check)
+        : {};
     const provider = server.settings.get('metricsProvider.className');
     // The trial has no metrics provider, so it does not show that the new libraries lack it.
     if (
@@ -154,6 +150,7 @@ export class StartInspector {
       startFailure: start.fails
         ? start.reader.reading.lastMessage || changes.changed.join(' ') || 'exit 1'
         : undefined,
+      rejectedUnits: start.rejected?.join('\t'),
       reloadPending: start.pendingReload,
       nextFlags: withoutSecrets(changes.command.flags).join(' '),
       javaVersion: command.versions.running,
@@ -169,6 +166,9 @@ export class StartInspector {
       unwritableFolder: rewrites ? command.readOnlyFolder : undefined,
       unreadFiles: list(changes.unreadable),
       unfollowedFiles: list([...start.reader.reading.withUnknownInputs]),
+      untriedSettings: [...server.settings, ...(check.settings.get(server.values.get('name') ?? '') ?? [])]
+        .flatMap(([name, value]) => (isTriedSetting(`${name}=${value}`) ? [] : name))
+        .join(' '),
       untriedFlags: command.untriedFlags.join(' '),
       usedPort: command.usedPort,
       changedJars: hasNewJars ? 'yes' : undefined,
@@ -223,6 +223,19 @@ export class StartInspector {
       control.output.replace(/\S*[\d/]\S*/g, '') === result.output.replace(/\S*[\d/]\S*/g, '');
     return { trial: isAlike ? 'inconclusive' : 'failed', trialOutput: result.output };
   }
+}
+
+/** A change that Muster does not understand may create a path that is missing now. */
+function sortObstacles({ changes, command, files }: NextStart, mounts: ReturnType<typeof judgeMounts>) {
+  const { start } = changes;
+  const unusable = [start, command, mounts].flatMap((it) => it.unusable);
+  const unproven = command.unusable.filter(
+    (it) => changes.notUnderstood.length > 0 && files.status(it)?.kind === 'absent',
+  );
+  return {
+    unusable: unusable.filter((path) => !unproven.includes(path)),
+    notUnderstood: [...[changes, command, mounts].flatMap((it) => it.notUnderstood), ...start.inactive],
+  };
 }
 
 /** What an empty server needs, for a process whose own settings are no longer known. */

@@ -4,7 +4,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { freeRange } from '../../../control/supervisor/ports.ts';
-import { propertyIn, securityName, sortFlags } from './flags.ts';
+import { isTriedSetting, propertyIn, sortFlags } from './flags.ts';
 import { HostFacts } from './host-files.ts';
 
 export interface TrialCommand {
@@ -33,10 +33,6 @@ export interface TrialHost {
 
 export const trialMemoryKiBMin = 2 ** 18;
 const secondsMax = 90;
-
-/** These settings name a file, a port or a peer. The metrics provider of some releases cannot be bound to loopback. */
-const outsideSetting =
-  /^(?:server\.|group\.|weight\.|data|client[Pp]ort|admin\.(?!enableServer)|metricsProvider\.|dynamicConfigFile|peerType|reconfigEnabled|standaloneEnabled|observerMasterPort|oraclePath|quorumListen|4lw\.|version$)/;
 
 /** They come last, so they replace the server's own. */
 const untouchedMemory = [
@@ -69,11 +65,7 @@ function freePorts(used: readonly number[]): number {
 }
 
 function trialConfiguration({ settings, isReplicated }: TrialCommand, port: number): string {
-  const kept = [...settings]
-    .map(([name, value]) => `${name}=${value}`)
-    .filter(
-      (line) => !outsideSetting.test(line) && !securityName.test(line) && !/[/\\\n]|=\[removed\]$/.test(line),
-    );
+  const kept = [...settings].map(([name, value]) => `${name}=${value}`).filter(isTriedSetting);
   return [
     ...kept,
     ...[`clientPort=${port}`, 'clientPortAddress=127.0.0.1', `admin.serverPort=${port + 1}`],

@@ -1,4 +1,4 @@
-/** Reads the start of a systemd unit from its files, as systemd does. */
+/** Reads the commands of a unit from its files. systemd itself says whether those are loaded and valid. */
 import { posix } from 'node:path';
 import type { HostFiles } from './host-files.ts';
 import { type RunningProcess, variablesIn } from './running-process.ts';
@@ -26,6 +26,8 @@ export interface UnitStart {
   readonly unusable: readonly string[];
   /** The units that it needs, and that are not active. */
   readonly inactive: readonly string[];
+  /** The units that systemd has not loaded, each with its `LoadState`. */
+  readonly rejected?: readonly string[];
   /** One of its commands certainly fails. */
   readonly fails: boolean;
 }
@@ -116,18 +118,7 @@ const splitWords = (text: string): readonly string[] =>
 export function isReloadPending(unit: Unit): boolean {
   // systemd does not notice the first drop-in of a unit.
   const hasNewFile = unit.paths.some((path) => !loadedPaths(unit).includes(path));
-  if (!hasNewFile && loadedValues(unit, 'NeedDaemonReload')[0] !== 'yes') return false;
-  const inFiles = [
-    ...['ExecStart', 'Environment', 'EnvironmentFile'].flatMap((name) =>
-      listOf(unit, name).map((it) => it.value),
-    ),
-    ...['User', 'WorkingDirectory'].map((name) => settingOf(unit, name) ?? ''),
-  ];
-  const inUse = ['ExecStart', 'Environment', 'EnvironmentFiles', 'User', 'WorkingDirectory']
-    .flatMap((name) => loadedValues(unit, name))
-    .map((value) => value.replace(/^\{.*?argv\[\]=| [;(] ?ignore_errors=.*/g, ''));
-  const text = (values: readonly string[]) => values.map((it) => it.replace(/^[-+!]+|["'\s]/g, '')).join('');
-  return text(inFiles) !== text(inUse);
+  return hasNewFile || loadedValues(unit, 'NeedDaemonReload')[0] === 'yes';
 }
 
 /** A value that is not plain or simply quoted is unknown. */
@@ -268,8 +259,20 @@ export function followUnit(unit: Unit, reader: ScriptFollower, running: RunningP
     const control = union(whole.control, ...[...reading.inputs.keys()].map((path) => reading.changeOf(path)));
     reading.addStep({ file }, { ...shell, control }, [literal(`Type=${settingOf(unit, 'Type')}`)]);
   }
-  const inactive = ['Requires', 'Requisite', 'BindsTo']
-    .flatMap((it) => listOf(unit, it).flatMap(({ value }) => value.match(/\S+\.(?:service|mount)\b/g) ?? []))
-    .filter((other) => files.facts.ask('unit_state', other)?.trim() !== 'ActiveState=active');
-  return { unusable, inactive, fails: failures.includes(true) };
+  return { unusable, ...requiredUnits(unit, files), fails: failures.includes(true) };
+}
+
+/** Asks systemd for the state of the unit and of those that it requires. */
+function requiredUnits(unit: Unit, { facts }: HostFiles): Pick<UnitStart, 'inactive' | 'rejected'> {
+  const required = ['Requires', 'Requisite', 'BindsTo']
+    .flatMap((it) => listOf(unit, it).flatMap(({ value }) => value.match(/\S+/g) ?? []))
+    .map((name) => ({ name, loaded: facts.ask('unit_state', name) ?? '' }));
+  const isReady = (it: Pick<Unit, 'name' | 'loaded'>) =>
+    loadedValues(it, 'ActiveState')[0] === 'active' || (it.name.endsWith('.target') && it.loaded !== '');
+  return {
+    inactive: required.flatMap((it) => (isReady(it) ? [] : it.name)),
+    rejected: [unit, ...required].flatMap((it) =>
+      loadedValues(it, 'LoadState').flatMap((state) => (state === 'loaded' ? [] : `${it.name} (${state})`)),
+    ),
+  };
 }

@@ -6,15 +6,18 @@ import type { ApiError } from '../../../api/errors.ts';
 import { epochOf, epochZxids, lastTransaction } from '../../../api/history/log-ranges.ts';
 import { hex } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { Refusal, UnusableFile } from '../../../control/jobs/unusable-file.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import {
   remoteBackupMessages as messages,
   remoteBackupErrors,
 } from '../../../i18n/messages/remote-backup.en.ts';
+import { verdictMessages } from '../../../i18n/messages/verdict.en.ts';
 import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import type { SizeCheck } from '../../../zookeeper-files/format/imported-tree.ts';
 import { listDataFiles, readEpoch, zxidInName } from '../../../zookeeper-files/input/data-files.ts';
+import { summarizeLog } from '../../../zookeeper-files/log/log-summary.ts';
 import { checkTreeBytes, memoryCheck } from '../../../zookeeper-files/tree/memory-limit.ts';
 import {
   isBeforeFirstSnapshot,
@@ -23,8 +26,11 @@ import {
   type ServerFiles,
   type ServerTree,
 } from '../../../zookeeper-files/tree/server-tree.ts';
-import { valuesOf } from '../../outage/hosts/collection-files.ts';
+import { examineCollections } from '../../outage/diagnosis/worker/diagnose.ts';
+import { readEntry, valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
+import { shortfallText } from '../../outage/repair-plan/shortfall.ts';
+import { collectShortfall } from '../../outage/runner/loaded-data.ts';
 
 interface ReadRequest {
   readonly folder: string;
@@ -69,9 +75,38 @@ export async function readServer(
     onProgress(messages.loading({ server: host.name, znodes: loaded.count }));
   };
   const tree = await rebuild({ place, logs, upTo, checkSize });
+  const unloaded = mayServeLess(join(folder, host.name), logs, tree)
+    ? await findUnloaded(host, folder)
+    : null;
+  if (unloaded !== null) return fail(unloaded);
   // At the start of an epoch, the server's own zxid does not show where its logs must end.
   const last = lastTransaction(zxids);
   return tree.ok && tree.value.zxid < last ? fail(messages.isBehind({ zxid: hex(last) })) : tree;
+}
+
+/** A busy server can also look like this, so `findUnloaded` decides. That takes a second collection. */
+function mayServeLess(collection: string, logs: string, tree: Result<ServerTree, DisplayText>): boolean {
+  const [status, znodes] = [
+    parseStatus(readEntry(collection, 'srvr.txt')),
+    valuesOf(collection).get('znodesBefore'),
+  ];
+  if (!isServingStatus(status) || znodes === undefined) return false;
+  const hasLater = listDataFiles(logs, 'log')
+    .slice(-2)
+    .some(({ path }) => summarizeLog(path).ranges.some(({ to }) => to > status.zxid));
+  return !tree.ok || hasLater || Number(znodes) < tree.value.imported.count;
+}
+
+/** Returns null if the server has loaded its files, and otherwise the figures or why they are unknown. */
+export async function findUnloaded(host: Host, folder: string): Promise<DisplayText | null> {
+  const found = await collectShortfall(host, {
+    incident: { folder, collections: [folder] },
+    examineCollections,
+  });
+  if (!found.ok) return collectionProblem(found.error);
+  return found.value
+    ? concatText`${shortfallText(host.name, found.value)} ${verdictMessages.shortfallFix}`
+    : null;
 }
 
 async function rebuild(files: ServerFiles): Promise<Result<ServerTree, DisplayText>> {

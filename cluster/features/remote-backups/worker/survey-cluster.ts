@@ -1,4 +1,5 @@
 /** Asks the servers for a zxid that is not below that of any write which a client has seen acknowledged. */
+
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
 import { assert } from '../../../base/assert.ts';
@@ -7,8 +8,10 @@ import { isServingStatus, parseStatus } from '../../../base/server-status.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';
 import { parseProperties } from '../../../control/drivers/zookeeper/properties.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
 import { readEntry, valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
+import { findUnloaded } from './read-server.ts';
 
 export interface SurveyedServer {
   readonly host: Host;
@@ -28,6 +31,8 @@ export interface ClusterSurvey {
   readonly zxids: readonly number[];
   /** They cover every write that was acknowledged before the survey. */
   readonly isConfirmed: boolean;
+  /** Why no session was opened to confirm them. */
+  readonly problem?: DisplayText;
 }
 
 const sessionTimeoutMs = 40_000;
@@ -41,6 +46,11 @@ export async function surveyCluster(hosts: readonly Host[], folder: string): Pro
   const serving = servers.filter(({ mode }) => mode !== null);
   const zxids = serving.map(({ zxid }) => zxid);
   if (haveAllAnswered(servers)) return { servers, zxids, isConfirmed: true };
+  // Every server logs a new session, and one that has not loaded its files can overwrite a log with it.
+  for (const { host } of serving.filter(({ client }) => client !== '')) {
+    const problem = await findUnloaded(host, folder);
+    if (problem !== null) return { servers, zxids, isConfirmed: false, problem };
+  }
   for (const server of serving.toReversed()) {
     const zxid = await commitSession(server);
     if (zxid !== null) return { servers, zxids: [...zxids, zxid], isConfirmed: true };

@@ -157,7 +157,7 @@ async function readCluster(hosts: readonly Host[], folder: string, control: Cont
   const listProblems = () => [...problems].map(([server, problem]) => messages.notUsed({ server, problem }));
   for (let attempt = 1; attempt <= attemptsMax && !control.signal.aborted; attempt += 1) {
     if (attempt > 1) await sleep(control.retryDelayMs ?? 3_000);
-    const { servers, zxids, isConfirmed } = await surveyCluster(hosts, `${folder}-status`);
+    const { servers, zxids, isConfirmed, problem } = await surveyCluster(hosts, `${folder}-status`);
     const leaders = servers.filter(isLeading).map(({ host }) => host.name);
     if (attempt < attemptsMax && (!isConfirmed || leaders.length > 1)) continue;
     if (leaders.length > 1)
@@ -170,7 +170,13 @@ async function readCluster(hosts: readonly Host[], folder: string, control: Cont
     for (const server of candidates) {
       const tree = await readServer(server.host, request);
       problems.delete(server.host.name);
-      if (tree.ok) return { tree: tree.value, server, isConfirmed, notes: listProblems() };
+      if (tree.ok)
+        return {
+          tree: tree.value,
+          server,
+          isConfirmed,
+          notes: [...listProblems(), ...(problem ? [problem] : [])],
+        };
       problems.set(server.host.name, tree.error);
     }
   }

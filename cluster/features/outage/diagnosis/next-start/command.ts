@@ -58,6 +58,8 @@ export function changedFlags(server: Participant) {
 }
 
 function checkStartCommand(server: Participant): Obstacles {
+  const units = collectedPaths(server, 'rejectedUnits');
+  if (units !== undefined) return unsafe(messages.unitRejected({ units }));
   const failure = collected(server, 'startFailure');
   // A script may fail only because this server runs, so a person can still have it tried.
   if (failure !== undefined) {

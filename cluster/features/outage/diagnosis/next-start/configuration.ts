@@ -1,4 +1,5 @@
 /** Checks the configuration and `myid` that a running server will read at its next start. */
+
 import { posix } from 'node:path';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { nextStartMessages } from '../../../../i18n/messages/next-start.en.ts';
@@ -19,6 +20,7 @@ import {
   runsAtLeast,
 } from '../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
+import { recordedSetting } from './security/settings.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
 
@@ -33,7 +35,7 @@ export const configurationObstacles = (server: Participant, ensemble: Ensemble):
     checkConflicts,
     checkPorts,
     checkAddresses,
-    checkDependentSettings,
+    checkUntriedSettings,
     checkDynamicFile,
   ].flatMap((check) => check(server, ensemble));
 
@@ -196,29 +198,19 @@ function checkAddresses(server: Participant, { servers, voters }: Ensemble): Obs
   return isCalledBack && announcedWildcard(server).length > 0 ? unsafe(messages.wildcard) : [];
 }
 
-const classSetting =
-  /^(?:serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|ssl\.authProvider)$/;
-const bundledClass =
-  /^org\.apache\.zookeeper\.(?:server\.(?:NIO|Netty)ServerCnxnFactory|server\.watch\.WatchManager(?:Optimized)?|metrics\.(?:prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider)$/;
-/** These work only with suitable credentials, providers or addresses. */
-const dependentSetting =
-  /^(?:enforce\.auth\.enabled|sessionRequireClientSASLAuth|admin\.(?:forceHttps|portUnification)|oraclePath|(?:group|weight)\.\d+)$/;
+/** The checks of the folders, the ports, the server list and the credentials judge these. */
+const judgedSetting =
+  /^(?:server\.\d+|version|dynamicConfigFile|peerType|(?:reconfig|standalone)Enabled|quorumListenOnAllIPs|data(?:Log)?Dir|(?:secureC|c)lientPort(?:Address)?|admin\.server(?:Port|Address)|metricsProvider\.http(?:Port|Host)|sslQuorum|portUnification|(?:quorum\.auth|ssl\.quorum|ssl\.(?:key|trust)Store)\.[\w.]+|\w+\.superDigest)=|^metricsProvider\.className=org\.apache\.zookeeper\.metrics\.(?:prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider$/;
 
-/** A value is known to work if this process reports it, or if a peer has started with it. */
-function checkDependentSettings(server: Participant, { servers }: Ensemble): Obstacles {
+/** A setting counts as changed unless the process, an earlier check or else an unedited peer shows its value in use. */
+function checkUntriedSettings(server: Participant, { servers }: Ensemble): Obstacles {
   if (!isConfigurationEdited(server)) return [];
   const peers = servers.filter((it) => hasResponded(it) && !isConfigurationEdited(it));
-  const names = [...server.settings].flatMap(([name, { value }]) =>
-    dependentSetting.test(name) || (classSetting.test(name) && !bundledClass.test(value)) ? name : [],
-  );
-  return names.flatMap((name) => {
-    const [running, valueFor] = [
-      runningSettings(server).get(name),
-      (it: Participant) => valueIn(it, name) ?? 'false',
-    ];
-    const working = running ? [running] : peers.length > 0 ? peers.map(valueFor) : ['false'];
-    return working.includes(valueFor(server))
-      ? []
-      : untested(messages.untestedSetting({ line: lineOf(server, name) }));
+  return collectedWords(server, 'untriedSettings').flatMap((name) => {
+    const next = valueIn(server, name) ?? '';
+    const running = runningSettings(server).get(name) ?? recordedSetting(server, name);
+    const isInUse = running === undefined ? peers.some((it) => valueIn(it, name) === next) : running === next;
+    const line = escapeControls(`${name}=${next}`);
+    return isInUse || judgedSetting.test(line) ? [] : untested(messages.untestedSetting({ line }));
   });
 }

@@ -1,4 +1,5 @@
 /** Lists what the next start of a running server will apply. ZooKeeper reports only some of its settings. */
+
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { ServerSetting } from '../../../../base/server-setting.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
@@ -18,9 +19,10 @@ import {
 } from '../servers/running-state.ts';
 import { givenUpListeners } from './addresses.ts';
 import { changedFlags } from './command.ts';
+import { recordedSetting } from './security/settings.ts';
 
 /** `conf` reports these in another form than the configuration has. */
-const incomparable = /^(?:server\.|data|peerType|version)/;
+const incomparable = /^(?:server\.|data|dynamicConfigFile|peerType|version)/;
 
 const idsIn = (list: readonly ServerSetting[] | null) =>
   list
@@ -46,10 +48,24 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
           ? messages.pendingSetting({ name, running: escapeControls(running), next: escapeControls(next) })
           : [],
     ),
+    ...addedAndRemoved(server),
     ...(collected(server, 'changedJars') ? [nextStartMessages.pendingJars] : []),
     ...pendingFlags(server),
     ...givenUpListeners(server).map((it) => nextStartMessages.stopsListening({ running: listenerText(it) })),
   ];
+}
+
+/** Only an earlier check shows which settings the process lacks. It records no secrets. */
+function addedAndRemoved(server: Participant): readonly DisplayText[] {
+  return [...new Set([...server.settings.keys(), ...runningSettings(server).keys()])].flatMap((name) => {
+    const [recorded, next] = [recordedSetting(server, name), server.settings.get(name)?.value];
+    if (recorded === undefined || incomparable.test(name) || next === '[removed]') return [];
+    const line = escapeControls(`${name}=${next ?? recorded}`);
+    if (recorded && next === undefined) return nextStartMessages.removedSetting({ line });
+    return next && !recorded && !runningSettings(server).has(name)
+      ? nextStartMessages.addedSetting({ line })
+      : [];
+  });
 }
 
 function pendingFlags(server: Participant): readonly DisplayText[] {

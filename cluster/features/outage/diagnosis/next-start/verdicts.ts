@@ -106,13 +106,11 @@ export function judgeServer(server: Participant, diagnosed: Diagnosed): CheckedS
     !ownObstacles(peer, diagnosed).some(({ kind, safe }) => safe === 'no' && kind !== 'configuration');
   const reliable = () =>
     ensemble.servers.filter((it) => hasResponded(it) && (!isLeader || survivesElection(it)));
+  const active = causes.filter((it) => it.state === 'active' && divergences.includes(it.cause));
+  const divergence = active.find(({ member }) => member === server.id) ?? active[0];
   const further = () => [
     ...(isInspected(server, diagnosed) ? [] : state.unknown(messages.processUnread)),
-    ...causes.flatMap((it) =>
-      it.state === 'active' && divergences.includes(it.cause)
-        ? data.unsafe(concatText`${it.what} ${it.fix ?? ''}`)
-        : [],
-    ),
+    ...(divergence ? data.unsafe(concatText`${divergence.what} ${divergence.fix ?? ''}`) : []),
     ...quorumObstacles(server, ensemble, reliable()),
   ];
   return describeServer(server, obstaclesOf(server, diagnosed, further));

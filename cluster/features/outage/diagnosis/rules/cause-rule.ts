@@ -38,6 +38,7 @@ export interface Advice {
   readonly command: string | null;
   readonly user?: 'root';
   readonly isForAll?: true;
+  readonly isRequired?: true;
   readonly edit?: SettingEdit;
 }
 

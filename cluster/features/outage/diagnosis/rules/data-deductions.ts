@@ -1,9 +1,12 @@
 /** Causes that follow from comparing the servers' data and responses. A server that is serving can have any of them. */
 
+import { escapeControls } from '../../../../base/command-text.ts';
 import { hex } from '../../../../base/ids.ts';
 import { joinText } from '../../../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../../../i18n/messages/diagnosis.en.ts';
+import { verdictMessages } from '../../../../i18n/messages/verdict.en.ts';
 import { missingFrom, wasCopiedLater } from '../../repair-plan/predicates.ts';
+import { shortfallText } from '../../repair-plan/shortfall.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { deletedFilesEvidence, hasFailedToLog, hasUnsavedTree } from '../servers/memory.ts';
 import {
@@ -112,6 +115,14 @@ function differingCount(server: Participant, servers: readonly Participant[]): D
 export const incompleteTrees: Deduce = (ensemble) =>
   ensemble.servers.flatMap((server): Deduction[] => {
     const data = dataOf(server);
+    if (data?.shortfall !== undefined) {
+      const { shortfall, evidence } = data;
+      const what: Deduction['what'] = (names) => shortfallText(names.server, shortfall);
+      const fix = hasUnsavedTree(server)
+        ? verdictMessages.exportUnloaded({ servers: escapeControls(server.name) })
+        : verdictMessages.shortfallFix;
+      return [{ scope: 'peer', server, evidence: [...statusLines([server]), evidence], what, fix }];
+    }
     const evidence = [
       ...digestMismatch(server),
       ...(writers(ensemble).length > 1 ? [] : differingCount(server, ensemble.servers)),

@@ -1,11 +1,13 @@
 /** Tells apart the faults for which ZooKeeper logs the same error. */
+
 import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
 } from '../../../../i18n/messages/diagnosis.en.ts';
-import type { Participant } from '../servers/ensemble.ts';
-import { evidenceOf, signsOf, statusOf } from '../servers/queries.ts';
-import type { Finding, Variant } from './cause-rule.ts';
+import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { entriesOf } from '../servers/group.ts';
+import { evidenceOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
+import type { Deduction, Finding, Variant } from './cause-rule.ts';
 import { step } from './steps.ts';
 
 export const findPause = step(texts.findPause, 'ps -o pid,stat,pcpu,rss -C java; vmstat 1 5');
@@ -29,6 +31,33 @@ export function refineTimeout(finding: Finding, reporter: Participant): Finding 
   const hadJoined = /followLeader|observeLeader/.test(error) || server?.history.loggedState === 'serving';
   const isAbsent = reporter.manifest !== undefined && process === undefined;
   return hadJoined || isAbsent ? { ...finding, variant: { what: messages.peerSilent, steps } } : finding;
+}
+
+/** Returns the error with which the leader ended a transfer, if the same process has begun the next one since. */
+function endedTransfer(server: Participant) {
+  const [first, second] = signsOf(server, 'synchronizing')
+    .slice(-2)
+    .map(({ entry }) => entry);
+  if (!isReceivingSnapshot(server) || !second || first?.run !== server.observations.at(-1)?.entry.run)
+    return [];
+  const entry = server.streams
+    .flatMap(entriesOf)
+    .findLast(
+      ({ at, text }) =>
+        Number(at) >= Number(first?.at) && /(?:EOF|Socket)Exception.*syncWithLeader/s.test(text),
+    );
+  return entry === undefined ? [] : evidenceOf({ entry, index: 0 });
+}
+
+/** Any of the waiting servers can be the next leader, so each must restart with the higher limit. */
+export function repeatedTransfers({ servers }: Ensemble): readonly Deduction[] {
+  const waiting = servers.filter((it) => it.manifest?.values['process'] === 'running' && !isServing(it));
+  const evidence = waiting.flatMap(endedTransfer);
+  const steps = () => [
+    { ...step(texts.raiseInitLimit), isRequired: true, isForAll: true } as const,
+    step(texts.rollingRestart),
+  ];
+  return evidence.length === 0 ? [] : waiting.map((server) => ({ scope: 'peer', server, evidence, steps }));
 }
 
 const readOnlyVolume: Variant = {

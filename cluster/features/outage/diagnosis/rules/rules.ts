@@ -12,7 +12,7 @@ import { askCommand } from '../../repair-plan/steps/shell-script.ts';
 import type { Observation, Values } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { dataOf, hasLogged, isServing, needsSnapshot } from '../servers/queries.ts';
+import { dataOf, documentsOf, hasLogged, isServing, needsSnapshot } from '../servers/queries.ts';
 import { address, electionPeer } from '../servers/signs.ts';
 import type { CauseRule } from './cause-rule.ts';
 import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
@@ -49,7 +49,7 @@ import {
   wildcardAddresses,
 } from './deductions.ts';
 import { launchFailed } from './launch-rule.ts';
-import { findPause, refineAccess, refineLogin, refineTimeout } from './refinements.ts';
+import { findPause, refineAccess, refineLogin, refineTimeout, repeatedTransfers } from './refinements.ts';
 import {
   afterUpgrade,
   changeOwner,
@@ -248,6 +248,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       holds: (server) => !hasMistypedDataDir(server),
       pattern: allOf(optional(dataFile)),
     }),
+    isRepaired: (server) => server.manifest !== undefined && documentsOf(server, 'myid').length > 0,
     what: messages.missingMyid,
     steps: compareIds,
     drill: 'Z12',
@@ -782,6 +783,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
       ...withPeer('due to transaction timeout', { isSilence: true, concerns: 'follower' }),
     ],
+    deduce: repeatedTransfers,
     refine: refineTimeout,
     what: messages.syncTimeout,
     steps: (situation) => [

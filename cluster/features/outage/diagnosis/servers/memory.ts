@@ -21,7 +21,7 @@ export function memoryZxidOf(server: Participant): number | null {
 }
 
 /** -1 if there is no such file. */
-const newestZxid = (names: readonly string[], kind: 'log' | 'snapshot') =>
+export const newestZxid = (names: readonly string[], kind: 'log' | 'snapshot') =>
   Math.max(
     -1,
     ...names.flatMap((name) => (name.startsWith(`${kind}.`) ? Number(`0x${name.split('.')[1]}`) || 0 : [])),

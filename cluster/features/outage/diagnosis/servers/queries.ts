@@ -24,16 +24,27 @@ export function dataOf(server: Participant): ServerData | null {
   return data !== undefined && data.state.kind !== 'unknown' && other === undefined ? data : null;
 }
 
-/** The log of a server that has run for long no longer shows its start. */
+const isInLastRun = ({ observations }: Participant, test: (observation: Observation) => unknown) =>
+  observations.some((it) => it.entry.run === observations.at(-1)?.entry.run && test(it));
+
+/** The process and the installed jar come before the log. An earlier start may have had another release. */
 export const versionOf = (server: Participant): string | undefined =>
   statusOf(server)?.version ??
   server.manifest?.values['libraryVersion'] ??
-  factOf(server, 'version') ??
+  (!server.manifest || isInLastRun(server, (it) => it.values['version'])
+    ? factOf(server, 'version')
+    : undefined) ??
   documentsOf(server, 'configuration')[0]?.version;
 
-export const needsSnapshot = (server: Participant): boolean =>
-  !versionOf(server)?.startsWith('3.4') &&
-  server.settings.get('snapshot.trust.empty')?.value.toLowerCase() !== 'true';
+/** If a host does not show its release, only a refused start shows that complete logs are not enough. */
+export function needsSnapshot(server: Participant): boolean {
+  const version = versionOf(server);
+  if (server.settings.get('snapshot.trust.empty')?.value.toLowerCase() === 'true') return false;
+  if (version !== undefined) return !version.startsWith('3.4');
+  return (
+    !server.manifest || !dataOf(server)?.predatesSnapshots || hasLogged(server, 'No snapshot found, but')
+  );
+}
 
 /** The server has answered `srvr` with its role. */
 export const hasResponded = (server: Participant): boolean =>

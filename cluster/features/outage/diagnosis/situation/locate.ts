@@ -1,4 +1,5 @@
 /** Where and how one server runs, as far as the evidence shows it. */
+
 import { posix } from 'node:path';
 import type { DeploymentName, SupervisorName } from '../../../../api/outage/repair-plan.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
@@ -9,6 +10,7 @@ import type { Manifest } from '../input/evidence.ts';
 import { pathOfManifest } from '../input/manifest.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { documentsOf, factOf } from '../servers/queries.ts';
+import { propertyOf, runningSettings } from '../servers/running-state.ts';
 import { commonProcess, startFactsOf } from './start-facts.ts';
 
 export interface SiteOptions {
@@ -226,6 +228,14 @@ function namesOf(
   };
 }
 
+/** An edit may have removed the setting, so a key store without a secure port counts too. */
+const mayUnifyPorts = (server: Participant) =>
+  [
+    propertyOf(server, 'client.portUnification'),
+    runningSettings(server).get('client.portUnification'),
+  ].includes('true') ||
+  (propertyOf(server, 'ssl.keyStore.location') !== undefined && !server.settings.has('secureClientPort'));
+
 function secureClientOf({ id, server }: Located): Site['secureClient'] {
   const setting = (name: string) => server?.settings.get(name);
   const port = /^\d+$/.exec(setting('secureClientPort')?.value ?? '')?.[0];
@@ -303,7 +313,10 @@ export function locate(located: Located, options: SiteOptions): Site {
     namespace: asName(
       options.namespace ?? found?.['namespace'] ?? /\.([\w-]+)\.svc\b/.exec(`${host} ${ownHost}`)?.[1],
     ),
-    client: clientOf(located, deployment),
+    client: {
+      ...clientOf(located, deployment),
+      ...(located.server && mayUnifyPorts(located.server) && { mayUseTls: true }),
+    },
     secureClient: secureClientOf(located),
     initLimitMs: server && initLimitMsOf(server),
   };

@@ -92,7 +92,7 @@ function isIntact(data: ServerData | null, findings: readonly RankedFinding[]): 
   const isExplained = data.invalidFiles.length > 0 || data.lastZxid === 0 || data.predatesSnapshots;
   return !findings.some(
     ({ cause, consequenceOf }) =>
-      cause === 'incompleteTree' ||
+      (cause === 'incompleteTree' && data.shortfall === undefined) ||
       (['damagedLog', 'damagedSnapshot', 'missingSnapshot'].includes(cause) &&
         consequenceOf === null &&
         !isExplained),
@@ -179,7 +179,6 @@ function observe(slot: Slot, list: KnownList, evidence: Evidence) {
       isLooking && state === 'running' && ['follower', 'observer'].includes(server?.history.role ?? ''),
     blockedPorts: blockedPortsOf(server),
     lacksElectionListener: lacksElectionListener(server),
-    behind: server?.manifest?.values['behind'],
     memoryZxid: server === undefined ? null : memoryZxidOf(server),
     hasUnsavedTree: isUnsaved,
     data,

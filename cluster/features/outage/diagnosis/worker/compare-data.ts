@@ -15,6 +15,7 @@ import type { ProtocolFacts } from '../../copies/find-uncommitted.ts';
 import { rebuildTree } from '../../copies/rebuild-tree.ts';
 import { listVersionIn, serverLinesOf, usualLeaderTimeoutMs } from '../../copies/relate-histories.ts';
 import { scanCopies } from '../../copies/scan-copies.ts';
+import { lastPartOf } from '../../copies/select-state.ts';
 import type { Difference, Discrepancy } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import { assembleEnsemble } from '../servers/ensemble.ts';
@@ -27,6 +28,7 @@ import { type CopyVerdict, describeData, plannedChecks } from './describe-data.t
 import { differenceFinder, noDifference } from './differences.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
 import { findDiscrepancies } from './find-discrepancies.ts';
+import { findShortfall } from './find-shortfall.ts';
 import { findProvenance, type Provenance } from './foreign-inputs.ts';
 import { checkedAgainstServers, divergentCopies } from './served-trees.ts';
 import { settledHistories } from './superseded-histories.ts';
@@ -86,8 +88,13 @@ export async function compareData(
       evidence,
     );
     const divergence = divergent?.get(one.copy);
+    const history = lastPartOf(
+      one.copy,
+      (compared.ok && compared.value.comparison?.histories) || [],
+    )?.history;
+    const shortfall = one.server && findShortfall(data, one.server, { servers, history });
     const result: ServerData = compared.ok
-      ? ((one.server && checkedAgainstServers(data, one.server, { servers, divergence })) ?? data)
+      ? ((one.server && checkedAgainstServers({ ...data, shortfall }, one.server, divergence)) ?? data)
       : {
           ...data,
           state: { kind: 'unknown', reasons: [concatText`${compared.error.what} ${compared.error.todo}`] },

@@ -84,7 +84,7 @@ export async function describeData(
     votedZxid: Number(survey?.start?.zxid ?? 0),
     hasLogs: copy.logs.length > 0,
     snapshotZxid: snapshot?.zxid ?? null,
-    ...treeFacts(survey),
+    ...treeFacts(survey, predatesSnapshots ? compared : undefined),
     isRecoverable: compared?.isRecoverable ?? false,
     predatesSnapshots,
     misplaced: misplacedIn(found),
@@ -118,9 +118,10 @@ export async function describeData(
   return { data, damage };
 }
 
-const treeFacts = (survey: ServerDirectory | null) => ({
+/** Without a snapshot, only the comparison builds a tree. */
+const treeFacts = (survey: ServerDirectory | null, compared: Compared) => ({
   digest: survey?.state?.digest ?? null,
-  znodes: survey?.state?.znodes ?? 0,
+  znodes: survey?.state?.znodes ?? compared?.expected?.znodes ?? 0,
   sizes: survey?.sizes,
 });
 

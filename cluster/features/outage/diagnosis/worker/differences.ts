@@ -1,5 +1,7 @@
 /** Finds the transactions that each copy lacks of each other copy. */
+
 import { clipRanges, countIndexes, includesIndex } from '../../../../api/history/log-ranges.ts';
+import { escapeControls } from '../../../../base/command-text.ts';
 import { configPath } from '../../../../base/path.ts';
 import { isRejected, type Txn } from '../../../../zookeeper-files/format/txn.ts';
 import type { Copy } from '../../../../zookeeper-files/input/group-copies.ts';
@@ -12,11 +14,13 @@ import {
   uncommittedEnd,
 } from '../../copies/find-uncommitted.ts';
 import { isWrite } from '../../copies/merge-logs.ts';
-import { readRuns } from '../../copies/read-runs.ts';
+import { listTransactions, readRuns } from '../../copies/read-runs.ts';
 import { branchOf, type RelatedHistory } from '../../copies/relate-histories.ts';
 import { lastPartOf } from '../../copies/select-state.ts';
 import { copiesOf } from '../../copies/trace-history.ts';
 import type { Difference } from '../../repair-plan/situation.ts';
+
+const writesNamedMax = 3;
 
 export const noDifference: Difference = {
   transactions: 0,
@@ -78,7 +82,12 @@ export function differenceFinder(
     const { history = main } = latest.get(copy) ?? {};
     const all = history === main ? end : uncommittedBranch(history, comparison, facts);
     const to = reached.get(copy) ?? 0;
-    return all === undefined || to < all.from ? {} : { proposals: { from: all.from, to } };
+    if (all === undefined || to < all.from) return {};
+    const writes = listTransactions(history.runs, { from: all.from, to }).flatMap(({ operation, path }) =>
+      path === null ? [] : escapeControls(`${operation} ${path}`),
+    );
+    if (writes.length > writesNamedMax) writes.splice(writesNamedMax, writes.length, '…');
+    return { proposals: { from: all.from, to, writes } };
   }
   return (copy, other) => {
     const { history: own = main } = latest.get(copy) ?? {};

@@ -111,7 +111,9 @@ function foreignServers(inputs: Inputs): readonly DisplayText[] {
     const hasUnknownList = server.listed === null || reference.server.listed === null;
     if (members.includes(found) || hasUnknownList)
       return hasForeignData(copy, reference.copy, inputs) ? messages.foreignData(names) : [];
-    return belongsWithoutList(found, reference, members, inputs) ? [] : messages.foreignServer(names);
+    if (belongsWithoutList(found, reference, members, inputs)) return [];
+    const areStandalone = [server, reference.server].every((it) => linesOf(it).length === 0);
+    return (areStandalone ? messages.foreignStandalone : messages.foreignServer)(names);
   });
 }
 

@@ -28,12 +28,12 @@ describe('a server whose files give 33 znodes', () => {
       { files: disk },
     ]);
     const diagnosis = await diagnoseFiles({ ...servers, ...Object.fromEntries(responses) });
-    return `${outline(diagnosis)} ${JSON.stringify(diagnosis.plan)}`;
+    return `${outline(diagnosis)} ${JSON.stringify(diagnosis.plan)} ${diagnosis.summary}`;
   }
 
   it('is not trusted if the quorum serves far fewer, so the stopped server is not started', async () => {
     const summary = await summaryOf([last, 12], [last, 12]);
-    expect(summary).toMatch(/^blocked: diagnose {.*reports 12 znodes .* files give 33/);
+    expect(summary).toMatch(/^blocked: diagnose {.*Stop server 1 .*server 2 .*reports 12 znodes .* hold 33/);
     expect(summary).not.toMatch(/--without|Restore access/);
   });
 
@@ -42,14 +42,14 @@ describe('a server whose files give 33 znodes', () => {
     expect(await summaryOf([zxid, 12], [zxid, 12])).toMatch(/reports 12 znodes .* files give 33/);
   });
 
-  it('is not contradicted by one server that lacks znodes', async () => {
-    expect(await summaryOf([last, 34], [last, 12])).not.toMatch(/files give 33/);
+  it('is the only one to be stopped if it alone lacks znodes', async () => {
+    expect(await summaryOf([last, 34], [last, 12])).toMatch(/^blocked.*Stop server 2 \(zk-2\) now/);
   });
 
   it.each<[string, number, number]>([
     ['serves as many', last, 34],
     ['has since had enough transactions to delete the others', last + 25, 12],
-    ['has not applied the last transactions of the files yet', last - 1, 12],
+    ['has not applied the last transactions of the files yet', last - 20, 14],
   ])('is trusted if the quorum %s', async (_name, zxid, znodes) => {
     expect(await summaryOf([zxid, znodes], [zxid, znodes])).toMatch(/^repair: start3 verify/);
   });

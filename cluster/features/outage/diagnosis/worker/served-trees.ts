@@ -1,5 +1,5 @@
 /** Checks that a server's files give the tree that it serves, and that all copies give one tree. */
-import { epochOf, epochZxids } from '../../../../api/history/log-ranges.ts';
+import { epochOf, epochZxids, lastTransaction } from '../../../../api/history/log-ranges.ts';
 import { escapeControls, shellQuote } from '../../../../base/command-text.ts';
 import { hex } from '../../../../base/ids.ts';
 import { rootPath } from '../../../../base/path.ts';
@@ -11,57 +11,36 @@ import type { Comparison } from '../../copies/compare-copies.ts';
 import { differingPaths, usableBases } from '../../copies/rebuild-tree.ts';
 import { type Replay, replayHistory } from '../../copies/replay-history.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { hasResponded, statusOf, versionOf } from '../servers/queries.ts';
+import { statusOf, versionOf } from '../servers/queries.ts';
 import { collected, runsAtLeast } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 
-interface CountReport {
-  readonly zxid: number;
-  readonly znodes: number;
-}
-
-/** What `srvr` reported before and after the files were read. */
-function countReportsOf(server: Participant): readonly CountReport[] {
-  const status = hasResponded(server) ? statusOf(server) : undefined;
-  const before = ['zxidBefore', 'znodesBefore'].map((name) => Number(collected(server, name) ?? Number.NaN));
-  return [before, [status?.zxid ?? Number.NaN, status?.znodes ?? Number.NaN]].flatMap(
-    ([zxid = Number.NaN, znodes = Number.NaN]) => (Number.isNaN(zxid + znodes) ? [] : { zxid, znodes }),
-  );
-}
-
-/**
- * The report that shows that the files have znodes which no serving server has. A single server that lacks znodes is
- * found by comparing the servers' counts instead.
- */
-function contradictingReport(
-  { lastZxid, znodes }: Pick<ServerData, 'lastZxid' | 'znodes'>,
-  own: readonly CountReport[],
-  all: readonly CountReport[],
-): CountReport | undefined {
-  const transactionsFrom = (zxid: number) =>
-    epochOf(zxid) > epochOf(lastZxid) ? zxid % epochZxids : Math.abs(zxid - lastZxid);
-  // Most transactions change the count by at most 1, and release 3.4 lacks a system znode.
-  const isLower = (it: CountReport) => it.znodes + transactionsFrom(it.zxid) + 1 < znodes;
-  // Before such a report, the files may end with transactions that the server has not applied yet.
-  return all.every(isLower) ? own.find(({ zxid }) => zxid >= lastZxid) : undefined;
+/** A leader is past the end of its files, and has fewer znodes than one deletion in each further transaction leaves. */
+function unexplainedCount(
+  { lastZxid, znodes: stored }: ServerData,
+  server: Participant,
+): DisplayText | undefined {
+  const { zxid, znodes: served, mode } = statusOf(server) ?? {};
+  if (!zxid || served === undefined || (mode !== 'leader' && mode !== 'standalone')) return undefined;
+  const isPast = lastTransaction([Number(collected(server, 'zxidBefore') ?? zxid)]) > lastZxid;
+  const further = epochOf(zxid) > epochOf(lastZxid) ? zxid % epochZxids : zxid - lastZxid;
+  return isPast && served + further < stored
+    ? messages.notServed({ served, zxid: hex(zxid), stored })
+    : undefined;
 }
 
 /** Why the files of this server say nothing about the tree that it serves. */
-function unservedFiles(
-  data: ServerData,
-  server: Participant,
-  servers: readonly Participant[],
-): DisplayText | undefined {
-  const report = contradictingReport(data, countReportsOf(server), servers.flatMap(countReportsOf));
+function unservedFiles(data: ServerData, server: Participant): DisplayText | undefined {
+  const unexplained = unexplainedCount(data, server);
   const isOldRelease = versionOf(server) !== undefined && !runsAtLeast(server, '3.6');
   const renamed = data.listing.names.filter((name) => !/^\w+\.[\da-f]+(?:\.gz|\.snappy)?$/.test(name));
   // A renamed copy of a file that is still present changes nothing.
   const unloaded = renamed.filter((name) => !data.listing.names.includes(regularName(name)));
-  if (unloaded.length > 0 && (isOldRelease || report !== undefined))
+  if (unloaded.length > 0 && (isOldRelease || data.shortfall || unexplained))
     return messages.notLoaded({
       command: unloaded.map((name) => setAsideCommand(name, server)).join(' && '),
     });
-  return report && messages.notServed({ served: report.znodes, zxid: hex(report.zxid), stored: data.znodes });
+  return unexplained;
 }
 
 const regularName = (name: string) => /^\w+\.[\da-f]+(?:\.gz|\.snappy)?/.exec(name)?.[0] ?? name;
@@ -124,10 +103,7 @@ export async function divergentCopies(
 export function checkedAgainstServers(
   data: ServerData,
   server: Participant,
-  {
-    servers,
-    divergence,
-  }: { readonly servers: readonly Participant[]; readonly divergence?: Divergence | undefined },
+  divergence: Divergence | undefined,
 ): ServerData {
   if (!data.isLoadable || data.state.kind === 'unknown') return data;
   const paths = escapeControls(divergence?.paths.join(', ') ?? '');
@@ -135,6 +111,6 @@ export function checkedAgainstServers(
     const wrongTree = { isGap: false, text: `its tree has older values than the other servers: ${paths}` };
     return { ...data, isLoadable: false, wrongTree };
   }
-  const reason = unservedFiles(data, server, servers) ?? (divergence && messages.otherTree({ paths }));
+  const reason = unservedFiles(data, server) ?? (divergence && messages.otherTree({ paths }));
   return reason === undefined ? data : { ...data, state: { kind: 'unknown', reasons: [reason] } };
 }

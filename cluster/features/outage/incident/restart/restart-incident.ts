@@ -1,7 +1,12 @@
 /** A rolling restart keeps its journal, its locks and its progress in an incident. All functions throw system errors. */
-import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { verdictMessages } from '../../../../i18n/messages/verdict.en.ts';
+import { collectionsOf } from '../../hosts/collection-files.ts';
 import { sourceKey } from '../../hosts/sources.ts';
+import type { Member } from '../../repair-plan/situation.ts';
 import { Incident } from '../incident-folder.ts';
 
 export function lastRestart(parent: string, sources: readonly string[]): Incident | undefined {
@@ -37,4 +42,12 @@ export function removeCopies({ collections, state }: Incident): void {
       )
     : collections;
   for (const path of paths.filter(existsSync)) rmSync(path, { recursive: true });
+}
+
+/** Saves the last two copies of a server from `removeCopies`, since one of them precedes its stop. Returns their place. */
+export function keepCopies({ folder, collections }: Incident, { site }: Member): DisplayText {
+  const target = mkdtempSync(join(folder, 'saved-'));
+  for (const copy of collectionsOf(site.name, collections).slice(-2))
+    cpSync(copy, join(target, relative(folder, copy)), { recursive: true });
+  return verdictMessages.safeCopy({ paths: target });
 }

@@ -102,6 +102,11 @@ class Servers {
       selection: {},
       isReachable: async ({ id }) =>
         this.#count(`start ${id}`) === 0 || this.newProcess.isReachable !== false,
+      probeAccess: async () => ok([]),
+      stopUnloaded: async ({ id }) => {
+        this.changes.push(`stop ${id}`);
+        return [];
+      },
       isDryRun: false,
       check: this.#check,
       checkStarts: async () => [],
@@ -461,3 +466,30 @@ it.each<Sketch>([{ state: 'stopped' }, { state: 'unknown' }, { state: 'running' 
     expect(servers.skipped).toEqual(sketch.state === 'unknown' ? ['zk-4'] : []);
   },
 );
+
+it('stops no second server after the first has locked clients out, until that is accepted', async () => {
+  const servers = new Servers();
+  const probeAccess: RestartEnvironment['probeAccess'] = async ({ id }) =>
+    ok(servers.changes.includes(`start ${id}`) ? [] : [{ port: '2181', isSaved: false, stage: 'read' }]);
+  for (const _ of ['first', 'repeated'])
+    expect(String((await servers.restart({ probeAccess })).texts)).toMatch(
+      /port 2181 of zk-1.*no longer read/,
+    );
+  expect(servers.changes).not.toContain('stop 3');
+  expect((await servers.restart({ probeAccess, selection: { acceptsLosses: true } })).outcome).toBe(
+    'verified',
+  );
+});
+
+it.each([
+  [0, []],
+  [2, ['stop 1', 'start 1', 'stop 1']],
+])('opens no session once a server has not loaded its files, after %i changes', async (count, changes) => {
+  const servers = new Servers();
+  const shortfall = { served: { zxid: 0, znodes: 5 }, stored: { zxid: 5, znodes: 9 } };
+  servers.sketchOf = (id) => (id === 1 && servers.changes.length >= count ? { files: { shortfall } } : {});
+  const testCommit = async () =>
+    servers.changes.length < count ? null : expect.fail('A session was opened.');
+  expect((await servers.restart({ testCommit })).outcome).not.toBe('verified');
+  expect(servers.changes).toEqual(changes);
+});

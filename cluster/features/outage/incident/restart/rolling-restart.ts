@@ -1,4 +1,5 @@
 /** Restarts the servers of an ensemble one at a time. It checks all of them before each stop, and changes no data. */
+
 import type { Outcome } from '../../../../api/errors.ts';
 import type { RestartSelection, RunEnding } from '../../../../api/outage/incidents.ts';
 import type { CheckedServer, RestartCheck } from '../../../../api/outage/restart-check.ts';
@@ -10,8 +11,10 @@ import { type Action, act } from '../../repair-plan/actions.ts';
 import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/predicates.ts';
+import { mayOpenSession, shortfallText } from '../../repair-plan/shortfall.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import { dependentUnitTexts } from '../../repair-plan/steps/supervisors.ts';
+import { type ClientAccess, findLostAccess } from '../../runner/client-access.ts';
 import type { RunnerEnvironment } from '../../runner/environment.ts';
 import type { RunResult } from '../../runner/run-phases.ts';
 import type { DeferredInterruption } from '../deferred-interruption.ts';
@@ -45,6 +48,9 @@ export interface RestartEnvironment {
   check(skipped: readonly string[]): Outcome<CheckedEnsemble>;
   /** Whether the first of these peers can reach its client port. Undefined if that cannot be tested. */
   isReachable(member: Member, peers: readonly Member[]): Promise<boolean | undefined>;
+  probeAccess(member: Member): Outcome<ClientAccess>;
+  /** Stops a server that has not loaded its files, and returns the result and the next step. */
+  stopUnloaded(member: Member, context: PlanContext): Promise<readonly DisplayText[]>;
   /** Why Muster could not carry out these stops and starts, such as a missing permission. */
   checkStarts(actions: readonly Action[]): Promise<readonly DisplayText[]>;
   show(check: RestartCheck): void;
@@ -174,10 +180,25 @@ export class RollingRestart {
         ? this.#resume(current, this.#withoutAbsent(context))
         : end('failed', messages.refused({ servers: current.site.name }));
     }
+    const shortfall = current?.data.files?.shortfall;
+    if (current && shortfall && !isFirst)
+      return this.#stopAgain(current, shortfallText(current.site.name, shortfall), context);
+    if (!mayOpenSession(context.members)) {
+      show(check);
+      return (
+        this.#refusal(checked.value) ??
+        end('blocked', messages.refused({ servers: namesOf(context.members) }))
+      );
+    }
     const failure = current && (await this.#confirmReturn(current, checked.value, isFirst));
     if (failure) return failure;
     if (!this.#hasReviewedDone) this.#forgetOutdated(check);
     return this.#proceed(checked.value, current !== undefined && !isFirst);
+  }
+
+  async #stopAgain(member: Member, reason: DisplayText, context: PlanContext): Promise<RestartEnd> {
+    this.#saveReturn(false);
+    return end('failed', reason, ...(await this.#environment.stopUnloaded(member, context)));
   }
 
   /** What an interrupted run has restarted does not count after an edit, or for another choice of servers. */
@@ -280,7 +301,15 @@ export class RollingRestart {
       absent.length === 0
         ? messages.done({ servers })
         : messages.doneWithout({ servers, absent: namesOf(absent) });
-    return end('verified', ...this.#describeVersions(), verdict);
+    const access = done.flatMap((name) => this.#state.versions?.[name]?.expected.access ?? []);
+    const unread = access.filter(({ port }) => !access.some((it) => it.port === port && it.stage === 'read'));
+    const ports = [...new Set(unread.map(({ port }) => port))].join(', ');
+    return end(
+      'verified',
+      ...this.#describeVersions(),
+      verdict,
+      ...(ports ? [messages.readUntested({ ports })] : []),
+    );
   }
 
   async #ask(
@@ -317,12 +346,15 @@ export class RollingRestart {
   ): Promise<RestartEnd | null> {
     const { signal, report } = this.#environment;
     const isReachable = await this.#isReachable(member, context);
+    const access = await this.#environment.probeAccess(member);
     if (signal.aborted) return null;
+    if (!access.ok) return end('failed', access.error.what, access.error.todo);
     const { name } = member.site;
     report(messages.restarting({ server: name, number: this.#state.done.length + 1, total }));
     const { identity = '', running = {}, next = {} } = processes.get(name) ?? {};
     if (this.#state.loss?.name === name) this.#expectAgain(name, next);
-    else this.#saveVersions(name, { before: running, expected: { ...next, isReachable } });
+    else
+      this.#saveVersions(name, { before: running, expected: { ...next, isReachable, access: access.value } });
     this.#save({ current: { name, process: identity, hasReturned: false } });
     const failure = await this.#withoutInterruption(async () => {
       let hasStopped = false;
@@ -382,11 +414,10 @@ export class RollingRestart {
   ): Promise<RestartEnd | null> {
     this.#environment.incident.progress.update({ hasChanges: true });
     const result = await this.#environment.run(actions, context, control);
-    return result.outcome === 'done'
-      ? null
-      : result.outcome === 'failed'
-        ? end('failed', result.failure)
-        : result;
+    if (result.outcome !== 'failed') return result.outcome === 'done' ? null : result;
+    return result.unloaded
+      ? this.#stopAgain(result.unloaded, result.failure, context)
+      : end('failed', result.failure);
   }
 
   async #confirmReturn(
@@ -414,7 +445,10 @@ export class RollingRestart {
     ]);
     const after = { ...running, isReachable };
     this.#saveVersions(name, { before, expected, after });
-    const losses = lossesOf(name, { before, expected, after });
+    const losses = [
+      ...lossesOf(name, { before, expected, after }),
+      ...(await findLostAccess(name, expected.access ?? [], () => this.#environment.probeAccess(member))),
+    ];
     const texts = losses.map(({ text }) => text);
     if (losses.some(({ key }) => !this.#state.acceptedLosses?.includes(key))) {
       this.#save({ current: null, loss: { name, keys: losses.map(({ key }) => key) } });

@@ -1,18 +1,22 @@
 /** Provides a rolling restart with its hosts, its check and the runner. The CLI and the console both start here. */
+
 import { join } from 'node:path';
 import type { Outcome } from '../../../../api/errors.ts';
 import type { RestartCheck } from '../../../../api/outage/restart-check.ts';
-import { assert } from '../../../../base/assert.ts';
 import { ok } from '../../../../base/result.ts';
 import { restartMessages as messages } from '../../../../i18n/messages/restart.en.ts';
 import { examineCollections } from '../../diagnosis/worker/diagnose.ts';
 import { operationsOf } from '../../repair-plan/operations.ts';
+import type { Member } from '../../repair-plan/situation.ts';
 import { checkStarts } from '../../runner/check-starts.ts';
+import { probeAccess } from '../../runner/client-access.ts';
 import { testCommit } from '../../runner/commit-test.ts';
+import type { RunnerEnvironment } from '../../runner/environment.ts';
 import { isReachableFrom } from '../../runner/member-client.ts';
 import { reviewLines, runPhases } from '../../runner/run-phases.ts';
-import { hostOf } from '../../runner/step-runner.ts';
-import { removeCopies } from '../restart/restart-incident.ts';
+import { hostOf, namedHost } from '../../runner/step-runner.ts';
+import { stopUnloaded } from '../../runner/stop-unloaded.ts';
+import { keepCopies, removeCopies } from '../restart/restart-incident.ts';
 import { type RestartEnd, type RestartEnvironment, RollingRestart } from '../restart/rolling-restart.ts';
 import { checkHosts } from './check-hosts.ts';
 import { type EnteredHosts, type Entry, enterHosts } from './enter-hosts.ts';
@@ -48,6 +52,16 @@ function environmentOf(
   { sources, accept, selection, show }: RestartRequest,
 ): RestartEnvironment {
   const { incident, operator } = session;
+  const runner: RunnerEnvironment = {
+    ...session,
+    hosts,
+    areStartsChecked: true,
+    // The person has approved the whole restart.
+    operator: { approve: async () => true, request: (texts) => operator.request(texts) },
+    examineCollections,
+    runMuster: () => Promise.reject(new Error('a restart changes no data')),
+  };
+  const addressOf = (member: Member) => ({ ...session, host: namedHost(member, hosts), site: member.site });
   return {
     ...session,
     interruption,
@@ -85,19 +99,16 @@ function environmentOf(
     },
     run: (actions, context, control) =>
       runPhases([{ name: 'rejoin', text: messages.title, actions, expected: [] }], context, {
-        ...session,
-        hosts,
+        ...runner,
         ...control,
-        areStartsChecked: true,
-        // The person has approved the whole restart.
-        operator: { approve: async () => true, request: (texts) => operator.request(texts) },
-        examineCollections,
-        runMuster: () => Promise.reject(new Error('a restart changes no data')),
       }),
+    async stopUnloaded(member, context) {
+      const texts = await stopUnloaded([member], context, { ...runner, signal: interruption.signal });
+      return [keepCopies(incident, member), ...texts];
+    },
+    probeAccess: (member) => probeAccess(addressOf(member)),
     async testCommit(member) {
-      const host = hostOf(member, hosts);
-      assert(host !== undefined, 'an unnamed server is not safe to restart');
-      const result = await testCommit({ ...session, host, site: member.site });
+      const result = await testCommit(addressOf(member));
       return result.kind === 'untested' ? result.reason : result.kind === 'stalled' ? messages.stalled : null;
     },
   };

@@ -10,7 +10,9 @@ import { incidentMessages as messages } from '../../../../i18n/messages/incident
 import { examineCollections, examinePaths } from '../../diagnosis/worker/diagnose.ts';
 import { collectHosts } from '../../hosts/collect-hosts.ts';
 import type { CommandResult } from '../../hosts/host.ts';
+import { probeAccess } from '../../runner/client-access.ts';
 import { testCommit } from '../../runner/commit-test.ts';
+import { namedHost } from '../../runner/step-runner.ts';
 import { collectForStart } from '../collect-for-start.ts';
 import { leftoverFolderOf, withLeftovers } from '../judge-leftovers.ts';
 import { withBackupOffer, withdrawBackupOffer } from '../offer-backup.ts';
@@ -94,6 +96,7 @@ export function runOnHosts(
       showActivity(session, messages.testingCommit);
       return testCommit({ ...session, host, site });
     },
+    probeAccess: (member) => probeAccess({ ...session, host: namedHost(member, hosts), site: member.site }),
     judgeStarts: (examined) => judgeStarts(session, hosts, examined),
     examine: withLeftovers(examine, { incident, notify: (text) => showNotice(session, text) }),
     examineCollections,

@@ -1,10 +1,11 @@
 /** After an edit, only the process knows the server list in use. By default it refuses `conf`, so a client reads it. */
+
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { configPath } from '../../../../base/path.ts';
 import { ok } from '../../../../base/result.ts';
 import { decodeUtf8 } from '../../../../base/utf8.ts';
-import { createZkClient } from '../../../../client/client.ts';
+import { inSession } from '../../../../client/short-session.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import type { Examination } from '../../diagnosis/analysis/analyze.ts';
 import type { Participant } from '../../diagnosis/servers/ensemble.ts';
@@ -12,6 +13,7 @@ import { hasResponded, recoveredAt, statusOf } from '../../diagnosis/servers/que
 import { collected, isConfigurationEdited, runningList } from '../../diagnosis/servers/running-state.ts';
 import { listVersionOf, parseLines, rolesIn, usesReconfig } from '../../diagnosis/servers/server-list.ts';
 import type { Host } from '../../hosts/host.ts';
+import { mayOpenSession } from '../../repair-plan/shortfall.ts';
 import { type Credentials, withMemberClient } from '../../runner/member-client.ts';
 import { hostOf } from '../../runner/step-runner.ts';
 import type { RecoveryEnvironment } from '../recovery-run.ts';
@@ -86,6 +88,7 @@ export async function addRunningLists(
   hosts: readonly Host[],
   request: ListRequest,
 ): Promise<boolean> {
+  if (!mayOpenSession(context.members)) return false;
   const reads = context.members.map(async (member) => {
     const { site } = member;
     const host = hostOf(member, hosts);
@@ -93,18 +96,10 @@ export async function addRunningLists(
     if (!host || !server || !hasResponded(server)) return [];
     // A release whose `conf` has no list does not have the znode either.
     if (runningList(server) || collected(server, 'runningSettings')) return [];
-    const read = await withMemberClient(
-      { ...request, host, site },
-      async ({ address, clientOptions, credential }) => {
-        const client = createZkClient({ ...clientOptions, servers: address });
-        const [, znode] = await Promise.all([
-          credential && client.addAuth({ scheme: 'digest', credential: Buffer.from(credential) }),
-          client.getData(configPath),
-        ]);
-        await client.close();
-        return ok(znode.ok ? decodeUtf8(znode.value.data).split(/\s/) : []);
-      },
-    );
+    const read = await withMemberClient({ ...request, host, site }, async (target) => {
+      const { result: znode } = await inSession(target, (client) => client.getData(configPath));
+      return ok(znode.ok ? decodeUtf8(znode.value.data).split(/\s/) : []);
+    });
     if (!read.ok) request.operator.report(read.error.what);
     return read.ok ? [{ server, name: site.name, lines: read.value }] : [];
   });

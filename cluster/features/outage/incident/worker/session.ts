@@ -20,6 +20,7 @@ export interface Session
     | 'examineCollections'
     | 'runMuster'
     | 'testCommit'
+    | 'probeAccess'
     | 'judgeStarts'
   > {
   readonly operator: SessionOperator;

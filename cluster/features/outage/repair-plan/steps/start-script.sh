@@ -24,7 +24,7 @@ preview_start() {
     java=$("$1" sh -c 'echo "${JAVA_HOME:+$JAVA_HOME/bin/}java"' | tail -n 1)
     ! grep -Eq 'JAVA_HOME=|/bin/java|^ *(\.|source) ' "$2" || return 0
   fi
-  problem='finds no Java'
+  problem="finds no Java${java:+ at $java}"
   "$1" sh -c 'j=$(command -v "$0") && [ -x "$j" ]' "$java" >/dev/null
 }
 

@@ -109,6 +109,8 @@ export const sampleRecovery = (
     id: 'abc',
     history: 'A',
     epoch: 1_000,
+    zxid: '9',
+    znodes: 5,
     isComplete: true,
     missing: [],
     warnings: [],

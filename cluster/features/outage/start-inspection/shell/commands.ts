@@ -63,31 +63,19 @@ export function runCommand(reader: ScriptFollower, invocation: Invocation): Endi
   }
   const addStep = () => reader.reading.addStep(frame, shell, words);
   const builtin = builtins.get(name.replace(/^(?:\/usr)?\/bin\//, ''));
+  // An assignment before a built-in command does not last, which is not modelled.
+  if (builtin && builtin !== declare && assigned.length > 0) addStep();
   const result = builtin?.({ ...invocation, reader, operands, addStep });
   if (result) return result;
   const ending = runProgram(reader, words, frame, exporting(shell, assigned));
   return mapEnding(ending, ({ output }) => ({ ...before, output }));
 }
 
-const declare: Builtin = ({ words, operands, assigned, shell, frame, addStep }) => {
-  const [name, ...others] = words.map(known);
-  const isExport = name === 'export' || others.includes('-x');
-  const isPlain = others.every((it) => it !== undefined && /^(?:\w+|-x)$/.test(it));
-  if (!isPlain || name === 'readonly' || (name !== 'export' && name !== 'local' && !frame.isBash)) addStep();
-  // An argument such as "A=$B" or $(cat FILE) is not parsed as an assignment.
-  const result = operands.reduce((state, operand) => {
-    const [, variable, value] = /^(\w+)=(.*)/s.exec(known(operand) ?? '') ?? [];
-    if (variable === undefined) return state;
-    return exporting(
-      withVariable(state, variable, literal(value ?? '', operand.origins)),
-      isExport ? [variable] : [],
-    );
-  }, shell);
-  if (others.includes(undefined)) return null;
-  return endWith(
-    isExport ? exporting(result, [...assigned, ...others.flatMap((it) => it ?? [])]) : result,
-    true,
-  );
+const declare: Builtin = ({ words, assigned, shell, addStep }) => {
+  const [command, ...names] = words.map((it) => known(it) ?? '');
+  if (!names.every((it) => /^(?:\w+|-a)$/.test(it))) return null;
+  if (command !== 'export') addStep();
+  return endWith(command === 'export' ? exporting(shell, [...assigned, ...names]) : shell, true);
 };
 
 const test: Builtin = ({ words, operands, reader, frame, shell, addStep }) => {
@@ -238,11 +226,6 @@ const createFolders: Builtin = ({ operands: [option, ...names], reader, shell })
   return endWith(shell, true);
 };
 
-const evaluate: Builtin = ({ operands, reader, frame, shell }) => {
-  const text = known(concat(operands, ' '));
-  return text === undefined ? null : reader.followText(text, frame, shell);
-};
-
 const replaceShell: Builtin = (call) => {
   const { operands, reader, frame, shell, assigned } = call;
   if (operands.length === 0) return endWith(shell, true);
@@ -262,11 +245,6 @@ const builtins = new Map<string, Builtin>(
         true,
       );
     },
-    read: ({ operands, shell, addStep }) => {
-      addStep();
-      const names = operands.flatMap((it) => /^\w+$/.exec(known(it) ?? '') ?? []);
-      return endWith(names.reduce((state, name) => withVariable(state, name, literal(wildcard)), shell));
-    },
     shift: ({ operands: [count = literal('1')], shell }) =>
       endWith({ ...shell, parameters: shell.parameters.slice(Number(known(count))) }),
     'test [': test,
@@ -276,7 +254,6 @@ const builtins = new Map<string, Builtin>(
     break: leaveLoop('breaks'),
     continue: leaveLoop('continues'),
     exec: replaceShell,
-    eval: evaluate,
     'set shopt': setOptions,
     cd: changeFolder,
     pwd: (call) => {

@@ -11,7 +11,6 @@ import {
   mergeEndings,
   newShell,
   type Shell,
-  withVariable,
 } from './state.ts';
 import {
   concat,
@@ -45,8 +44,9 @@ const queries =
   /^(?:[ef]?grep|sed|awk|cat|cut|tr|head|tail|expr|date|printf|ps|uname|hostname|id|ls|nproc|wc|getconf)$/;
 /** These do not read the files in a folder that they are given. */
 const folderPrograms = /^(?:mkdir|chown|chmod|chgrp|install|rm|find|ls|df|mountpoint|restorecon)$/;
-/** These can set any variable, so the Java command is unknown if their arguments are. */
-const assigningCommands = /^(?:eval|export|declare|typeset|readonly|local|getopts|mapfile|readarray|let)$/;
+/** These can set any variable, so the Java command is unknown after a use that is not modelled. */
+const assigningCommands =
+  /^(?:eval|export|declare|typeset|readonly|local|read|getopts|mapfile|readarray|let)$/;
 
 export const print = ({ isCaptured }: Frame, shell: Shell, text: Value): Shell =>
   isCaptured ? { ...shell, output: concat([shell.output, text]) } : shell;
@@ -78,6 +78,7 @@ export function followFile(reader: ScriptFollower, path: string, frame: Frame, s
     return endWith(shell);
   }
   reading.addInput(path, 'script');
+  reading.shellScripts.add(path);
   const returns: Ending[] = [];
   const start = entering(reading, path, frame, shell);
   return mergeEndings(reader.followText(text, { ...frame, file: path, returns }, start), ...returns);
@@ -88,9 +89,7 @@ export function followFile(reader: ScriptFollower, path: string, frame: Frame, s
  * class path shows that the last start has read the scripts of the installation, whatever led to them.
  */
 function entering(reading: Reading, path: string, { file }: Frame, shell: Shell): Shell {
-  const { files, scriptFolder } = reading.surroundings;
-  const folderOf = (it: string) => files.status(it)?.realPath;
-  if (scriptFolder === undefined || folderOf(posix.dirname(path)) !== folderOf(scriptFolder))
+  if (!reading.isOfRelease(path))
     return { ...shell, control: union(shell.control, reading.changeOf(file, path)) };
   const parameters = shell.parameters.map(({ texts }) => ({ texts, origins: noOrigins }));
   return { ...shell, control: noOrigins, parameters };
@@ -191,18 +190,9 @@ export function runProgram(
   const [first = literal(''), second, ...rest] = words;
   const name = known(first) ?? '';
   const program = posix.basename(name);
-  if (/^(?:nohup|env|command)$/.test(program) && second && !known(second)?.startsWith('-')) {
-    const [, variable, value = ''] = (program === 'env' && /^(\w+)=(.*)/s.exec(known(second) ?? '')) || [];
-    if (variable === undefined) return runProgram(reader, [second, ...rest], frame, shell);
-    const origins = reading.assignmentOrigins(frame.file, variable, literal(value, second.origins));
-    const exported = new Set(shell.exported).add(variable);
-    return runProgram(
-      reader,
-      [first, ...rest],
-      frame,
-      withVariable({ ...shell, exported }, variable, literal(value, origins)),
-    );
-  }
+  if (/^(?:nohup|env|command)$/.test(program) && second && !/^-|=/.test(known(second) ?? ''))
+    return runProgram(reader, [second, ...rest], frame, shell);
+  if (program === 'env') reading.isComplete = false;
   const inShell = followShell(reader, words, frame, shell);
   if (inShell !== null) return inShell;
   const isOwn = program !== 'java' && name !== '' && !queries.test(name);

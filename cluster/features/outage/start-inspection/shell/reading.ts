@@ -85,6 +85,7 @@ const stepMark = ';';
 export class Reading {
   readonly surroundings: Surroundings;
   readonly inputs = new Map<string, InputUse>();
+  readonly shellScripts = new Set<string>();
   readonly steps: Step[] = [];
   readonly launches: Launch[] = [];
   /** The variables that a script uses. */
@@ -103,6 +104,14 @@ export class Reading {
 
   addInput(path: string, use: InputUse): void {
     if (uses.indexOf(use) >= uses.indexOf(this.inputs.get(path) ?? use)) this.inputs.set(path, use);
+  }
+
+  /** Whether a script is in the folder of the start script that the class path shows. */
+  isOfRelease(path: string): boolean {
+    const { files, scriptFolder } = this.surroundings;
+    return (
+      !!scriptFolder && files.status(posix.dirname(path))?.realPath === files.status(scriptFolder)?.realPath
+    );
   }
 
   changeOf(file: string, variable?: string): Origins {

@@ -10,7 +10,6 @@ import {
   literal,
   mapValue,
   originsOf,
-  patternOf,
   separator,
   type Value,
   wildcard,
@@ -65,8 +64,9 @@ export class Expansion {
 
   assign({ name, value, append, index, text }: Assignment): void {
     const isArray = value.type === 'ArrayValue';
-    const isPortable = !isArray && !append;
-    if (!(isPortable || this.#frame.isBash) || /^(?:E?UID|PPID|IFS|BASH\w*|SHELLOPTS)$/.test(name))
+    if (isArray && this.#reading.surroundings.hasChanged(this.#frame.file))
+      this.#reading.addStep(this.#frame, this.shell, [literal(text)], true);
+    if (((isArray || append) && !this.#frame.isBash) || /^(?:E?UID|PPID|IFS|BASH\w*|SHELLOPTS)$/.test(name))
       this.#unknown(text);
     const elements = isArray ? value.elements.flatMap((it) => this.fields(it)) : [this.text(value)];
     const before = append ? [this.#variable(name) ?? literal('')] : [];
@@ -171,7 +171,7 @@ export class Expansion {
     const value = this.#variable(name);
     if (operation.type === 'Remove') {
       const pattern = known(this.pattern(operation.operand));
-      if (pattern === undefined) return this.#unknown(part.text);
+      if (pattern === undefined || pattern.includes(star)) return this.#unknown(part.text);
       const rest = mapValue(value ?? literal(''), (text) => remove(text, pattern, operation.operator));
       return this.#split(rest, isSplit);
     }
@@ -193,18 +193,9 @@ export class Expansion {
   }
 }
 
-/** `${text#pattern}` and its three variants. */
-function remove(text: string, pattern: string, operator: string): string {
-  const isPrefix = operator.startsWith('#');
-  if (!pattern.includes(star) && !text.includes(wildcard)) {
-    if (isPrefix) return text.startsWith(pattern) ? text.slice(pattern.length) : text;
-    return text.endsWith(pattern) ? text.slice(0, text.length - pattern.length) : text;
-  }
-  if (text.includes(wildcard) || text.length > 4_096) return wildcard;
-  const matcher = patternOf(pattern, star);
-  const lengths = Array.from({ length: text.length + 1 }, (_, length) => length).filter((length) =>
-    matcher.test(isPrefix ? text.slice(0, length) : text.slice(text.length - length)),
-  );
-  const length = lengths.at(operator.length === 2 ? -1 : 0) ?? 0;
-  return isPrefix ? text.slice(length) : text.slice(0, text.length - length);
+/** Kafka's scripts remove a fixed prefix or suffix, as in `${CLASSPATH#:}`. */
+function remove(text: string, part: string, operator: string): string {
+  if (text.includes(wildcard)) return wildcard;
+  if (operator.startsWith('#')) return text.startsWith(part) ? text.slice(part.length) : text;
+  return text.endsWith(part) ? text.slice(0, text.length - part.length) : text;
 }
