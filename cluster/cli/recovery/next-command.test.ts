@@ -14,6 +14,11 @@ it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
   [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
   [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
   [{ outcome: 'blocked', confirm: 'b2' }, { confirm: 'a1' }, 'To accept this, run: --confirm a1,b2'],
+  [
+    { outcome: 'blocked', confirm: 'b2', next: { avoidsLoss: true } },
+    {},
+    'To continue without the loss, run:',
+  ],
   [{ outcome: 'blocked', confirm: 'b2', choices }, {}, 'To take the recommended choice, run: --confirm b2'],
   [{ outcome: 'blocked', next: { survivor: 'B' } }, {}, 'To take the recommended choice, run: --survivor B'],
   [

@@ -19,9 +19,10 @@ function imitate(files: Files) {
     writeFileSync(path, fill(readFileSync(path, 'utf8')));
     chmodSync(path, 0o755);
   }
-  async function collect(settings: CollectSettings, variables = '') {
+  async function collect(settings: CollectSettings, variables = '', processFolder = '/proc/') {
     const script = collectScript({ name: 'zk', hasSource: true, ...settings })
       .replace(/(?<=[ "'])\/(?:etc|run|opt|conf|lib|usr\/lib|var\/log)\//g, '/ROOT$&')
+      .replaceAll('/proc/', processFolder)
       .replace('candidates=$(server_processes)', (text) => (settings.volumes ? 'candidates=' : text));
     const { stdout } = spawnSync('sh', ['-s', settings.volumes ? 'volumes' : ''], {
       input: fill(`${variables}\n${script}`),
@@ -140,5 +141,29 @@ it('finds a process with a new configuration by its data, and keeps no secret of
     supervisor: readFileSync('/proc/self/comm', 'utf8').trim(),
     jvmFlags: [...harmless, ...secret.map((it) => `${it}=[removed]`), ''].join(' '),
     missingFile: '/ROOT/gone',
+  });
+});
+
+describe('the release of a stopped server', { tags: ['linux'] }, () => {
+  it.each<[string | undefined, Files]>([
+    ['3.4.14', { 'zk/zookeeper-3.4.14.jar': '' }],
+    ['3.9.3', { 'zk/lib/zookeeper-3.9.3.jar': '', 'zk/lib/zookeeper-jute-3.9.2.jar': '' }],
+    ['3.5.6', { 'zk/bin/zkEnv.sh': 'CLASSPATH="/ROOT/jars/*"', 'jars/zookeeper-3.5.6.jar': '' }],
+    [undefined, { 'zk/lib/zookeeper-3.9.3.jar': '', 'zk/zookeeper-3.4.14.jar': '' }],
+  ])('is %s with the files %j', async (release, files) => {
+    expect((await imitate({ ...installation, ...files }).collect({ config }))['libraryVersion']).toBe(
+      release,
+    );
+  });
+});
+
+it('finds a process without /proc, although its path has a space', { tags: ['linux'] }, async () => {
+  const path = '/ROOT/Application Support/zoo.cfg';
+  const { collect } = imitate({
+    'Application Support/zoo.cfg': 'dataDir=/ROOT/data',
+    'tools/ps': `#!/bin/sh\n[ "$1" != -A ] || printf '77 '\necho java org.apache.zookeeper.server.quorum.QuorumPeerMain ${path}`,
+  });
+  expect(await collect({ config: path }, 'PATH=/ROOT/tools:$PATH', '/ROOT/absent/')).toMatchObject({
+    pid: '77',
   });
 });

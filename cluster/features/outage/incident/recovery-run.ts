@@ -257,7 +257,10 @@ export class RecoveryRun {
       );
       return this.#endUnloaded(members.filter(hasShortfall), reasons, context);
     }
-    const probed = mayOpenSession(members) && !this.#environment.isDryRun ? members.filter(isServing) : [];
+    // A plan that only brings servers back takes nothing from a client, so it need not wait for a decision.
+    const starts = repair?.actions.flatMap((it) => (it.kind === 'start' ? it.member : [])) ?? [];
+    const isProbed = (starts.length === 0 || starts.some(isServing)) && !this.#environment.isDryRun;
+    const probed = isProbed && mayOpenSession(members) ? members.filter(isServing) : [];
     const loss = await findAccessLoss(probed, { ...this.#environment, confirmed });
     return this.#propose(folder, loss === undefined ? examined : blockedByAccess(examined, loss));
   }

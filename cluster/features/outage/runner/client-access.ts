@@ -47,6 +47,8 @@ export async function probeAccess(member: MemberAddress): Outcome<ClientAccess> 
       { ...member, site, connection: isSaved ? member.connection : undefined },
       async (target) => ok(await probe(target.server, target)),
     );
+    // A missing password must not prevent a repair. The test transaction reports it.
+    if (!stages.ok && isSaved) continue;
     if (!stages.ok) return stages;
     access.push(...stages.value.map((stage) => ({ port: port.port, isSaved, stage })));
   }

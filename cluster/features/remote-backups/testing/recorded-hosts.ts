@@ -22,6 +22,8 @@ export interface Server {
   /** Null if the server reports none. */
   readonly zxid?: number | null;
   readonly result?: string;
+  /** Further entries of the collection, which replace the others. */
+  readonly entries?: Readonly<Record<string, string>>;
   readonly configuration?: string;
 }
 
@@ -30,7 +32,14 @@ export const [follower, leader] = [{ mode: 'follower' }, { mode: 'leader' }];
 export const serverList = 'tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n';
 
 export function hostOf(
-  { mode, files = stages.final[0], zxid = lastOf(files), result = '', configuration = serverList }: Server,
+  {
+    mode,
+    files = stages.final[0],
+    zxid = lastOf(files),
+    result = '',
+    configuration = serverList,
+    entries = {},
+  }: Server,
   index: number,
 ): Host {
   const name = `zk-${index + 1}`;
@@ -50,6 +59,7 @@ export function hostOf(
       write('data/myid', `${index + 1}`);
       write('srvr.txt', `Zxid: ${hex(zxid ?? 0)}\nMode: ${mode}`);
       write('result.txt', zxid === null ? result : `zxidBefore=${hex(zxid)}\n${result}`);
+      for (const [path, text] of Object.entries(entries)) write(path, text);
       return ok(null);
     },
   };

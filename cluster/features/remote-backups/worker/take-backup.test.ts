@@ -135,3 +135,18 @@ it('uses no stopped server while another is serving, because its log may end wit
     error: { facts: { reason: 'noUsableServer' } },
   });
 });
+
+it('saves no tree of a server that has not loaded its files', async () => {
+  const entries = {
+    'manifest.txt': '# muster collect\nname=zk-1\ndataDir=/data\ndataLogDir=/data\n',
+    'result.txt':
+      '# muster collect\nprocess=running\ndata=complete\nzxidBefore=0x0\nznodesBefore=5\nopenLogs=none\n',
+    'srvr.txt': 'Zxid: 0x0\nMode: standalone\nNode count: 5\n',
+  };
+  const { take, names } = setUp();
+  const taken = await take([{ mode: 'standalone', configuration: 'dataDir=/data', entries }]);
+  expect([taken.ok || String(taken.error.meaning), names()]).toEqual([
+    expect.stringContaining('has not loaded its files'),
+    ['notes.gz'],
+  ]);
+});

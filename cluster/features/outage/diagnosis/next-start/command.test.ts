@@ -13,6 +13,7 @@ it.each<[RegExp, ...string[]]>([
   [/^no.*start command would fail.*absent/, 'startFailure=absent'],
   [/^no.*supervisor=manual/, 'startFailure=absent', 'launcher=env'],
   [/^no.*\/a b, \/c/, 'unusableFiles=/a b\t/c\t'],
+  [/^no.*systemd cannot load/, 'rejectedUnits=zk.service (bad-setting)'],
   [/^no.*port 9010/, 'usedPort=9010'],
   [/^no.*Unrecognized(?!.*hunter2)/, 'trial=failed', 'trialOutput=Unrecognized -Dpassword=hunter22'],
   [/^no.*Raise/, 'nextFlags=-Xmx4m'],

@@ -75,3 +75,20 @@ it('advises no restart while a tree is only in memory', async () => {
   expect(activeCauses(diagnosis)).toEqual(['deletedFiles on 1', 'authenticationFailed on 1']);
   expect(JSON.stringify(diagnosis)).not.toContain('Restart each');
 });
+
+it.each([1, 2])(
+  'asks for a higher initLimit only at the second transfer of a snapshot (%i)',
+  async (count) => {
+    const attempt = (second: number) =>
+      ['LOOKING', 'FOLLOWING', 'Getting a snapshot from leader 0x9']
+        .map((text) => serverLine(text, second, 'INFO'))
+        .join('');
+    const ended = `${serverLine('Exception when following the leader', 9, 'WARN')}java.io.EOFException\n\tat org.apache.zookeeper.server.quorum.Learner.syncWithLeader(Learner.java:398)\n`;
+    const diagnosis = await diagnoseFiles({
+      ...manifest('zk-1', 'process=running'),
+      'zk-1/srvr.txt': 'This ZooKeeper instance is not currently serving requests\n',
+      'zk-1/logs/zookeeper.log': [attempt(1), attempt(10)].slice(0, count).join(ended),
+    });
+    expect(JSON.stringify(diagnosis.plan).includes('Raise `initLimit`')).toBe(count === 2);
+  },
+);

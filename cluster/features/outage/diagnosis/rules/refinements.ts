@@ -38,8 +38,7 @@ function endedTransfer(server: Participant) {
   const [first, second] = signsOf(server, 'synchronizing')
     .slice(-2)
     .map(({ entry }) => entry);
-  if (!isReceivingSnapshot(server) || !second || first?.run !== server.observations.at(-1)?.entry.run)
-    return [];
+  if (!second?.text.includes('snapshot') || first?.run !== server.observations.at(-1)?.entry.run) return [];
   const entry = server.streams
     .flatMap(entriesOf)
     .findLast(
