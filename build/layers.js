@@ -35,7 +35,8 @@ const storage = [...engine, 'zookeeper-files', zookeeperFormat];
 const control = inGroup('control', ['supervisor', 'console-server', 'jobs']);
 const services = [faultInjection, memberProtocol, ...storeTypes, 'client', ...control];
 const subtree = 'features/znodes/subtree';
-const undoFiles = 'features/znodes/undo';
+const undo = 'features/znodes/undo';
+const undoFiles = `${undo}/files`;
 const workers = [
   'tree-files',
   'backups',
@@ -173,6 +174,15 @@ export const layers = [
     undoFiles,
     ...inGroup('features', ['tree-files/worker', 'backups/worker']),
   ]),
+  // An undo is planned and written by the subtree operations.
+  nodeLayer(undo, [
+    ...services,
+    'engine/store',
+    'features',
+    'features/tree-files/worker',
+    subtree,
+    undoFiles,
+  ]),
   // Remote clusters reuse the ZooKeeper driver's parsers, the workers' export format and the subtree operations.
   nodeLayer(
     'features/remote',
@@ -184,6 +194,7 @@ export const layers = [
       'features',
       'features/tree-files/worker',
       subtree,
+      undo,
       undoFiles,
     ],
     ['zod'],

@@ -37,7 +37,7 @@ const groups = {
   inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
   start: { folders: [`${outage}/start-inspection`], tests: [] },
   backups: { folders: ['cluster/features/remote-backups'], tests: [] },
-  undo: { folders: ['cluster/features/znodes/undo'], tests: ['cluster/features/remote/tree/undo.test.ts'] },
+  undo: { folders: ['cluster/features/znodes/undo'], tests: [] },
   steps: { folders: ['cluster/features/next-step'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
 };

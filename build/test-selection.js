@@ -69,7 +69,6 @@ const slowFiles = [
   'cluster/features/remote/monitoring/monitor.test.ts',
   'cluster/features/remote/tree/interruptions.test.ts',
   'cluster/features/remote/tree/previews.test.ts',
-  'cluster/features/remote/tree/undo.test.ts',
   'cluster/features/workload/**',
   'cluster/i18n/catalogues.test.ts',
   'cluster/verify/bench/**',

@@ -1,7 +1,7 @@
 // Seeded bugs in the commands that delete or overwrite data.
 
 const commandTests = ['cluster/verify/e2e/destructive-commands.test.ts'];
-const undoTests = ['cluster/features/remote/tree/undo.test.ts'];
+const undoTests = ['cluster/features/znodes/undo/undo.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [
@@ -124,7 +124,9 @@ export const bugs = [
   {
     name: 'undo-file-readable-by-others',
     breaks: 'only its owner can read an undo file',
-    edits: [{ file: 'cluster/features/znodes/undo/undo-writer.ts', original: '0o600', replacement: '0o644' }],
+    edits: [
+      { file: 'cluster/features/znodes/undo/files/undo-writer.ts', original: '0o600', replacement: '0o644' },
+    ],
     tests: undoTests,
   },
   {

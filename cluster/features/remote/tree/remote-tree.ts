@@ -33,7 +33,6 @@ import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subt
 import { cancelled } from '../../znodes/subtree/errors.ts';
 import { loadFile } from '../../znodes/subtree/load-subtree.ts';
 import { placeFile } from '../../znodes/subtree/place-file.ts';
-import { undoTransfer } from '../../znodes/subtree/plan-undo.ts';
 import { searchTree } from '../../znodes/subtree/search.ts';
 import { planAcls, setAcls } from '../../znodes/subtree/set-acls.ts';
 import type { TreeTarget } from '../../znodes/subtree/target.ts';
@@ -41,7 +40,8 @@ import { planTransfer, runTransfer, type Transfer } from '../../znodes/subtree/t
 import type { TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import { measureUsage } from '../../znodes/subtree/usage.ts';
 import { type Reporter, TreeTasks } from '../../znodes/tree-tasks.ts';
-import type { UndoFolder } from '../../znodes/undo/undo-folder.ts';
+import type { UndoFolder } from '../../znodes/undo/files/undo-folder.ts';
+import { undoTransfer } from '../../znodes/undo/plan-undo.ts';
 import { requestedLimit } from '../../znodes/usage-limit.ts';
 import { unsupportedForRemote } from '../failures.ts';
 import { withZooKeeperAdvice } from './advice.ts';

@@ -19,11 +19,11 @@ import { mergeSource } from '../../znodes/subtree/target.ts';
 import { planTransfer, runTransfer } from '../../znodes/subtree/transfer.ts';
 import type { TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import type { Reporter } from '../../znodes/tree-tasks.ts';
+import { checkUndo } from '../../znodes/undo/testing/undo-runs.ts';
 import { clientTarget } from './client-target.ts';
 import { exportTree } from './export-tree.ts';
 import { checkInterruptions, scenarios } from './testing/interruptions.ts';
 import { onlyAnn, readOnly, unwrap } from './testing/store-sessions.ts';
-import { checkUndo } from './testing/undo-runs.ts';
 
 const move = { existing: 'keep', move: true, confirm: null } as const;
 

@@ -7,9 +7,9 @@ import { ok } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import { catchFileErrors, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { encodeBytes } from '../../znodes/client/znode-convert.ts';
-import { findUndoFile } from '../../znodes/subtree/plan-undo.ts';
+import { UndoFolder } from '../../znodes/undo/files/undo-folder.ts';
+import { findUndoFile } from '../../znodes/undo/plan-undo.ts';
 import { readOldValues } from '../../znodes/undo/saved-write.ts';
-import { UndoFolder } from '../../znodes/undo/undo-folder.ts';
 
 /** The files belong to the servers and the chroot, not to the connection's name, which can be given to other servers. */
 export function undoFolderOf(

@@ -6,7 +6,7 @@ import { isSession } from '../../../engine/store/owner.ts';
 import type { Znode } from '../../../engine/store/znode.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import type { Reporter } from '../tree-tasks.ts';
-import { digestOf, type UndoRecord } from '../undo/undo-format.ts';
+import { digestOf, type UndoRecord } from '../undo/files/undo-format.ts';
 import { readValues } from './batch-reads.ts';
 import { batchesOf } from './batches.ts';
 import { cancelled } from './errors.ts';

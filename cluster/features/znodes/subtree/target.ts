@@ -18,7 +18,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import type { RunRequest } from '../client/request-runner.ts';
 import type { Reporter } from '../tree-tasks.ts';
-import type { UndoFolder } from '../undo/undo-folder.ts';
+import type { UndoFolder } from '../undo/files/undo-folder.ts';
 
 /** Why a list of children was not received. `responseBytes` is the size of the `getChildren` response. */
 export type MissingListing =

@@ -16,7 +16,6 @@ import { treeFileErrors, treeFileMessages } from '../../../i18n/messages/tree-fi
 import { znodesMessages } from '../../../i18n/messages/znodes.en.ts';
 import { notConfirmed } from '../../backups/errors.ts';
 import type { Reporter } from '../tree-tasks.ts';
-import { matchesAcl } from '../undo/saved-write.ts';
 import { applyMerge } from './apply-merge.ts';
 import { batchesOf } from './batches.ts';
 import { type DeleteCandidate, deleteZnodes, emptyDeletion, recordKept } from './delete-znodes.ts';
@@ -28,7 +27,7 @@ import type { MergeSource, TreeReader, TreeTarget } from './target.ts';
 import { versionAfter } from './transactions.ts';
 import { type UndoLog, withUndoLog } from './undo-log.ts';
 import { resultWarnings } from './warnings.ts';
-import { isSystemZnode } from './znode-facts.ts';
+import { isSystemZnode, matchesAcl } from './znode-facts.ts';
 
 export interface Transfer {
   /** A path in the same ensemble, or a tree from a file. */

@@ -5,7 +5,7 @@ import type { KnownIdentity } from '../../../api/tree/acl.ts';
 import { ok } from '../../../base/result.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';
 import type { RunRequest } from '../client/request-runner.ts';
-import type { UndoFolder } from '../undo/undo-folder.ts';
+import type { UndoFolder } from '../undo/files/undo-folder.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
 export interface TreeAccess {

@@ -11,9 +11,9 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { bulkWriteErrors } from '../../../i18n/messages/bulk-write.en.ts';
 import { formatAcl } from '../../tree-files/worker/acl-text.ts';
 import { encodeData, isOpenAcl } from '../../tree-files/worker/bundle.ts';
-import type { UndoFolder } from '../undo/undo-folder.ts';
-import type { UndoRecord } from '../undo/undo-format.ts';
-import { tooLargeProblem, UndoWriter } from '../undo/undo-writer.ts';
+import type { UndoFolder } from '../undo/files/undo-folder.ts';
+import type { UndoRecord } from '../undo/files/undo-format.ts';
+import { tooLargeProblem, UndoWriter } from '../undo/files/undo-writer.ts';
 import type { TreeReader, TreeTarget } from './target.ts';
 
 /** What a write needs of its undo file. */

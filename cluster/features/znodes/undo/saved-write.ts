@@ -1,11 +1,10 @@
 /** Reads an undo file, and decides for each of its znodes whether another client has changed it since. */
-import { isMasked } from '../../../api/tree/acl.ts';
-import { maskAcl, openAcl } from '../../../engine/store/acl.ts';
-import { isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
+import { openAcl } from '../../../engine/store/acl.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
 import { parseAcl } from '../../tree-files/worker/acl-text.ts';
 import { decodeData } from '../../tree-files/worker/bundle.ts';
-import { digestOf, readUndoLines, type UndoRecord } from './undo-format.ts';
+import { matchesAcl } from '../subtree/znode-facts.ts';
+import { digestOf, readUndoLines, type UndoRecord } from './files/undo-format.ts';
 
 /** The version that a write gave a value or an ACL. `zxid` is a transaction after the write, if one is known. */
 interface Mark {
@@ -120,11 +119,4 @@ export function isAclAsWritten({ acl, change }: SavedZnode, stat: Stat, current:
   const hasAuth = acl.acl.some(({ scheme }) => scheme === 'auth');
   const literal = acl.acl.filter(({ scheme }) => scheme !== 'auth');
   return acl.marks.some(isExpected) && matchesAcl(current, hasAuth ? [...current, ...literal] : literal);
-}
-
-/** Without ADMIN permission, the password hashes of `current` are masked and cannot be compared. */
-export function matchesAcl(current: readonly Acl[], acl: readonly Acl[]): boolean {
-  return isMasked(current) || isMasked(acl)
-    ? isSameAcl(maskAcl(current), maskAcl(acl))
-    : isSameAcl(current, acl);
 }

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { maskAcl, openAcl } from '../../../engine/store/acl.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
+import { UndoFolder, type UndoLimits } from './files/undo-folder.ts';
+import { UndoWriter } from './files/undo-writer.ts';
 import { isAclAsWritten, isValueAsWritten, readSavedWrite, type SavedZnode } from './saved-write.ts';
-import { UndoFolder, type UndoLimits } from './undo-folder.ts';
-import { UndoWriter } from './undo-writer.ts';
 
 type StatFields = Partial<Record<keyof Stat, number>>;
 

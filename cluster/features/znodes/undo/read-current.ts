@@ -2,13 +2,13 @@
 import type { Outcome } from '../../../api/errors.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
+import { readHeaders, readValues } from '../subtree/batch-reads.ts';
+import { batchesOf } from '../subtree/batches.ts';
+import { cancelled } from '../subtree/errors.ts';
+import { omittedBytesMin } from '../subtree/load-subtree.ts';
+import type { TreeTarget } from '../subtree/target.ts';
 import type { Reporter } from '../tree-tasks.ts';
-import { digestOf } from '../undo/undo-format.ts';
-import { readHeaders, readValues } from './batch-reads.ts';
-import { batchesOf } from './batches.ts';
-import { cancelled } from './errors.ts';
-import { omittedBytesMin } from './load-subtree.ts';
-import type { TreeTarget } from './target.ts';
+import { digestOf } from './files/undo-format.ts';
 
 export interface CurrentZnode {
   /** Both are null if the session has neither READ nor ADMIN permission. */

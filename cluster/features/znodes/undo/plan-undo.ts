@@ -23,24 +23,23 @@ import { placeholderData } from '../../../engine/store/merge/znode-writes.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import { Tree } from '../../../engine/store/tree.ts';
 import { bulkWriteErrors, bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
+import { insertZnode } from '../subtree/load-subtree.ts';
+import type { TreeTarget } from '../subtree/target.ts';
+import { extendsAcl } from '../subtree/temporary-acl.ts';
+import type { Transfer } from '../subtree/transfer.ts';
+import { Warnings } from '../subtree/warnings.ts';
+import { childrenCreated, matchesAcl } from '../subtree/znode-facts.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import type { UndoFolder } from './files/undo-folder.ts';
+import { digestOf, type UndoRecord } from './files/undo-format.ts';
+import { type CurrentZnode, readCurrent } from './read-current.ts';
 import {
   isAclAsWritten,
   isValueAsWritten,
-  matchesAcl,
   readOldValues,
   readSavedWrite,
   type SavedZnode,
-} from '../undo/saved-write.ts';
-import type { UndoFolder } from '../undo/undo-folder.ts';
-import { digestOf, type UndoRecord } from '../undo/undo-format.ts';
-import { insertZnode } from './load-subtree.ts';
-import { type CurrentZnode, readCurrent } from './read-current.ts';
-import type { TreeTarget } from './target.ts';
-import { extendsAcl } from './temporary-acl.ts';
-import type { Transfer } from './transfer.ts';
-import { Warnings } from './warnings.ts';
-import { childrenCreated } from './znode-facts.ts';
+} from './saved-write.ts';
 
 /** Why a znode does not return to its old state. Each is a kind of warning. */
 type Obstacle = 'changedSince' | 'undoDenied' | 'notSaved';

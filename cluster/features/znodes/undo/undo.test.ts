@@ -6,11 +6,6 @@ import { sampleSize } from '../../../../build/sample-size.ts';
 import type { UndoRule } from '../../../api/tree/write-impact.ts';
 import { openAcl } from '../../../client/client.ts';
 import type { Acl } from '../../../engine/store/records.ts';
-import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subtrees.ts';
-import { undoTransfer } from '../../znodes/subtree/plan-undo.ts';
-import { setAcls } from '../../znodes/subtree/set-acls.ts';
-import { planTransfer, runTransfer, type Transfer } from '../../znodes/subtree/transfer.ts';
-import { UndoFolder, type UndoLimits } from '../../znodes/undo/undo-folder.ts';
 import {
   onlyAnn,
   readOnly,
@@ -19,7 +14,12 @@ import {
   storeSessions,
   targetFor,
   unwrap,
-} from './testing/store-sessions.ts';
+} from '../../remote/tree/testing/store-sessions.ts';
+import { deleteSubtrees, surveySubtrees } from '../subtree/delete-subtrees.ts';
+import { setAcls } from '../subtree/set-acls.ts';
+import { planTransfer, runTransfer, type Transfer } from '../subtree/transfer.ts';
+import { UndoFolder, type UndoLimits } from './files/undo-folder.ts';
+import { undoTransfer } from './plan-undo.ts';
 import { checkUndo, contentOf, readStates, type UndoTarget, undo } from './testing/undo-runs.ts';
 
 const reporter = silentReporter();

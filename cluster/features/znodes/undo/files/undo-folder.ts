@@ -5,11 +5,11 @@
 import { randomBytes } from 'node:crypto';
 import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { UndoEntry, UndoList } from '../../../api/tree/write-impact.ts';
-import { MalformedInput } from '../../../base/bytes.ts';
-import { isSystemError } from '../../../control/jobs/file-errors.ts';
-import { readRange } from '../../../engine/runtime/text-file.ts';
-import { errorText } from '../../../i18n/error.ts';
+import type { UndoEntry, UndoList } from '../../../../api/tree/write-impact.ts';
+import { MalformedInput } from '../../../../base/bytes.ts';
+import { isSystemError } from '../../../../control/jobs/file-errors.ts';
+import { readRange } from '../../../../engine/runtime/text-file.ts';
+import { errorText } from '../../../../i18n/error.ts';
 import { parseHeader } from './undo-format.ts';
 
 export interface UndoLimits {

@@ -8,16 +8,23 @@ import { createSeededRandom } from '../../../../base/seeded-random.ts';
 import { createPart, openAcl, type ZkClient } from '../../../../client/client.ts';
 import type { Acl } from '../../../../engine/store/records.ts';
 import type { TreeWrite } from '../../../../engine/store/requests.ts';
-import { deleteSubtrees, surveySubtrees } from '../../../znodes/subtree/delete-subtrees.ts';
-import { undoTransfer } from '../../../znodes/subtree/plan-undo.ts';
-import { planAcls, setAcls } from '../../../znodes/subtree/set-acls.ts';
-import type { TreeTarget } from '../../../znodes/subtree/target.ts';
-import { planTransfer, runTransfer } from '../../../znodes/subtree/transfer.ts';
-import { childrenCreated } from '../../../znodes/subtree/znode-facts.ts';
-import type { Reporter } from '../../../znodes/tree-tasks.ts';
-import { UndoFolder } from '../../../znodes/undo/undo-folder.ts';
-import { interrupted, interruptions } from './interruptions.ts';
-import { onlyAnn, readOnly, type Sessions, silentReporter, targetFor, unwrap } from './store-sessions.ts';
+import { interrupted, interruptions } from '../../../remote/tree/testing/interruptions.ts';
+import {
+  onlyAnn,
+  readOnly,
+  type Sessions,
+  silentReporter,
+  targetFor,
+  unwrap,
+} from '../../../remote/tree/testing/store-sessions.ts';
+import { deleteSubtrees, surveySubtrees } from '../../subtree/delete-subtrees.ts';
+import { planAcls, setAcls } from '../../subtree/set-acls.ts';
+import type { TreeTarget } from '../../subtree/target.ts';
+import { planTransfer, runTransfer } from '../../subtree/transfer.ts';
+import { childrenCreated } from '../../subtree/znode-facts.ts';
+import type { Reporter } from '../../tree-tasks.ts';
+import { UndoFolder } from '../files/undo-folder.ts';
+import { undoTransfer } from '../plan-undo.ts';
 
 type Random = ReturnType<typeof createSeededRandom>;
 export type UndoTarget = TreeTarget & { readonly undoFolder: UndoFolder };

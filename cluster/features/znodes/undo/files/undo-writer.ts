@@ -1,12 +1,12 @@
 /** Streams the undo file of one bulk write to disk. After a failure it ignores all lines, and `problem` says why. */
 import { closeSync, fsync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { isSystemError } from '../../../control/jobs/file-errors.ts';
-import { makeFolder } from '../../../control/supervisor/make-folder.ts';
-import { draftOf, renameDurably } from '../../../engine/runtime/durable-file.ts';
-import { errorText } from '../../../i18n/error.ts';
-import type { DisplayText } from '../../../i18n/message.ts';
-import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
+import { isSystemError } from '../../../../control/jobs/file-errors.ts';
+import { makeFolder } from '../../../../control/supervisor/make-folder.ts';
+import { draftOf, renameDurably } from '../../../../engine/runtime/durable-file.ts';
+import { errorText } from '../../../../i18n/error.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { bulkWriteMessages } from '../../../../i18n/messages/bulk-write.en.ts';
 import type { UndoFolder } from './undo-folder.ts';
 import type { UndoHeader, UndoLine, UndoRecord } from './undo-format.ts';
 

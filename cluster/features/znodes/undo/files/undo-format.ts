@@ -12,12 +12,12 @@
  */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { undoSubject } from '../../../api/tree/write-impact.ts';
-import { znodePath } from '../../../api/tree/znode.ts';
-import { MalformedInput } from '../../../base/bytes.ts';
-import { readLines } from '../../../engine/runtime/text-file.ts';
-import { backupMessages } from '../../../i18n/messages/backup.en.ts';
-import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
+import { undoSubject } from '../../../../api/tree/write-impact.ts';
+import { znodePath } from '../../../../api/tree/znode.ts';
+import { MalformedInput } from '../../../../base/bytes.ts';
+import { readLines } from '../../../../engine/runtime/text-file.ts';
+import { backupMessages } from '../../../../i18n/messages/backup.en.ts';
+import { bulkWriteMessages } from '../../../../i18n/messages/bulk-write.en.ts';
 
 const undoHeader = undoSubject.extend({
   format: z.literal('muster-undo'),
