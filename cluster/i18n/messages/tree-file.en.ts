@@ -5,6 +5,10 @@ import { defineMessages } from '../message.ts';
 import { serverMessages } from './server.en.ts';
 
 export const treeFileMessages = defineMessages('treeFile', {
+  notJsonLines:
+    'it has an export of Muster, but is not JSON lines. Each line must be one JSON object, without a Markdown fence, an array or other text around them',
+  undoFile:
+    'it is an undo file. Apply it with `muster undo ID --connection NAME`, which also takes --existing overwrite and --to PATH',
   notZooNavigator: 'it is a JSON array, but not an export of ZooNavigator ({problem})',
   invalidZnode: '{path} has an invalid path or ACL',
   notDataFolder:

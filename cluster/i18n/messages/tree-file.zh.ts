@@ -4,6 +4,10 @@ import type { Translation } from '../template.ts';
 import type { treeFileErrors, treeFileMessages } from './tree-file.en.ts';
 
 export const treeFile: Translation<typeof treeFileMessages> & ErrorTranslation<typeof treeFileErrors> = {
+  notJsonLines:
+    '其中有 Muster 的导出内容，但不是 JSON Lines 格式。每行必须是一个 JSON 对象，外面不能有 Markdown 代码围栏、数组或其他文本',
+  undoFile:
+    '这是撤销文件。请用 `muster undo ID --connection NAME` 应用它，该命令也支持 --existing overwrite 和 --to PATH',
   notZooNavigator: '这是 JSON 数组，但不是 ZooNavigator 的导出文件（{problem}）',
   invalidZnode: '{path} 的路径或 ACL 无效',
   notDataFolder:

@@ -23,7 +23,7 @@ import type { ServerTree } from '../../../zookeeper-files/tree/server-tree.ts';
 import { incompleteness, rebuiltIncompleteness } from '../incomplete-tree.ts';
 import type { EnsembleSource, JobSource, RaftSource, ZooKeeperSource } from '../source.ts';
 import type { ParsedBundle } from './bundle.ts';
-import { readBundle } from './read-bundle.ts';
+import { checkJsonLines, readBundle } from './read-bundle.ts';
 import { toReplayTarget } from './replay-target.ts';
 import { stateAt } from './state-at.ts';
 import { type LoadOptions, loadBackup } from './stored-tree.ts';
@@ -98,7 +98,10 @@ export async function openFile(file: string, options: LoadOptions = {}): Promise
   const type = start === null ? null : await withFileContext(file, () => fileTypeOf(file));
   if (type === 'text' || type === 'jsonArray') {
     const read = type === 'text' ? readBundle : readZooNavigator;
-    const { imported, path, ...facts } = await withFileContext(file, async () => read(file, checkSize));
+    const { imported, path, ...facts } = await withFileContext(file, async () => {
+      await checkJsonLines(file);
+      return read(file, checkSize);
+    });
     return { ...toLoadedTree(imported, imported.latest), ...facts, exportRoot: path };
   }
   if (start === null && hasOnlyOtherFiles(file)) throw new UnusableFile(file, treeFileMessages.notDataFolder);
