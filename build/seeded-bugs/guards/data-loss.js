@@ -102,8 +102,8 @@ export const bugs = [
     breaks: 'an undo keeps what another client has written since',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/saved-write.ts',
-        original: 'stat.version === version && stat.mzxid <= (zxid ?? stat.mzxid)',
+        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        original: '!setByOthers[part].has(path)',
         replacement: 'true',
       },
     ],
@@ -125,9 +125,137 @@ export const bugs = [
     name: 'undo-file-readable-by-others',
     breaks: 'only its owner can read an undo file',
     edits: [
-      { file: 'cluster/features/znodes/undo/files/undo-writer.ts', original: '0o600', replacement: '0o644' },
+      { file: 'cluster/features/znodes/undo/files/undo-folder.ts', original: '0o600', replacement: '0o644' },
     ],
     tests: undoTests,
+  },
+  {
+    name: 'undo-deletes-last-copy',
+    breaks: 'an undo keeps a copy whose original is gone',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        original: 'restored?.digest !== digest && !hasStayed',
+        replacement: 'false',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-overwrites-unasked',
+    breaks: 'an undo overwrites a later value only on request',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        original: 'isChanged && !overwrites',
+        replacement: 'false',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-pushes-out-files',
+    breaks: 'an undo deletes no undo file',
+    edits: [
+      {
+        file: 'cluster/features/znodes/subtree/undo-log.ts',
+        original: " || subject.operation === 'undo'",
+        replacement: '',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-file-deleted-unannounced',
+    breaks: 'a preview names the undo files that its write pushes out',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/files/undo-space.ts',
+        original: 'surplus.map(describeFile)',
+        replacement: '[]',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'single-write-pushes-out-bulk-file',
+    breaks: 'the file of a single write never pushes out that of a bulk write',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/single-writes.ts',
+        original: 'isSingle: true',
+        replacement: 'isSingle: false',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'single-write-saves-outdated-value',
+    breaks: 'a single write saves the value that it replaces',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/single-writes.ts',
+        original: 'write.send(version)',
+        replacement: 'write.send(write.version)',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-accepts-any-cluster',
+    breaks: 'an undo warns of another cluster at the same address',
+    edits: [
+      {
+        file: 'cluster/features/znodes/subtree/cluster-identity.ts',
+        original: 'knownZnodes.some(isUnchanged)',
+        replacement: 'true',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-plan-for-any-cluster',
+    breaks: 'the plan of an undo is not valid on another cluster',
+    edits: [
+      {
+        file: 'cluster/features/znodes/subtree/plan-merge.ts',
+        original: 'if (undoing) id.update',
+        replacement: 'if (false) id.update',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-ignores-ssh-destination',
+    breaks: 'the SSH destination is a part of the address of an undo file',
+    edits: [
+      {
+        file: 'cluster/features/remote/tree/undo-commands.ts',
+        original: '(ssh ? ',
+        replacement: '(false ? ',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'undo-file-promised-untested',
+    breaks: 'a preview promises only an undo file that can be saved',
+    edits: [
+      {
+        file: 'cluster/features/znodes/undo/files/undo-space.ts',
+        original: 'if (problem !== null) return unavailable(problem);',
+        replacement: '',
+      },
+    ],
+    tests: undoTests,
+  },
+  {
+    name: 'require-undo-ignored',
+    breaks: '`--require-undo` stops a script whose undo file cannot be saved',
+    edits: [
+      { file: 'cluster/cli/shared/bulk-write.ts', original: ' && !options.requireUndo', replacement: '' },
+    ],
+    tests: commandTests,
   },
   {
     name: 'deleteall-with-any-plan',
@@ -135,7 +263,7 @@ export const bugs = [
     edits: [
       {
         file: 'cluster/cli/znodes/delete-subtree.ts',
-        original: '[instance.dataFolder, path, zxid]',
+        original: '[instance.dataFolder, ...paths.toSorted(), zxid]',
         replacement: '[instance.dataFolder, zxid]',
       },
     ],

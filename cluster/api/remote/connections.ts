@@ -68,7 +68,7 @@ export const connectionSettings = z.object({
   hosts: z.array(z.string().max(1_000)).max(32).optional(),
   /** Whether the console reads the files on those hosts with sudo. */
   sudo: z.boolean().optional(),
-  /** Whether bulk writes save undo files. Absent: they do. */
+  /** Whether writes save undo files, which is the default. */
   savesUndo: z.boolean().optional(),
   /** Whether the desktop app and `muster up` open it when they start. */
   opensAtStart: z.boolean().optional(),

@@ -123,7 +123,17 @@ export type AclChange = z.infer<typeof aclChange>;
 
 const confirm = z.string().nullable();
 
-export const undoRequest = z.object({ id: undoId, keepVersions });
+const undoChoices = z.object({
+  /** `overwrite` also puts back the znodes that have changed since the write. The default is `keep`. */
+  existing: existingRule.exclude(['replace']).optional(),
+  /** With this path, the saved values are written there, and the write itself stays in effect. */
+  to: znodePath.optional(),
+  /** The rule for missing parents. The default is `parent`. */
+  newAcl: newAclRule.optional(),
+  keepVersions,
+});
+export const undoRequest = undoChoices.extend({ id: undoId });
+export type UndoRequest = z.infer<typeof undoRequest>;
 
 export const treeOperationRequest = z.discriminatedUnion('kind', [
   z.object({
@@ -150,7 +160,7 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     ...undoOption,
   }),
   /** Only on a remote ensemble: puts back what the undo file with this id has. */
-  z.object({ kind: z.literal('undo'), file: undoId, keepVersions, confirm, ...undoOption }),
+  undoChoices.extend({ kind: z.literal('undo'), file: undoId, confirm, ...undoOption }),
 ]);
 export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
 

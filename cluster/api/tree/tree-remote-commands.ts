@@ -48,8 +48,9 @@ export const remoteTreeCommands = {
     output: z.object({ id: z.number() }),
   },
   'undo.list': {
-    description: 'Lists the undo files of a remote ensemble’s bulk writes.',
+    description: 'Lists the undo files of a remote ensemble.',
     access: 'read',
+    timeoutMinutes: 1,
     input: z.object({}),
     output: undoList,
   },
@@ -70,6 +71,7 @@ export const remoteTreeCommands = {
   'undo.forget': {
     description: 'Deletes an undo file. It changes no znode.',
     access: 'read',
+    timeoutMinutes: 1,
     input: z.object({ id: undoId }),
     output: z.null(),
   },

@@ -47,11 +47,20 @@ export const treeWarning = z.object({
     'undoNotSaved',
     'notSaved',
     'ephemeralsDeleted',
+    /** A new ACL denies this session the undo. */
+    'undoNeedsLogin',
+    /** Older undo files exceed the size limit. The text names them, and `paths` is empty. */
+    'undoFilesToDelete',
+    'undoFilesDeleted',
+    'undoFilesNotDeleted',
     /** What an undo leaves as it is, and what it cannot know. */
     'changedSince',
     'undoDenied',
     'undoNotEnded',
     'undoOtherHistory',
+    'undoUnknownCluster',
+    'undoNewerWrites',
+    'lastCopies',
     /** A tree that was read from files lacks writes. It has no `paths`. */
     'incompleteTree',
     /** Released kinds that clients may test for. The help of the commands states these limits instead. */

@@ -2,7 +2,7 @@
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { bulkWriteMessages as messages } from '../../i18n/messages/bulk-write.en.ts';
 import type { WrittenOutcome } from './tree-operations.ts';
-import type { UndoSubject, WriteImpact } from './write-impact.ts';
+import type { UndoEntry, UndoSubject, WriteImpact } from './write-impact.ts';
 
 const losses = ['deleted', 'overwritten', 'aclsChanged', 'versionsLost', 'opened'] as const;
 
@@ -28,6 +28,12 @@ export function verifiedText({ hasVersions }: { readonly hasVersions: boolean })
   return hasVersions ? messages.verifiedWithVersions : messages.verified;
 }
 
-export function subjectText({ operation, path, undoes = '' }: UndoSubject): DisplayText {
+export function subjectText({ operation, path, more, undoes = '' }: UndoSubject): DisplayText {
+  if (more !== undefined) return messages.deleteManyOf({ path, count: more });
   return operation === 'undo' ? messages.undoOf({ id: undoes }) : messages[`${operation}Of`]({ path });
+}
+
+/** Names the connection that saved a file, and says so if its cluster is not known to be the connected one. */
+export function originText({ connection, cluster }: UndoEntry): DisplayText {
+  return cluster === 'same' ? connection : messages[`${cluster}Cluster`]({ connection });
 }

@@ -1,7 +1,9 @@
 /** API commands for ACLs, znode history and the console's authentication. */
+
 import { z } from 'zod';
 import { decimalId, encodedBytes } from '../bytes.ts';
 import { logOperation } from '../history/log.ts';
+import { singleWriteResult, undoOption } from './write-impact.ts';
 import { znodeAcl, znodePath, znodeStat } from './znode.ts';
 
 export const aclsReadMax = 1_000;
@@ -60,8 +62,9 @@ export const znodeCommands = {
       path: znodePath,
       acl: z.array(znodeAcl).min(1).max(aclEntriesMax),
       version: z.number().int().min(-1).max(2_147_483_647),
+      ...undoOption,
     }),
-    output: z.object({ path: z.string(), stat: znodeStat }),
+    output: singleWriteResult.extend({ path: z.string(), stat: znodeStat }),
   },
   'znode.acls': {
     description:

@@ -1,7 +1,9 @@
 /** API commands for reading and writing znodes. */
+
 import { z } from 'zod';
 import { childrenPageMax } from '../../base/limits.ts';
 import { encodedBytes } from '../bytes.ts';
+import { singleWriteResult, undoOption } from './write-impact.ts';
 import {
   childrenPage,
   createMode,
@@ -67,13 +69,13 @@ export const znodeDataCommands = {
   'znode.set': {
     description: 'Sets a znode’s data.',
     access: 'write',
-    input: z.object({ path: znodePath, data: encodedBytes, version }),
-    output: z.object({ path: z.string(), stat: znodeStat }),
+    input: z.object({ path: znodePath, data: encodedBytes, version, ...undoOption }),
+    output: singleWriteResult.extend({ path: z.string(), stat: znodeStat }),
   },
   'znode.delete': {
     description: 'Deletes a znode.',
     access: 'write',
-    input: z.object({ path: znodePath, version }),
-    output: z.null(),
+    input: z.object({ path: znodePath, version, ...undoOption }),
+    output: singleWriteResult.nullable(),
   },
 } as const;

@@ -103,7 +103,11 @@ export function addConnectCommand(program: Command): void {
       'how diagnose and recover reach the servers, such as ssh://zk-1; "" for none',
     )
     .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
-    .option('--undo <on|off>', 'save an undo file before each bulk write (default: on)', parseOnOff)
+    .option(
+      '--undo <on|off>',
+      'save an undo file before znodes are changed or deleted (default: on)',
+      parseOnOff,
+    )
     .option('--save-only', 'save the connection for --connection without opening a console')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')

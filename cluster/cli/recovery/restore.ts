@@ -344,6 +344,7 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
 export function printWritten(
   { plan, before, beforeZxid = null, differing, source, hasVersions = false, undo }: WrittenOutcome,
   options: MergeOptions<ImportRule> & { readonly move: boolean },
+  notes: readonly string[] = [],
 ): void {
   const sourceLines =
     source === null ? ['The source was kept because the copy does not match it.'] : deletionLines(source);
@@ -355,6 +356,7 @@ export function printWritten(
     ...(differing === 0 ? [] : [`Znodes that differ because of concurrent writes: ${differing}`]),
     ...(before === null ? [] : [`The previous state is in backup ${before}.`]),
     ...(options.move ? sourceLines : []),
+    ...notes,
     ...undoResultLines(undo, options),
   ].join('\n');
   const json = { dryRun: false, ...plan, zxid: null, before, beforeZxid, differing, source, undo };
@@ -365,7 +367,7 @@ export function printWritten(
   if (options.keepVersions && hasWarning(plan, 'versionsTooHigh')) process.exitCode = exitCodes.refused;
 }
 
-const hasWarning = ({ difference }: RestorePlan, kind: TreeWarning['kind']): boolean =>
+export const hasWarning = ({ difference }: RestorePlan, kind: TreeWarning['kind']): boolean =>
   difference.warnings?.some((warning) => warning.kind === kind) === true;
 
 /** What a preview and its result have in common. */

@@ -1,21 +1,35 @@
-/** What the commands for bulk writes share: the lines of a preview and a result, and the undo file. */
-import type { Command } from 'commander';
-import type { UndoRule, WriteImpact } from '../../api/tree/write-impact.ts';
+/** What the commands that write znodes share: the lines of a preview and a result, and the undo file. */
+import { type Command, Option } from 'commander';
+import type { SingleWriteResult, UndoRule, WriteImpact } from '../../api/tree/write-impact.ts';
 import { lossText, sourceText } from '../../api/tree/write-preview.ts';
 import { shellQuote } from '../../base/command-text.ts';
-import { fail, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import { bulkWriteMessages } from '../../i18n/messages/bulk-write.en.ts';
 import { confirm, isInteractive } from './confirm.ts';
 import type { TargetOptions } from './instance-connection.ts';
 import { type CliFailure, printError, withInstalledCommand } from './outcome.ts';
+import { warningLines } from './tree-text.ts';
 
 export interface UndoOptions extends TargetOptions {
   /** False with `--no-undo`. */
   readonly undo?: boolean;
+  readonly requireUndo?: true;
 }
 
 export function withUndoOption(command: Command): Command {
-  return command.option('--no-undo', 'on a remote cluster: do not save an undo file');
+  return command
+    .option('--no-undo', 'on a remote cluster: do not save an undo file')
+    .addOption(
+      new Option(
+        '--require-undo',
+        'on a remote cluster: write nothing unless an undo file is saved',
+      ).conflicts('undo'),
+    )
+    .hook('preAction', () => {
+      const { requireUndo, connection } = command.opts<UndoOptions>();
+      if (requireUndo && connection === undefined)
+        command.error('--require-undo needs --connection, because a local ensemble has no undo files');
+    });
 }
 
 export function withVersionsOption(command: Command): Command {
@@ -33,8 +47,9 @@ export function impactLines(impact: WriteImpact | undefined, name?: string): str
 
 /** A warning already says why an undo file is unavailable. */
 export function undoPreviewLines(impact: WriteImpact | undefined, options: UndoOptions): string[] {
+  if (options.undo === false) return [];
   if (impact?.undo === 'off') return [String(bulkWriteMessages.undoOff)];
-  return impact?.undo === 'on' && options.undo !== false ? [String(bulkWriteMessages.savesUndo)] : [];
+  return impact?.undo === 'on' ? [String(bulkWriteMessages.savesUndo)] : [];
 }
 
 export function undoResultLines(id: string | undefined, options: UndoOptions): string[] {
@@ -46,23 +61,46 @@ export function undoCommand(id: string, { connection = '' }: UndoOptions): strin
 }
 
 /**
- * Runs a write. If its undo file cannot be saved, this says so before the first write, and then asks on a terminal.
- * In a script, the command goes on after the warning.
+ * Runs a bulk write. If its undo file cannot be saved, the command says so before the first write, and then asks on a
+ * terminal. In a script, the command goes on after the warning, unless it has `--require-undo`.
  */
 export async function withUndo<Value>(
   options: UndoOptions,
   write: (undo: UndoRule) => Promise<Result<Value, CliFailure>>,
 ): Promise<Result<Value, CliFailure>> {
-  const written = await write(options.undo === false ? 'off' : 'required');
-  if (written.ok) return written;
-  const { what, todo, facts } = written.error;
-  if (facts['reason'] === 'undoNotSaved') {
-    printError(`Warning: ${what} This write cannot be undone.`);
+  let written = await write(options.undo === false ? 'off' : 'required');
+  if (!written.ok && written.error.facts['reason'] === 'undoNotSaved' && !options.requireUndo) {
+    printError(`Warning: ${written.error.what} This write cannot be undone.`);
     const goesOn =
       options.json === true || !isInteractive() || (await confirm('Write without an undo file?'));
-    return goesOn ? write('off') : written;
+    // Without a rule, the result has the warning.
+    if (goesOn) written = await write(undefined);
   }
-  if (typeof facts['undo'] !== 'string') return written;
-  const advice = `To undo the completed writes, run \`${undoCommand(facts['undo'], options)}\`.`;
-  return fail({ ...written.error, todo: `${todo} ${advice}` });
+  return written.ok ? written : fail(withUndoAdvice(written.error, options));
+}
+
+/** Runs a write to one znode, which asks nothing. Scripts read its standard output, so the undo goes to standard error. */
+export async function withSingleUndo<Value extends SingleWriteResult | null>(
+  options: UndoOptions,
+  write: (rule: { readonly undo?: UndoRule }) => Promise<Result<Value, CliFailure>>,
+  print: (result: Value) => void,
+): Promise<Result<null, CliFailure>> {
+  const written = await write(options.requireUndo ? { undo: 'required' } : {});
+  if (!written.ok) return fail(withUndoAdvice(written.error, options));
+  print(written.value);
+  for (const line of [
+    ...warningLines(written.value?.warnings),
+    ...undoResultLines(written.value?.undo, options),
+  ])
+    printError(line);
+  return ok(null);
+}
+
+function withUndoAdvice(failure: CliFailure, options: UndoOptions): CliFailure {
+  const id = failure.facts['undo'];
+  if (typeof id !== 'string') return failure;
+  return {
+    ...failure,
+    todo: `${failure.todo} To undo the completed writes, run \`${undoCommand(id, options)}\`.`,
+  };
 }

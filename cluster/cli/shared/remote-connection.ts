@@ -25,14 +25,16 @@ type Action = (
 ) => Promise<Result<null, CliFailure>>;
 
 export async function runOnRemote(
-  options: ConnectionOptions,
+  options: ConnectionOptions & { readonly undo?: boolean; readonly requireUndo?: true },
   action: Action,
   use: ConnectionUse,
 ): Promise<Result<null, CliFailure>> {
   const connection = selectConnection(options, use.writes === true);
   if (!connection.ok) return connection;
+  // The options of a command take precedence over the connection's setting, also in a preview.
+  const savesUndo = options.requireUndo ?? (options.undo !== false && connection.value.savesUndo);
   const run = (reached: ConnectionView) =>
-    runOnConnection(reached, action, { ...use, named: connection.value });
+    runOnConnection(reached, action, { ...use, named: { ...connection.value, savesUndo } });
   // A repair sets this for its own commands, which must reach the server that its plan names.
   const relay = process.env['MUSTER_RELAY'];
   if (relay) return run(throughRelay(connection.value, relay));

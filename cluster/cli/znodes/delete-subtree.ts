@@ -1,7 +1,8 @@
-/** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
+/** `rm` of several znodes. With `--recursive`, it previews the deletion and applies it when the plan id is confirmed. */
 
 import { createHash } from 'node:crypto';
-import type { Deletion, SubtreeSurvey } from '../../api/tree/tree-operations.ts';
+import type { Deletion, SubtreeSurvey, TreeOperationRequest } from '../../api/tree/tree-operations.ts';
+import { parentPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import {
@@ -23,69 +24,107 @@ export interface DeleteSubtreeOptions extends UndoOptions {
   readonly backup: boolean;
 }
 
-export async function deleteSubtree(
+export async function deleteSubtrees(
   client: TargetClient,
-  path: string,
+  paths: string[],
   options: DeleteSubtreeOptions,
 ): Promise<Result<null, CliFailure>> {
-  // A missing znode is an error, as it is without --recursive.
-  const stat = await client.send('znode.stat', { path });
-  if (!stat.ok) return stat;
-  if (options.dryRun || options.confirm === undefined) return preview(client, path, options);
-  const [, zxid = ''] = options.confirm.split('-');
-  if (options.confirm !== planId(client, path, zxid))
+  const confirmed = options.dryRun ? undefined : options.confirm;
+  // A missing znode is an error, as it is without --recursive. An interrupted plan can still be repeated.
+  let missing = 0;
+  for (const path of paths) {
+    const stat = await client.send('znode.stat', { path });
+    if (stat.ok) continue;
+    missing += 1;
+    if (stat.error.code !== 'noNode' || confirmed === undefined || missing === paths.length) return stat;
+  }
+  if (confirmed === undefined) return preview(client, paths, options);
+  const [, seen = ''] = confirmed.split('-');
+  if (confirmed !== planId(client, paths, seen))
     return refusal(
       'planChanged',
-      `That plan id is not valid for ${path}.`,
+      `That plan id is not valid for ${paths.join(', ')}.`,
       'Repeat without --confirm for a new preview.',
     );
-  const withBackup = options.backup && client.connection === null;
-  const finished = await withUndo(options, async (undo) => {
-    const started = await client.send('tree.begin', {
-      kind: 'delete',
-      paths: [path],
-      seen: zxid,
-      withBackup,
-      undo,
-    });
-    return finishTreeJob(client, started, 'delete');
-  });
+  return apply(client, { paths, seen, withBackup: options.backup && client.connection === null }, options);
+}
+
+/** Deletes exactly these znodes. Nothing is deleted if one is missing or has a child that is not listed. */
+export async function deleteListed(
+  client: TargetClient,
+  paths: string[],
+  options: UndoOptions,
+): Promise<Result<null, CliFailure>> {
+  const listed = [...new Set(paths)];
+  const notEmpty = (subject: string) =>
+    refusal('notEmpty', `${subject} has children, so nothing was deleted.`, 'Add -r to delete the subtrees.');
+  for (const path of listed) {
+    const read = await client.send('znode.stat', { path });
+    if (!read.ok) return read;
+    if (read.value.stat.numChildren > listed.filter((child) => parentPath(child) === path).length)
+      return notEmpty(path);
+  }
+  const survey = await surveyPaths(client, listed);
+  if (!survey.ok) return survey;
+  // Another client may have created a child meanwhile.
+  if (survey.value.znodes > listed.length) return notEmpty('One of the znodes');
+  return apply(client, { paths, seen: survey.value.zxid, withBackup: false, inSession: true }, options);
+}
+
+async function apply(
+  client: TargetClient,
+  request: Omit<Extract<TreeOperationRequest, { readonly kind: 'delete' }>, 'kind'>,
+  options: UndoOptions,
+): Promise<Result<null, CliFailure>> {
+  const { paths } = request;
+  const finished = await withUndo(options, async (undo) =>
+    finishTreeJob(client, await client.send('tree.begin', { kind: 'delete', ...request, undo }), 'delete'),
+  );
   if (!finished.ok) return finished;
   const outcome = finished.value;
   printResult(formatOf(options), {
     human: [resultText(outcome, outcome.backup), ...undoResultLines(outcome.undo, options)].join('\n'),
     isUserData: true,
-    json: { dryRun: false, path, ...outcome },
+    json: { dryRun: false, path: paths[0], roots: paths, ...outcome },
   });
   if (outcome.left > 0) process.exitCode = exitCodes.refused;
   return ok(null);
 }
 
+async function surveyPaths(
+  { send }: InstanceClient,
+  paths: string[],
+): Promise<Result<SubtreeSurvey, CliFailure>> {
+  const survey = await send('tree.survey', { paths });
+  const reserved = survey.ok && survey.value.subtrees.find(({ isReserved }) => isReserved);
+  return reserved
+    ? refusal(
+        'refused',
+        `${reserved.path} is reserved and cannot be deleted.`,
+        'Specify a subtree outside /zookeeper.',
+      )
+    : survey;
+}
+
 async function preview(
   client: InstanceClient,
-  path: string,
+  paths: string[],
   options: DeleteSubtreeOptions,
 ): Promise<Result<null, CliFailure>> {
-  const survey = await client.send('tree.survey', { paths: [path] });
+  const survey = await surveyPaths(client, paths);
   if (!survey.ok) return survey;
-  if (survey.value.subtrees.some(({ isReserved }) => isReserved))
-    return refusal(
-      'refused',
-      `${path} is reserved and cannot be deleted.`,
-      'Specify a subtree outside /zookeeper.',
-    );
-  const id = planId(client, path, survey.value.zxid);
+  const id = planId(client, paths, survey.value.zxid);
   printResult(formatOf(options), {
     human: previewText(survey.value, id, options),
     isUserData: true,
-    json: { dryRun: true, id, path, ...survey.value },
+    json: { dryRun: true, id, path: paths[0], roots: paths, ...survey.value },
   });
   return ok(null);
 }
 
-/** Valid for one ensemble and path. Carries the zxid of the preview, so that later writes are not deleted. */
-function planId({ instance }: InstanceClient, path: string, zxid: string): string {
-  const hash = createHash('sha256').update(JSON.stringify([instance.dataFolder, path, zxid]));
+/** An id is valid for one ensemble and these paths. It has the zxid of the preview, so that later writes are not deleted. */
+function planId({ instance }: InstanceClient, paths: readonly string[], zxid: string): string {
+  const hash = createHash('sha256').update(JSON.stringify([instance.dataFolder, ...paths.toSorted(), zxid]));
   return `${hash.digest('hex').slice(0, 12)}-${zxid}`;
 }
 
@@ -93,7 +132,9 @@ function previewText(survey: SubtreeSurvey, id: string, options: UndoOptions): s
   const { znodes, dataBytes, ephemerals, guarded, paths, unreadable, warnings, impact } = survey;
   return [
     `Znodes to delete: ${znodes} (${sizeText(dataBytes)}, ${ephemerals} ephemeral, ${guarded} with ACL restrictions)`,
-    ...truncatedList(paths, znodes),
+    ...(survey.subtrees.length === 1
+      ? truncatedList(paths, znodes)
+      : survey.subtrees.map((subtree) => `  ${subtree.path}: ${subtree.znodes}`)),
     ...unreadableLines(unreadable),
     ...warningLines(warnings),
     ...impactLines(impact),

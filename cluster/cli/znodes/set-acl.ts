@@ -11,6 +11,7 @@ import {
   type UndoOptions,
   undoPreviewLines,
   undoResultLines,
+  withSingleUndo,
   withUndo,
   withUndoOption,
 } from '../shared/bulk-write.ts';
@@ -100,14 +101,19 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
         paths: [path],
         text,
       }));
-      const set = await client.send('znode.setAcl', { path, acl, version: -1 });
-      if (!set.ok) return set;
-      printResult(format, {
-        human: [`${path} has ACL version ${set.value.stat.aversion}.`, ...warningLines(warnings)].join('\n'),
-        isUserData: true,
-        json: warnings.length === 0 ? set.value : { ...set.value, warnings },
-      });
-      return ok(null);
+      return withSingleUndo(
+        options,
+        (rule) => client.send('znode.setAcl', { path, acl, version: -1, ...rule }),
+        ({ stat, warnings: ofUndo = [] }) => {
+          // The warning about the login belongs to the undo command, which is on standard error.
+          const all = [...warnings, ...ofUndo.filter(({ kind }) => kind !== 'undoNeedsLogin')];
+          printResult(format, {
+            human: [`${path} has ACL version ${stat.aversion}.`, ...warningLines(warnings)].join('\n'),
+            isUserData: true,
+            json: { path, stat, ...(all.length > 0 && { warnings: all }) },
+          });
+        },
+      );
     }
     const apply = async (undo: UndoRule) =>
       finishTreeJob(client, await client.send('tree.setAcls', { path, acl, undo }), 'acl');

@@ -13,7 +13,7 @@ import { readBytes } from '../../engine/runtime/text-file.ts';
 import { subtreeWarningMessages } from '../../i18n/messages/subtree-warning.en.ts';
 import { treeFileErrors } from '../../i18n/messages/tree-file.en.ts';
 import { znodesErrors } from '../../i18n/messages/znodes.en.ts';
-import { withUndoOption } from '../shared/bulk-write.ts';
+import { type UndoOptions, withSingleUndo, withUndoOption } from '../shared/bulk-write.ts';
 import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { parseEncoding, parseMilliseconds } from '../shared/option-values.ts';
@@ -28,7 +28,7 @@ import {
 } from '../shared/outcome.ts';
 import { withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { afterParents, createParents, findMissingParents } from './create-parents.ts';
-import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
+import { type DeleteSubtreeOptions, deleteListed, deleteSubtrees } from './delete-subtree.ts';
 import { acceptsOpenAcl } from './open-acl.ts';
 
 interface DataOptions extends TargetOptions {
@@ -36,7 +36,7 @@ interface DataOptions extends TargetOptions {
   readonly encoding?: TextEncoding;
 }
 
-interface VersionOptions extends TargetOptions {
+interface VersionOptions extends UndoOptions {
   readonly version: number;
 }
 
@@ -69,7 +69,7 @@ export function addWriteCommands(program: Command): void {
       '\nExamples:\n  $ muster create -s /jobs/job- "first one"\n  $ muster create /db/password --file - --acl parent\n  $ muster create -p /app/config/db on',
     )
     .action(create);
-  withTargetOptions(program.command('set'), { writes: true })
+  withUndoOption(withTargetOptions(program.command('set'), { writes: true }))
     .description("replace a znode's value")
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text')
@@ -79,11 +79,11 @@ export function addWriteCommands(program: Command): void {
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
   withUndoOption(withTreeOptions(program.command('rm'), { writes: true }))
-    .description('delete a znode, or a subtree with --recursive')
-    .argument('<path>', 'absolute path')
+    .description('delete znodes, or subtrees with --recursive')
+    .argument('<path...>', 'absolute paths')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addOption(
-      new Option('-r, --recursive', 'delete the subtree; only previews without --confirm').conflicts(
+      new Option('-r, --recursive', 'delete the subtrees; only previews without --confirm').conflicts(
         'version',
       ),
     )
@@ -200,15 +200,16 @@ async function set(
   }
   await write(options, async ({ send }) => {
     if (options.encoding === undefined && /\P{ASCII}/u.test(text ?? '')) await warnIfNotUtf8({ send }, path);
-    const response = await send('znode.set', { path, data: data.value, version: options.version });
-    if (!response.ok) return response;
-    const { version } = response.value.stat;
-    printResult(formatOf(options), {
-      human: `${path} has version ${version}.`,
-      isUserData: true,
-      json: response.value,
-    });
-    return ok(null);
+    return withSingleUndo(
+      options,
+      (rule) => send('znode.set', { path, data: data.value, version: options.version, ...rule }),
+      ({ stat, warnings }) =>
+        printResult(formatOf(options), {
+          human: `${path} has version ${stat.version}.`,
+          isUserData: true,
+          json: { path, stat, warnings },
+        }),
+    );
   });
 }
 
@@ -223,34 +224,45 @@ async function warnIfNotUtf8({ send }: Pick<InstanceClient, 'send'>, path: strin
 
 const removeHelp = `
 A recursive delete is not atomic; Ctrl-C cancels the rest. Znodes created or modified after the preview
-are kept, along with their ancestors, and the exit code is then 1.
+are kept, along with their ancestors, and the exit code is then 1. Several paths share one plan and one undo file.
 
 Examples:
   $ muster rm -v 3 /config
-  $ muster rm -r /jobs
-  $ muster rm -r /jobs --confirm 3f9c0a12b7de-4294967338`;
+  $ muster rm -r /jobs /locks
+  $ muster rm -r /jobs /locks --confirm 3f9c0a12b7de-4294967338`;
 
 async function remove(
-  path: string,
+  paths: [string, ...string[]],
   options: VersionOptions & DeleteSubtreeOptions & { readonly recursive?: true },
 ): Promise<void> {
   if (options.recursive) {
     const writes = options.confirm !== undefined && !options.dryRun;
-    return withTree(options, (client) => deleteSubtree(client, path, options), { writes });
+    return withTree(options, (client) => deleteSubtrees(client, paths, options), { writes });
   }
-  if (options.dryRun || options.confirm !== undefined || !options.backup || !options.undo) {
-    const failure = usageFailure(
-      '--dry-run, --confirm, --no-backup and --no-undo require --recursive.',
-      'Add -r.',
-    );
+  if (options.dryRun || options.confirm !== undefined || !options.backup) {
+    const failure = usageFailure('--dry-run, --confirm and --no-backup require --recursive.', 'Add -r.');
     return reportFailure(failure, formatOf(options));
   }
-  await write(options, async ({ send }) => {
-    const response = await send('znode.delete', { path, version: options.version });
-    if (!response.ok) return response;
-    printResult(formatOf(options), { human: `Deleted ${path}.`, isUserData: true, json: { path } });
-    return ok(null);
-  });
+  const [path, ...others] = paths;
+  if (others.length > 0 && options.version !== -1)
+    return reportFailure(
+      usageFailure('--version applies to one znode.', 'Specify one path.'),
+      formatOf(options),
+    );
+  if (others.length > 0)
+    return withTree(options, (client) => deleteListed(client, paths, options), { writes: true });
+  await write(options, ({ send }) =>
+    withSingleUndo(
+      options,
+      (rule) => send('znode.delete', { path, version: options.version, ...rule }),
+      (deleted) =>
+        printResult(formatOf(options), {
+          human: `Deleted ${path}.`,
+          isUserData: true,
+          json: { path, warnings: deleted?.warnings },
+        }),
+    ),
+  );
 }
 
 const noData = usageFailure('No value was specified.', 'Pass it as an argument or with --file.');

@@ -167,6 +167,7 @@ const commands = {
   scheme: 'The ACL scheme, such as `world` or `digest`.',
   id: 'The identifier.',
   version: 'The expected version; -1: any.',
+  undo: 'Has no effect in a drill, because only a remote cluster has undo files.',
   paths: 'The paths of the znodes.',
   'znode.past.zxid': 'Reads the state immediately after this transaction.',
   offset: 'Offset of the first result.',

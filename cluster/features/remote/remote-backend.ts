@@ -49,6 +49,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
   return {
     ...connectionHandlers(connections, localInstances),
     ...znodeHandlers(ensemble.znodes),
+    ...tree.singleWriteHandlers(ensemble.znodes),
     ...services.gameDay.handlers,
     ...services.backups?.handlers,
     ...services.logs?.handlers,

@@ -34,7 +34,11 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   undoNotEnded:
     'The write to {paths} is still running or has crashed. Znodes that it was about to delete are put back even if another client deleted them.',
   undoOtherHistory:
-    'The cluster has a lower zxid than before the write to {paths}. It has been rebuilt, or is another cluster.',
+    'This is another cluster than the one on which {paths} was written, or it has been rebuilt since. Check which connection saved the file.',
+  undoUnknownCluster:
+    'This cluster cannot be recognized as the one on which {paths} was written, because the undo file names no znode that has existed here since. Check which connection saved the file.',
+  lastCopies:
+    'Znodes that are kept as the only copies, because their originals are no longer in the tree: {count} ({paths}).',
   maskedValues: 'Values that zkui has masked, and that are not imported: {count} ({paths}).',
   chrootNotRecorded: 'The file does not record a chroot, so its paths below {paths} are taken as absolute.',
   parentNotRecorded: 'The file does not record the parent of its znodes, so they are placed below {paths}.',

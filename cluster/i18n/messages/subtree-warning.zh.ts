@@ -25,7 +25,10 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   undoDenied: '因 ACL 拒绝本会话而不会恢复的 Znode：{count} 个（{paths}）。',
   undoNotEnded:
     '对 {paths} 的写入仍在进行或已崩溃。它准备删除的 Znode 即使是被其他客户端删除的，也会被恢复。',
-  undoOtherHistory: '集群的 zxid 低于写入 {paths} 之前的值。它已被重建，或者是另一个集群。',
+  undoOtherHistory: '这不是当初写入 {paths} 的集群，或者该集群此后已被重建。请核对保存该文件的连接。',
+  undoUnknownCluster:
+    '无法确认这就是当初写入 {paths} 的集群，因为撤销文件中没有记录自那时起一直存在于此的 Znode。请核对保存该文件的连接。',
+  lastCopies: '原 Znode 已不在树中、因而作为唯一副本保留的 Znode：{count} 个（{paths}）。',
   maskedValues: '被 zkui 屏蔽、因而不会导入的值：{count} 个（{paths}）。',
   chrootNotRecorded: '该文件未记录 chroot，因此其中 {paths} 之下的路径按绝对路径处理。',
   parentNotRecorded: '该文件未记录其中 Znode 的父节点，因此它们会放在 {paths} 之下。',

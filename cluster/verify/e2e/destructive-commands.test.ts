@@ -330,12 +330,73 @@ it('forces a recovery or a rebuild only with its plan, and only if nothing bette
 describe('on a connection', () => {
   const prod = ['--connection', 'prod', '--allow-writes', 'prod'];
 
+  const printedBy = ({ stdout, stderr }: Record<'stdout' | 'stderr', string>) =>
+    /\bundo \d{8}-.*/.exec(stdout + stderr)?.[0].split(' ') ?? [];
+  /** Runs the undo command that a write printed, and then the command of its preview. Returns the exit code. */
+  const undo = async (written: Parameters<typeof printedBy>[0], ...options: readonly string[]) =>
+    (await runSourceCli(printedBy(await runSourceCli([...printedBy(written), ...options])))).code;
+
+  it('undoes writes to one znode, whose standard output does not mention the undo', async () => {
+    await create('/single');
+    const written = [
+      await runSourceCli(['set', '/single', 'new', ...prod]),
+      await runSourceCli(['setacl', '/single', 'world:anyone:ra', ...prod]),
+      await runSourceCli(['rm', '/single', '--json', ...prod]),
+    ];
+    expect(written.map(({ stdout }) => stdout.trim())).toEqual([
+      '/single has version 1.',
+      '/single has ACL version 1.',
+      '{"ok":true,"path":"/single"}',
+    ]);
+    for (const write of written.toReversed()) expect(await undo(write)).toBe(0);
+    expect(await read('/single')).toBe('old');
+    expect(await runSourceCli(['rm', '/single', '--no-undo', ...prod])).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+  });
+
+  it('deletes several paths in one plan, and puts them back over or beside later values', async () => {
+    await create('/many', '/many/a', '/many/a/x', '/many/b');
+    const paths = ['/many/b', '/many/a'];
+    expect(await refusalOf('rm', ...paths, ...prod)).toBe('notEmpty');
+    expect(await refusalOf('rm', '-r', ...paths, '/missing', ...prod)).toBe('noNode');
+    const { id } = await succeed('rm', '-r', ...paths, ...prod);
+    expect(await refusalOf('rm', '-r', ...paths, '/many', '--confirm', id, ...prod)).toBe('planChanged');
+    const deleted = await runSourceCli(['rm', '-r', ...paths, '--confirm', id, ...prod]);
+    await succeed('create', '/many/b', 'default');
+    expect([await undo(deleted), await read('/many/a/x'), await read('/many/b')]).toEqual([
+      1,
+      'old',
+      'default',
+    ]);
+    expect([await undo(deleted, '--to', '/beside'), await read('/beside/b')]).toEqual([0, 'old']);
+    expect([await undo(deleted, '--existing', 'overwrite'), await read('/many/b')]).toEqual([0, 'old']);
+    expect(await succeed('rm', ...paths, '/many/a/x')).toMatchObject({ deleted: 3 });
+  });
+
+  it('goes on with a warning if the undo file cannot be saved, unless the file is required', async () => {
+    const folder = join(home, 'undo');
+    rmSync(folder, { recursive: true, force: true });
+    writeFileSync(folder, '');
+    onTestFinished(() => rmSync(folder));
+    await create('/unsaved');
+    const { id, impact } = await succeed('rm', '-r', '/unsaved', ...prod);
+    expect(impact.undo).toBe('unavailable');
+    for (const command of [
+      ['setacl', '/unsaved', 'world:anyone:ra'],
+      ['rm', '-r', '/unsaved', '--confirm', id],
+    ]) {
+      expect(await refusalOf(...command, '--require-undo', ...prod)).toBe('undoNotSaved');
+      expect(await succeed(...command, ...prod)).toMatchObject({ warnings: [{ kind: 'undoNotSaved' }] });
+    }
+    expect(await read('/unsaved')).toBeNull();
+  });
+
   it('undoes a recursive delete with the commands that it prints', async () => {
     const created = await succeed('create', '--parents', '/undone/a/b', 'value', ...prod);
     expect(created.parents).toEqual(['/undone', '/undone/a']);
     const { id } = await succeed('rm', '-r', '/undone', ...prod);
-    const printedBy = ({ stdout }: { readonly stdout: string }) =>
-      /\bundo \d{8}-.*/.exec(stdout)?.[0].split(' ') ?? [];
     const deleted = await runSourceCli(['rm', '-r', '/undone', '--confirm', id, ...prod]);
     const preview = await runSourceCli(printedBy(deleted));
     expect([preview.code, await read('/undone')]).toEqual([1, null]);

@@ -19,7 +19,7 @@ import type {
 import type { TreeReadRequest } from '../../../api/tree/tree-remote-commands.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
-import type { Rehearsals } from '../../../control/console-server/ports.ts';
+import type { Rehearsals, Znodes } from '../../../control/console-server/ports.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
 import { remoteTreeMessages as messages } from '../../../i18n/messages/remote-tree.en.ts';
 import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
@@ -35,13 +35,14 @@ import { loadFile } from '../../znodes/subtree/load-subtree.ts';
 import { placeFile } from '../../znodes/subtree/place-file.ts';
 import { searchTree } from '../../znodes/subtree/search.ts';
 import { planAcls, setAcls } from '../../znodes/subtree/set-acls.ts';
-import type { TreeTarget } from '../../znodes/subtree/target.ts';
 import { planTransfer, runTransfer, type Transfer } from '../../znodes/subtree/transfer.ts';
 import type { TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import { measureUsage } from '../../znodes/subtree/usage.ts';
 import { type Reporter, TreeTasks } from '../../znodes/tree-tasks.ts';
 import type { UndoFolder } from '../../znodes/undo/files/undo-folder.ts';
+import type { UndoTarget } from '../../znodes/undo/list-files.ts';
 import { undoTransfer } from '../../znodes/undo/plan-undo.ts';
+import { singleWriteHandlers } from '../../znodes/undo/single-writes.ts';
 import { requestedLimit } from '../../znodes/usage-limit.ts';
 import { unsupportedForRemote } from '../failures.ts';
 import { withZooKeeperAdvice } from './advice.ts';
@@ -61,7 +62,7 @@ type Operation<Value> = (reporter: Reporter) => Outcome<Value>;
 export class RemoteTree {
   readonly #options: RemoteTreeOptions;
   readonly #access: TreeAccess;
-  readonly #target: TreeTarget & { readonly undoFolder: UndoFolder };
+  readonly #target: UndoTarget;
   readonly #applications: ApplicationFinder;
   readonly #tasks = new TreeTasks();
   readonly #folder: string;
@@ -90,11 +91,11 @@ export class RemoteTree {
     const target = this.#target;
     return {
       ...transferHandlers(this.#files),
-      ...undoFileHandlers(target.undoFolder),
-      'undo.plan': ({ id, keepVersions }) =>
+      ...undoFileHandlers(target),
+      'undo.plan': (request) =>
         this.#runPreview(async (reporter) => {
-          const transfer = await undoTransfer(target, id, reporter);
-          return transfer.ok ? planTransfer(target, { ...transfer.value, keepVersions }, reporter) : transfer;
+          const transfer = await undoTransfer(target, request, reporter);
+          return transfer.ok ? planTransfer(target, transfer.value, reporter) : transfer;
         }),
       'tree.applications': ({ path }) => this.#applications.find(path),
       'tree.search': async (query) => this.#search(query),
@@ -143,6 +144,11 @@ export class RemoteTree {
     } satisfies Handlers;
   }
 
+  /** Returns the handlers that save an undo file before `znodes` writes one znode. */
+  singleWriteHandlers(znodes: Znodes) {
+    return singleWriteHandlers(this.#target, znodes);
+  }
+
   /** Cancels all operations and waits for their cleanup, which needs the session. */
   async close(): Promise<void> {
     this.#tasks.close();
@@ -171,7 +177,7 @@ export class RemoteTree {
     if (request.kind === 'import') return this.#import(request, reporter);
     if (request.kind === 'copy') return runTransfer(this.#target, request, reporter);
     if (request.kind === 'undo') {
-      const transfer = await undoTransfer(this.#target, request.file, reporter);
+      const transfer = await undoTransfer(this.#target, { ...request, id: request.file }, reporter);
       return transfer.ok ? runTransfer(this.#target, { ...request, ...transfer.value }, reporter) : transfer;
     }
     const deleted = await deleteSubtrees(this.#target, request, reporter);

@@ -20,6 +20,7 @@ import { planTransfer, runTransfer } from '../../znodes/subtree/transfer.ts';
 import type { TreeAccess } from '../../znodes/subtree/tree-access.ts';
 import type { Reporter } from '../../znodes/tree-tasks.ts';
 import { checkUndo } from '../../znodes/undo/testing/undo-runs.ts';
+import { checkSequence } from '../../znodes/undo/testing/undo-sequences.ts';
 import { clientTarget } from './client-target.ts';
 import { exportTree } from './export-tree.ts';
 import { checkInterruptions, scenarios } from './testing/interruptions.ts';
@@ -359,5 +360,20 @@ describe.skipIf(!findApache().ok)('tree operations on Apache ZooKeeper', () => {
   }, async () => {
     const kinds = await checkUndos(100, 240);
     expect([...kinds].filter((kind) => kind !== 'nothing written')).toHaveLength(12);
+  });
+
+  async function checkSequences(first: number, count: number): Promise<number> {
+    let files = 0;
+    for (let seed = first; seed < first + count; seed += 1)
+      files += await checkSequence({ anonymous: client, ann, chroot: '/app' }, { seed, path: folder });
+    return files;
+  }
+
+  it('loses no value in random sequences of writes and undos', { timeout: 180_000 }, async () => {
+    expect(await checkSequences(1_000, 3)).toBeGreaterThan(20);
+  });
+
+  it('loses no value in 30 more sequences', { tags: ['exhaustive'], timeout: 900_000 }, async () => {
+    expect(await checkSequences(1_003, 30)).toBeGreaterThan(300);
   });
 });

@@ -8,12 +8,12 @@ import type { Handlers } from '../../../control/console-server/handlers.ts';
 import { catchFileErrors, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { encodeBytes } from '../../znodes/client/znode-convert.ts';
 import { UndoFolder } from '../../znodes/undo/files/undo-folder.ts';
-import { findUndoFile } from '../../znodes/undo/plan-undo.ts';
+import { findOwnFile, listUndoFiles, storedFile, type UndoTarget } from '../../znodes/undo/list-files.ts';
 import { readOldValues } from '../../znodes/undo/saved-write.ts';
 
-/** The files belong to the servers and the chroot, not to the connection's name, which can be given to other servers. */
+/** An address includes the SSH destination, because `localhost:2181` is another server behind each destination. */
 export function undoFolderOf(
-  { servers, ssh, savesUndo }: ConnectionView,
+  { servers, ssh, savesUndo }: Pick<ConnectionView, 'servers' | 'ssh' | 'savesUndo'>,
   instancesFolder: string,
 ): UndoFolder {
   const parsed = parseConnectString(servers);
@@ -22,25 +22,22 @@ export function undoFolderOf(
     : [servers];
   return new UndoFolder({
     path: join(dirname(instancesFolder), 'undo'),
-    cluster: keys.map((key) => (ssh ? `${ssh} ${key}` : key)),
+    addresses: keys.map((key) => (ssh ? `${ssh} ${key}` : key)),
     isEnabled: savesUndo !== false,
   });
 }
 
-export function undoFileHandlers(folder: UndoFolder) {
+export function undoFileHandlers(target: UndoTarget) {
   return {
-    'undo.list': () => catchFileErrors(async () => ok(folder.list())),
+    'undo.list': () => listUndoFiles(target),
     'undo.value': ({ id, path }) =>
       catchFileErrors(async () => {
-        const found = await findUndoFile(folder, id);
-        if (!found.ok) return found;
-        const { file } = found.value;
+        const { file } = storedFile(target.undoFolder, id);
         const values: (Uint8Array | null)[] = [];
         await withFileContext(file, () =>
           readOldValues(
             file,
-            ({ path: saved, change, value }) =>
-              saved === path && (change === 'deleted' || value !== undefined),
+            (saved) => saved === path,
             (_path, data) => values.push(data),
           ),
         );
@@ -49,9 +46,9 @@ export function undoFileHandlers(folder: UndoFolder) {
       }),
     'undo.forget': ({ id }) =>
       catchFileErrors(async () => {
-        const found = await findUndoFile(folder, id);
-        if (found.ok) await rm(found.value.file);
-        return found.ok ? ok(null) : found;
+        const { file } = await findOwnFile(target, id);
+        await rm(file);
+        return ok(null);
       }),
   } satisfies Handlers;
 }

@@ -9,6 +9,9 @@ import { isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Acl } from '../../../engine/store/records.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import type { UndoRecord } from '../undo/files/undo-format.ts';
+import { encodeOld, UndoSize } from '../undo/files/undo-records.ts';
+import { previewUndo } from '../undo/files/undo-space.ts';
 import { type DeleteCandidate, deleteZnodes, emptyDeletion, recordKept } from './delete-znodes.ts';
 import { afterWrites, loadLimits, tooLarge } from './errors.ts';
 import { impactOf } from './impact.ts';
@@ -16,7 +19,7 @@ import { PackedStack } from './packed-stack.ts';
 import { readQuotas } from './quotas.ts';
 import { outermost } from './roots.ts';
 import type { TreeReader, TreeTarget, VisitedZnode } from './target.ts';
-import { encodeOld, previewUndo, type UndoLog, withUndoLog } from './undo-log.ts';
+import { type UndoLog, withUndoLog } from './undo-log.ts';
 import { resultWarnings, Warnings, warningsField } from './warnings.ts';
 import { childrenCreated, isSystemZnode, ownerOf } from './znode-facts.ts';
 
@@ -39,6 +42,7 @@ export async function surveySubtrees(
   const subtrees: SubtreeSurvey['subtrees'] = [];
   const paths: string[] = [];
   const totals = { znodes: 0, dataBytes: 0, ephemerals: 0, guarded: 0 };
+  const undoSize = new UndoSize();
   // DELETE permission applies to the children of a znode.
   const checkParent = (path: string, acl: readonly Acl[], children: number): void => {
     if (children === 0 || grants(acl, 'delete', [])) return;
@@ -67,6 +71,7 @@ export async function surveySubtrees(
       if (paths.length < pathsListedMax) paths.push(path);
       if (znode.isReadable) checkParent(path, znode.acl, znode.children.length);
       else addUnreadable(unreadable, { path, why: 'noAuth' });
+      undoSize.add(path, stat?.dataLength ?? 0, [znode.acl]);
       if (reader.undoFolder?.isEnabled) noteUnsaved(znode, warnings.value);
       return totals.znodes > loadLimits.znodes && !reader.isOwner ? tooLarge(root) : undefined;
     };
@@ -77,7 +82,7 @@ export async function surveySubtrees(
     if (parentAcl.value !== null) checkParent(parentPath(root), parentAcl.value, Math.min(1, subtree.znodes));
   }
   const topOwners = [...owners].sort(([, count], [, other]) => other - count).slice(0, ownersListedMax);
-  const { warnings: ofUndo, ...undo } = previewUndo(reader, totals.dataBytes);
+  const { warnings: ofUndo, ...undo } = previewUndo(reader.undoFolder, undoSize);
   return ok({
     zxid: String(zxid.value),
     subtrees,
@@ -111,9 +116,12 @@ export async function deleteSubtrees(
   selection: Selection,
   reporter: Reporter,
 ): Outcome<Deletion & { readonly undo?: string }> {
+  const [path = rootPath, ...others] = outermost(selection.paths);
   const subject = {
     operation: 'delete',
-    path: selection.paths[0] ?? rootPath,
+    path,
+    ...(others.length > 0 && { more: others.length }),
+    signal: reporter.signal,
     rule: selection.undo,
   } as const;
   const logged = await withUndoLog(target, subject, (log) =>
@@ -144,17 +152,9 @@ async function saveAndDelete(
       else if (stat.mzxid > Number(seen)) recordKept(deletion, { path, why: 'changed' });
       else {
         candidates.push({ path, mzxid: stat.mzxid, aversion: stat.aversion });
-        if (log.isSaving) noteUnsaved(znode, warnings.value);
-        if (log.isSaving && znode.isReadable && ownerOf(stat) === null) {
-          const { version, aversion } = stat;
-          const old = {
-            data: znode.data,
-            acl: znode.acl,
-            version,
-            aversion,
-            sequence: childrenCreated(stat),
-          };
-          log.save({ path, change: 'deleted', old: encodeOld(old) });
+        if (log.isSaving) {
+          noteUnsaved(znode, warnings.value);
+          log.save(recordOf(znode));
         }
       }
       return candidates.length > loadLimits.znodes && !target.isOwner ? tooLarge(root) : undefined;
@@ -168,6 +168,20 @@ async function saveAndDelete(
   return deleted.ok
     ? ok({ ...deleted.value, ...warnings.value.field })
     : fail(afterWrites(deleted.error, deletion.deleted));
+}
+
+/** A znode that cannot be put back is recorded too, so that an undo reports it. */
+function recordOf(znode: VisitedZnode): UndoRecord {
+  const { path } = znode;
+  if (znode.stat?.ephemeralOwner) return { path, change: 'deleted', isEphemeral: true };
+  if (!znode.isReadable) return { path, change: 'deleted' };
+  const { data, acl, stat } = znode;
+  const { version, aversion } = stat;
+  return {
+    path,
+    change: 'deleted',
+    old: encodeOld({ data, acl, version, aversion, sequence: childrenCreated(stat) }),
+  };
 }
 
 async function quotaWarnings(

@@ -24,6 +24,7 @@ import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { cancelled } from './errors.ts';
 import { type NewAcls, prepareNewAcls } from './missing-acls.ts';
+import { readQuotas } from './quotas.ts';
 import { MergeReview } from './review-merge.ts';
 import { type Destination, type MergeSource, maskedPaths, type TreeReader } from './target.ts';
 import { hasTemporaryEntry } from './temporary-acl.ts';
@@ -74,10 +75,14 @@ export async function planMerge(
   if (!newAcls.ok) return newAcls;
   const context = { ...destination.value, identities: identities.value, newAcls: newAcls.value };
   const { steps, unreadable, unfinished } = await prepare(reader, request, context);
-  const review = new MergeReview(reader, request, context);
+  const quotas = purpose === 'compare' ? ok(null) : await readQuotas(reader, reporter);
+  if (!quotas.ok) return quotas;
+  const review = new MergeReview(reader, request, { ...context, quotas: quotas.value ?? [] });
   const lost: string[] = [];
   const counter = new DifferenceCounter(existing === 'unchanged' ? 'kept' : null);
   const id = createHash('sha256').update(`${reader.name} ${to}\n`);
+  // Another cluster can be behind the same address by the time that the plan is confirmed.
+  if (undoing) id.update(`${undoing.subject.undoes} ${undoing.cluster}\n`);
   let total = 0;
   let planned = 0;
   for (const step of steps((path) => lost.push(path))) {
@@ -91,7 +96,7 @@ export async function planMerge(
     if (planned % stepsPerTurn === 0) await nextTurn();
     if (reporter.signal.aborted) return fail(cancelled());
   }
-  const reviewed = await review.finish({ unfinished, reporter });
+  const reviewed = await review.finish(unfinished);
   if (!reviewed.ok) return reviewed;
   const { warnings, ...impact } = reviewed.value;
   const difference = { ...counter.difference, ...warningsField(warnings) };
@@ -156,7 +161,9 @@ async function prepare(
       into.tree.setAcl(before, { acl, aversion: before.aversion });
     }
   }
-  const protectsSystem = !reader.isOwner && reader.chroot === '' && !isSystemZnode(reader, to);
+  // An undo file has a system znode only if the user has written that znode, such as the limits of a quota.
+  const protectsSystem =
+    !reader.isOwner && !source.undoing && reader.chroot === '' && !isSystemZnode(reader, to);
   const excluded = new Set([
     ...hidden.map((below) => absolutePath(below, to)),
     ...maskedPaths(source, to),

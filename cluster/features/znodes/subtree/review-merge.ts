@@ -12,7 +12,7 @@ import {
 import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
 import type { WriteImpact } from '../../../api/tree/write-impact.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
-import { absolutePath, isWithin, parentPath, relativePath } from '../../../base/path.ts';
+import { absolutePath, ancestorsOf, isWithin, parentPath, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { hasSameAcl, hasSameData } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
@@ -22,14 +22,14 @@ import type { TreeWrite } from '../../../engine/store/requests.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
 import { znodesErrors } from '../../../i18n/messages/znodes.en.ts';
-import type { Reporter } from '../tree-tasks.ts';
+import { UndoSize } from '../undo/files/undo-records.ts';
+import { previewUndo } from '../undo/files/undo-space.ts';
 import { impactOf } from './impact.ts';
 import type { NewAcls } from './missing-acls.ts';
-import { readQuotas } from './quotas.ts';
-import { type MergeSource, maskedPaths, type TreeReader } from './target.ts';
+import type { Quota } from './quotas.ts';
+import { type MergeSource, maskedPaths, recordsVersions, type TreeReader } from './target.ts';
 import { isAuthenticated, temporaryEntriesOf } from './temporary-acl.ts';
 import { packetBytes, transactionsOf, versionAfter, withoutVersionWrites } from './transactions.ts';
-import { previewUndo } from './undo-log.ts';
 import { Warnings } from './warnings.ts';
 
 /** ZooKeeper writes snapshots recursively. With 3,000 levels it can fail with a `StackOverflowError`. */
@@ -48,6 +48,7 @@ interface Destination {
   readonly tree: Tree;
   readonly identities: readonly KnownIdentity[];
   readonly newAcls: NewAcls;
+  readonly quotas: readonly Quota[];
 }
 
 export class MergeReview {
@@ -55,20 +56,20 @@ export class MergeReview {
   readonly #request: Request;
   readonly #destination: Destination;
   readonly #warnings = new Warnings();
-  /** The change in quota usage. */
-  readonly #growth = { znodes: 0, bytes: 0 };
+  /** The change in usage, by the path of each quota. */
+  readonly #growth: ReadonlyMap<string, { znodes: number; bytes: number }>;
   /** The largest request above the default packet limit, and the error in case the server does not accept it. */
   #largest: { readonly bytes: number; readonly error: ApiError } | null = null;
   #versionWrites = 0;
   readonly #counts = { created: 0, deleted: 0, moved: 0, overwritten: 0, aclsChanged: 0 };
-  /** The size of the values that an undo file must hold. */
-  #savedBytes = 0;
+  readonly #undoSize = new UndoSize();
   #needsExtendedTypes = false;
 
   constructor(reader: TreeReader, request: Request, destination: Destination) {
     this.#reader = reader;
     this.#request = request;
     this.#destination = destination;
+    this.#growth = new Map(destination.quotas.map(({ path }) => [path, { znodes: 0, bytes: 0 }]));
   }
 
   /** Returns the reason to refuse the merge, if this step has one. */
@@ -83,6 +84,7 @@ export class MergeReview {
       this.#warnings.add('counterWrites', parentPath(child), 2 * count);
       for (const permission of ['create', 'delete'] as const) this.#require(permission, parentPath(child));
     }
+    this.#checkVersion(step);
     if (writes.length === 0) return null;
     this.#countLosses(step);
     const aclRefusal = this.#destination.newAcls.check(step, this.#warnings);
@@ -92,8 +94,7 @@ export class MergeReview {
       !isAuthenticated(this.#destination.identities) &&
       temporaryEntriesOf(step).length > 0;
     if (isTemporarilyOpen) this.#warnings.add('temporarilyOpen', path);
-    this.#growth.znodes += Number(before === undefined) - Number(what === 'removed');
-    this.#growth.bytes += (after?.dataLength ?? 0) - (before?.dataLength ?? 0);
+    if (this.#growth.size > 0) this.#countGrowth(step);
     const essential = withoutVersionWrites(step);
     this.#versionWrites += writes.length - essential.length;
     if (before === undefined && after !== undefined && after.childCount > 0) {
@@ -108,13 +109,9 @@ export class MergeReview {
   }
 
   /** Call after the last step. */
-  async finish({
-    unfinished,
-    reporter,
-  }: {
-    readonly unfinished: Iterable<string>;
-    readonly reporter: Reporter;
-  }): Outcome<{ readonly warnings: readonly TreeWarning[]; readonly impact?: WriteImpact }> {
+  async finish(
+    unfinished: Iterable<string>,
+  ): Outcome<{ readonly warnings: readonly TreeWarning[]; readonly impact?: WriteImpact }> {
     const reader = this.#reader;
     const warnings = this.#warnings;
     const { source, to, purpose } = this.#request;
@@ -130,34 +127,40 @@ export class MergeReview {
     }
     for (const path of unfinished) warnings.add('temporaryAcls', path);
     if (this.#versionWrites >= (reader.isOwner ? versionWritesWarnedMin : 1))
-      warnings.add('versionWrites', source.undoing?.path ?? to, this.#versionWrites);
+      warnings.add('versionWrites', source.undoing?.subject.path ?? to, this.#versionWrites);
     if (purpose === 'move') {
       const acl = await reader.aclOf(parentPath(source.origin));
       if (!acl.ok) return acl;
       if (!this.#allows(acl.value, 'delete')) warnings.add('denied', parentPath(source.origin));
     }
-    const quotas = await readQuotas(reader, reporter);
-    if (!quotas.ok) return quotas;
-    for (const { path, znodesFree, bytesFree } of quotas.value ?? []) {
+    for (const { path, znodesFree, bytesFree } of this.#destination.quotas) {
       const coversSource = isWithin(path, source.origin) || isWithin(source.origin, path);
       if (purpose !== 'import' && coversSource && !isWithin(to, path)) warnings.add('quotasLeft', path);
-      const { znodes, bytes } = this.#growth;
+      const { znodes = 0, bytes = 0 } = this.#growth.get(path) ?? {};
       const isExceeded = znodes > Math.max(0, znodesFree) || bytes > Math.max(0, bytesFree);
-      if (isWithin(to, path) && isExceeded) warnings.add('quotasExceeded', path);
+      if (isExceeded) warnings.add('quotasExceeded', path);
     }
     const all = [...(source.undoing?.warnings ?? []), ...warnings.list];
     const description = source.description ?? bulkWriteMessages.fromCluster({ path: source.origin });
-    const { undo, warnings: ofUndo } = previewUndo(reader, this.#savedBytes);
+    const { undo, warnings: ofUndo } = previewUndo(reader.undoFolder, this.#undoSize, {
+      isUndo: source.undoing !== undefined,
+    });
     const impact = impactOf({ source: description, ...this.#counts, ...(undo && { undo }) }, all);
     return ok({ warnings: [...all, ...ofUndo], impact });
   }
 
-  #countLosses(step: MergeStep): void {
-    const { path, what, before, after, writes } = step;
-    const { source, keepVersions } = this.#request;
+  #countGrowth({ path, what, before, after }: MergeStep): void {
+    for (const growth of [...ancestorsOf(path), path].flatMap((root) => this.#growth.get(root) ?? [])) {
+      growth.znodes += Number(before === undefined) - Number(what === 'removed');
+      growth.bytes += (after?.dataLength ?? 0) - (before?.dataLength ?? 0);
+    }
+  }
+
+  #countLosses({ path, what, before, after, writes }: MergeStep): void {
     const counts = this.#counts;
-    const setsData = writes.some(({ kind }) => kind === 'setData');
-    if (before !== undefined && (setsData || what === 'removed')) this.#savedBytes += before.dataLength;
+    const losesValue = writes.some(({ kind }) => kind === 'setData' || kind === 'delete');
+    const newAcl = writes.findLast((write) => 'acl' in write)?.acl;
+    this.#undoSize.add(path, losesValue ? (before?.dataLength ?? 0) : 0, [before?.acl.acl, newAcl]);
     if (what === 'added') counts.created += 1;
     else if (what === 'removed') {
       counts.deleted += 1;
@@ -167,8 +170,14 @@ export class MergeReview {
       counts.overwritten += Number(!hasSameData(before, after));
       counts.aclsChanged += Number(!hasSameAcl(before, after));
     }
-    // The exports of other programs have no versions.
-    if (after === undefined || source.specified || (before !== undefined && !setsData)) return;
+  }
+
+  #checkVersion(step: MergeStep): void {
+    const { path, after, writes } = step;
+    const { source, keepVersions } = this.#request;
+    // In the source of an undo, a znode has another version only if that version is to be restored.
+    const isRestored = source.undoing !== undefined || writes.some((write) => 'data' in write);
+    if (after === undefined || !recordsVersions(source) || !isRestored) return;
     const version = versionAfter(step, this.#reader.chroot);
     if (version > after.version) this.#warnings.add('versionsAhead', path);
     if (version < after.version)
@@ -183,7 +192,7 @@ export class MergeReview {
     const original = absolutePath(relativePath(path, to), source.origin);
     if (isSession(after.owner)) this.#warnings.add('ephemeralsLeft', original);
     else this.#counts.moved += 1;
-    this.#savedBytes += after.dataLength;
+    this.#undoSize.add(original, after.dataLength, [after.acl.acl]);
     if (after.childCount > 0 && !this.#allows(after.acl.acl, 'delete'))
       this.#warnings.add('denied', original);
   }

@@ -7,13 +7,14 @@ import type { Znode } from '../../../engine/store/znode.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { digestOf, type UndoRecord } from '../undo/files/undo-format.ts';
+import { encodeAcl, encodeOld } from '../undo/files/undo-records.ts';
 import { readValues } from './batch-reads.ts';
 import { batchesOf } from './batches.ts';
 import { cancelled } from './errors.ts';
 import type { MergePlan, MergeRequest } from './plan-merge.ts';
 import type { TreeTarget } from './target.ts';
 import { versionAfter } from './transactions.ts';
-import { encodeAcl, encodeOld, type UndoLog } from './undo-log.ts';
+import type { UndoLog } from './undo-log.ts';
 
 const znodesPerBatch = 256;
 

@@ -1,17 +1,28 @@
 /** Previews and applies one ACL to a whole subtree. */
 
 import type { Outcome } from '../../../api/errors.ts';
-import { aclError, grants, lostAccess, opensToEveryone } from '../../../api/tree/acl.ts';
+import {
+  aclError,
+  grants,
+  type KnownIdentity,
+  lostAccess,
+  opensToEveryone,
+  permissionBits,
+} from '../../../api/tree/acl.ts';
 import type { AclChange, AclOutcome } from '../../../api/tree/tree-operations.ts';
 import { addUnreadable } from '../../../api/tree/tree-unreadable.ts';
+import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { isSameAcl } from '../../../engine/store/merge/compare-trees.ts';
+import { bulkWriteMessages } from '../../../i18n/messages/bulk-write.en.ts';
 import { noZnode } from '../client/znode-failures.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import { encodeAcl, encodeOld, UndoSize } from '../undo/files/undo-records.ts';
+import { previewUndo } from '../undo/files/undo-space.ts';
 import { afterWrites, loadLimits, reservedPath, tooLarge } from './errors.ts';
 import { impactOf } from './impact.ts';
 import type { TreeReader, TreeTarget, VisitedZnode } from './target.ts';
-import { encodeAcl, encodeOld, previewUndo, type UndoLog, withUndoLog } from './undo-log.ts';
+import { type UndoLog, withUndoLog } from './undo-log.ts';
 import { resultWarnings, Warnings, warningsField } from './warnings.ts';
 import { childrenCreated, isSystemZnode } from './znode-facts.ts';
 
@@ -51,6 +62,7 @@ export async function planAcls(
     unreadable: { count: 0, listed: [] },
   };
   const entries = encodeAcl(acl);
+  const undoSize = new UndoSize();
   const visit = ({ path, stat, acl: current, isReadable }: VisitedZnode) => {
     if (!isReadable) addUnreadable(outcome.unreadable, { path, why: 'noAuth' });
     if (stat === null || current === null) return undefined;
@@ -62,6 +74,7 @@ export async function planAcls(
     const counter = childrenCreated(stat);
     differing.push({ path, version: aversion, counter });
     const old = encodeOld({ acl: current, version, aversion, sequence: counter });
+    undoSize.add(path, 0, [current, acl]);
     log?.save({ path, change: 'changed', old, acl: { entries, version: aversion + 1 } });
     if (opensToEveryone(acl, current)) warnings.add('openedToEveryone', path);
     if (differing.length <= pathsListedMax) outcome.paths.push(path);
@@ -73,11 +86,14 @@ export async function planAcls(
   if (!walked.ok) return walked;
   if (differing.length + outcome.unchanged + outcome.unreadable.count === 0) return fail(noZnode(root));
   const lost = differing.length === 0 ? [] : lostAccess(acl, identities.value);
-  const { warnings: ofUndo, ...undo } = previewUndo(reader, 0);
+  const { warnings: ofUndo, ...undo } = previewUndo(reader.undoFolder, undoSize);
   const all = [
     ...lost.map((text) => ({ kind: 'lostAccess' as const, count: differing.length, paths: [root], text })),
     ...warnings.list,
     ...ofUndo,
+    ...(undo.undo === 'on' && differing.length > 0
+      ? undoLoginWarnings({ path: root, acl }, identities.value)
+      : []),
   ];
   const impact = impactOf({ aclsChanged: differing.length, ...undo }, all);
   return ok({
@@ -86,12 +102,32 @@ export async function planAcls(
   });
 }
 
+/** If the new ACL denies this session ADMIN, the warning names the logins that can undo the change. */
+export function undoLoginWarnings(
+  { path, acl }: AclChange,
+  identities: readonly KnownIdentity[],
+): readonly TreeWarning[] {
+  if (grants(acl, 'admin', identities)) return [];
+  const logins = acl
+    .filter(({ permissions }) => (permissions & permissionBits.admin) !== 0)
+    .map(({ scheme, id }) => `${scheme}:${scheme === 'digest' ? id.split(':', 1)[0] : id}`)
+    .join(', ');
+  const text =
+    logins === '' ? bulkWriteMessages.undoNeedsSuper : bulkWriteMessages.undoNeedsLogin({ logins });
+  return [{ kind: 'undoNeedsLogin', count: 1, paths: [path], text }];
+}
+
 export async function setAcls(
   target: TreeTarget,
   change: AclChange,
   reporter: Reporter,
 ): Outcome<AclOutcome> {
-  const subject = { operation: 'acl', path: change.path, rule: change.undo } as const;
+  const subject = {
+    operation: 'acl',
+    path: change.path,
+    rule: change.undo,
+    signal: reporter.signal,
+  } as const;
   const logged = await withUndoLog(target, subject, (log) =>
     saveAndSet(target, { ...change, log }, reporter),
   );

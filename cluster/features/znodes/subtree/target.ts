@@ -9,6 +9,7 @@ import type { RestorePlan } from '../../../api/recovery/backups.ts';
 import type { KnownIdentity } from '../../../api/tree/acl.ts';
 import type { SearchHit } from '../../../api/tree/tree-operations.ts';
 import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
+import type { ClusterMatch } from '../../../api/tree/write-impact.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import type { SubtreeRef } from '../../../engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '../../../engine/store/merge/merge-trees.ts';
@@ -19,6 +20,7 @@ import type { LoadedTree } from '../../tree-files/worker/load-tree.ts';
 import type { RunRequest } from '../client/request-runner.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import type { UndoFolder } from '../undo/files/undo-folder.ts';
+import type { WriteSubject } from '../undo/files/undo-format.ts';
 
 /** Why a list of children was not received. `responseBytes` is the size of the `getChildren` response. */
 export type MissingListing =
@@ -73,10 +75,11 @@ export interface MergeSource
   readonly note?: 'chrootNotRecorded' | 'parentNotRecorded' | 'outsideChroot' | undefined;
   /** Where the data comes from. */
   readonly description?: DisplayText;
-  /** Set if the source was built from the undo file `id`, whose write was to `path`. */
+  /** This field is set if the source was built from an undo file. */
   readonly undoing?: {
-    readonly id: string;
-    readonly path: string;
+    /** The description of the undo for its own undo file. */
+    readonly subject: WriteSubject;
+    readonly cluster: ClusterMatch;
     /** The state that the source was built from. */
     readonly destination: Destination;
     readonly warnings: readonly TreeWarning[];
@@ -91,7 +94,7 @@ export interface Destination {
 }
 
 export interface TreeReader {
-  /** Makes plan ids differ between ensembles. */
+  /** The name of the connection, which also makes plan ids differ between ensembles. */
   readonly name: string;
   /** Empty without a chroot. */
   readonly chroot: string;
@@ -102,7 +105,7 @@ export interface TreeReader {
   readonly isOwner: boolean;
   /** False if the servers are known to run an embedded engine. */
   readonly mayBeApache: boolean;
-  /** Absent for a local ensemble, which takes backups instead. */
+  /** A local ensemble has no undo folder, because it takes backups instead. */
   readonly undoFolder?: UndoFolder | undefined;
   identities(): Outcome<readonly KnownIdentity[]>;
   /** The error to report if a server is too old for container and TTL znodes. */
@@ -147,4 +150,9 @@ export function maskedPaths({ masked = [], path: root }: MergeSource, to: string
   return masked
     .filter((path) => isWithin(path, root))
     .map((path) => absolutePath(relativePath(path, root), to));
+}
+
+/** The exports of other programs have no versions. */
+export function recordsVersions({ specified, undoing }: MergeSource): boolean {
+  return !specified || undoing !== undefined;
 }

@@ -4,7 +4,7 @@ import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { ImportRule, NewAclRule, RestorePlan } from '../../../api/recovery/backups.ts';
 import type { Deletion, WrittenOutcome } from '../../../api/tree/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
-import type { UndoRule, UndoSubject } from '../../../api/tree/write-impact.ts';
+import type { UndoRule } from '../../../api/tree/write-impact.ts';
 import { absolutePath, isWithin, relativePath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { hasSameData } from '../../../engine/store/merge/compare-trees.ts';
@@ -16,6 +16,7 @@ import { treeFileErrors, treeFileMessages } from '../../../i18n/messages/tree-fi
 import { znodesMessages } from '../../../i18n/messages/znodes.en.ts';
 import { notConfirmed } from '../../backups/errors.ts';
 import type { Reporter } from '../tree-tasks.ts';
+import type { WriteSubject } from '../undo/files/undo-format.ts';
 import { applyMerge } from './apply-merge.ts';
 import { batchesOf } from './batches.ts';
 import { type DeleteCandidate, deleteZnodes, emptyDeletion, recordKept } from './delete-znodes.ts';
@@ -23,7 +24,7 @@ import { afterWrites, cancelled, exceedsLoadLimits, reservedPath, tooLarge, with
 import { PackedStack } from './packed-stack.ts';
 import { type MergePlan, type MergeRequest, planMerge } from './plan-merge.ts';
 import { saveMerge } from './save-merge.ts';
-import type { MergeSource, TreeReader, TreeTarget } from './target.ts';
+import { type MergeSource, recordsVersions, type TreeReader, type TreeTarget } from './target.ts';
 import { versionAfter } from './transactions.ts';
 import { type UndoLog, withUndoLog } from './undo-log.ts';
 import { resultWarnings } from './warnings.ts';
@@ -66,7 +67,8 @@ export async function runTransfer(
   transfer: Confirmed,
   reporter: Reporter,
 ): Outcome<WrittenOutcome> {
-  const logged = await withUndoLog(target, { ...subjectOf(transfer), rule: transfer.undo }, async (log) => {
+  const subject = { ...subjectOf(transfer), rule: transfer.undo, signal: reporter.signal };
+  const logged = await withUndoLog(target, subject, async (log) => {
     for (let attempt = 1; ; attempt += 1) {
       const written = await attemptTransfer(target, { ...transfer, log }, reporter);
       const isConflict = !written.ok && written.error.facts['reason'] === 'changedMeanwhile';
@@ -81,10 +83,10 @@ export async function runTransfer(
   return ok({ ...written, plan: { ...written.plan, difference }, ...undo });
 }
 
-function subjectOf({ from, to, move, subtree }: Confirmed): UndoSubject {
+function subjectOf({ from, to, move, subtree }: Confirmed): WriteSubject {
   if (typeof from === 'string')
-    return move ? { operation: 'move', path: to, from } : { operation: 'copy', path: to };
-  if (from.undoing) return { operation: 'undo', path: from.undoing.path, undoes: from.undoing.id };
+    return { operation: move ? 'move' : 'copy', path: to, ...(move && { from }), copies: { from, to } };
+  if (from.undoing) return from.undoing.subject;
   return { operation: subtree === undefined ? 'import' : 'restore', path: to };
 }
 
@@ -135,7 +137,10 @@ async function attemptTransfer(
 /** The error explains what must be confirmed, if that is not the loss of existing znodes. */
 function confirmationError({ request, merge }: Planned, confirmed: string | null): ApiError {
   const { id, difference } = merge.plan;
-  const error = notConfirmed(merge.plan, confirmed);
+  // The error has the plan id, so the user may never see another preview.
+  const error = (difference.warnings ?? [])
+    .filter(({ kind }) => kind.startsWith('undo'))
+    .reduce((noted, { text }) => withNote(noted, text), notConfirmed(merge.plan, confirmed));
   if (request.source.note === 'parentNotRecorded' && difference.changed + difference.removed === 0) {
     const todo = treeFileMessages.parentAdvice({ id });
     return {
@@ -158,7 +163,7 @@ interface Planned {
 function comparesVersions({ request, merge }: Planned): boolean {
   const { created = 0, overwritten = 0, versionsLost } = merge.plan.impact ?? {};
   const writesValues = created + overwritten > 0 || request.keepVersions === true;
-  return writesValues && !request.source.specified && versionsLost === 0;
+  return writesValues && recordsVersions(request.source) && versionsLost === 0;
 }
 
 async function plan(reader: TreeReader, transfer: Transfer, reporter: Reporter): Outcome<Planned> {

@@ -15,7 +15,7 @@ export interface TreeAccess {
   readonly chroot: string;
   readonly request: RunRequest;
   readonly limiter: RateLimiter;
-  /** Without it, no undo files are saved. */
+  /** Without this folder, no undo files are saved. */
   readonly undoFolder?: UndoFolder;
   /** The identities of the session, as far as they are known. */
   readonly identities: () => Outcome<readonly KnownIdentity[]>;

@@ -1,63 +1,65 @@
-/** Runs a bulk write with an undo file, which has what the write overwrites or deletes before it is sent. */
+/** Runs a write with an undo file, which has what the write overwrites or deletes before the write is sent. */
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import type { TreeWarning } from '../../../api/tree/tree-warnings.ts';
-import type { UndoRule, UndoSubject, WriteImpact } from '../../../api/tree/write-impact.ts';
+import type { UndoRule } from '../../../api/tree/write-impact.ts';
 import { rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
-import { isSystemError } from '../../../control/jobs/file-errors.ts';
-import type { Acl } from '../../../engine/store/records.ts';
-import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { bulkWriteErrors } from '../../../i18n/messages/bulk-write.en.ts';
-import { formatAcl } from '../../tree-files/worker/acl-text.ts';
-import { encodeData, isOpenAcl } from '../../tree-files/worker/bundle.ts';
-import type { UndoFolder } from '../undo/files/undo-folder.ts';
-import type { UndoRecord } from '../undo/files/undo-format.ts';
-import { tooLargeProblem, UndoWriter } from '../undo/files/undo-writer.ts';
-import type { TreeReader, TreeTarget } from './target.ts';
+import type { UndoRecord, WriteSubject } from '../undo/files/undo-format.ts';
+import { deleteSurplus, notSavedWarning } from '../undo/files/undo-space.ts';
+import { UndoWriter } from '../undo/files/undo-writer.ts';
+import { readKnownZnodes } from './cluster-identity.ts';
+import { withNote } from './errors.ts';
+import type { TreeTarget } from './target.ts';
 
-/** What a write needs of its undo file. */
+/** The operations that a write needs of its undo file. */
 export interface UndoLog {
   /** False if records would be ignored, so that their values need not be read. */
   readonly isSaving: boolean;
   save(record: UndoRecord): void;
-  /** Call it before the first write, and stop if it returns an error. */
+  /** A write calls this before its first request, and stops if the result is an error. */
   commit(): Promise<ApiError | null>;
-  /** Call it for the znodes whose writes were applied, or may have been. */
+  /** A write calls this for the znodes whose requests were applied, or may have been. */
   sent(paths: readonly string[]): void;
 }
 
-interface UndoResult {
+export interface LoggedWrite<Value> {
+  readonly written: Value;
   readonly undo?: string;
-  /** To be added to the warnings of the result. */
+  /** The caller must add these warnings to its result, because they name any deleted undo files. */
   readonly warnings: readonly TreeWarning[];
 }
 
 const ignore = (): void => undefined;
 const noLog: UndoLog = { isSaving: false, save: ignore, commit: async () => null, sent: ignore };
 
-/** After these, a further request would only wait for another timeout. */
-const connectionErrors: readonly ApiError['code'][] = [
-  'unreachable',
-  'noQuorum',
-  'deadline',
-  'outcomeUnknown',
-];
+/** After such an error, a further request would only wait for another timeout. */
+export const isConnectionError = ({ code }: ApiError): boolean =>
+  ['unreachable', 'noQuorum', 'deadline', 'outcomeUnknown'].includes(code);
 
 /** The error of a write that has changed something has the id of the file in `facts.undo`. */
 export async function withUndoLog<Value>(
   target: TreeTarget,
-  { rule, ...subject }: UndoSubject & { readonly rule: UndoRule },
+  {
+    rule,
+    signal,
+    isSingle = false,
+    ...subject
+  }: WriteSubject & { readonly rule: UndoRule; readonly signal?: AbortSignal },
   write: (log: UndoLog) => Outcome<Value>,
-): Outcome<UndoResult & { readonly written: Value }> {
-  const { undoFolder } = target;
+): Outcome<LoggedWrite<Value>> {
+  const { undoFolder, name: connection, chroot } = target;
   if (!undoFolder?.isEnabled || rule === 'off') {
     const written = await write(noLog);
     return written.ok ? ok({ written: written.value, warnings: [] }) : written;
   }
   const start = await target.sync(rootPath);
   if (!start.ok) return start;
-  const writer = new UndoWriter(undoFolder, { ...subject, zxid: start.value });
+  const known = await readKnownZnodes(target, subject.path);
+  if (!known.ok) return known;
+  const origin = { connection, chroot, zxid: start.value, knownZnodes: known.value };
+  const writer = new UndoWriter(undoFolder, { ...subject, ...origin, isSingle });
   let unsaved: DisplayText | null = null;
   const written = await write({
     get isSaving() {
@@ -67,60 +69,27 @@ export async function withUndoLog<Value>(
     sent: (paths) => writer.sent(paths),
     async commit() {
       await writer.commit();
-      unsaved = writer.problem;
-      return unsaved !== null && rule === 'required'
-        ? bulkWriteErrors.undoNotSaved({ problem: unsaved })
-        : null;
+      const { problem } = writer;
+      if (problem !== null && rule === 'required') return bulkWriteErrors.undoNotSaved({ problem });
+      unsaved = problem;
+      return null;
     },
   });
-  const isConnected = written.ok || !connectionErrors.includes(written.error.code);
+  const isConnected = written.ok || !isConnectionError(written.error);
   const end = writer.hasSent && isConnected ? await target.sync(rootPath) : null;
-  const undo = writer.close(end?.ok ? end.value : null);
-  const saved = undo === undefined ? {} : { undo };
-  if (!written.ok) return fail({ ...written.error, facts: { ...written.error.facts, ...saved } });
-  return ok({ written: written.value, ...saved, warnings: unsaved === null ? [] : [warningOf(unsaved)] });
-}
-
-/** What a preview says about the undo file, which would hold at least `bytes`. */
-export function previewUndo(
-  { undoFolder }: TreeReader,
-  bytes: number,
-): Pick<WriteImpact, 'undo'> & Pick<UndoResult, 'warnings'> {
-  if (undoFolder === undefined) return { warnings: [] };
-  if (!undoFolder.isEnabled) return { undo: 'off', warnings: [] };
-  const problem =
-    bytes > undoFolder.limits.fileBytes ? tooLargeProblem(undoFolder) : folderProblem(undoFolder);
-  return problem === null
-    ? { undo: 'on', warnings: [] }
-    : { undo: 'unavailable', warnings: [warningOf(problem)] };
-}
-
-function folderProblem(folder: UndoFolder): DisplayText | null {
-  try {
-    folder.checkWritable();
-    return null;
-  } catch (failure) {
-    if (isSystemError(failure)) return errorText(failure);
-    throw failure;
+  const saved = writer.close(end?.ok ? end.value : null);
+  const undo = saved && { undo: saved.id };
+  const warning = unsaved === null ? null : notSavedWarning(unsaved);
+  if (!written.ok) {
+    const error = warning === null ? written.error : withNote(written.error, warning.text);
+    return fail({ ...error, facts: { ...error.facts, ...undo } });
   }
-}
-
-function warningOf(problem: DisplayText): TreeWarning {
-  return { kind: 'undoNotSaved', count: 1, paths: [], text: bulkWriteErrors.undoNotSaved({ problem }).what };
-}
-
-export const encodeAcl = (acl: readonly Acl[]) => (isOpenAcl(acl) ? undefined : acl.map(formatAcl));
-
-interface OldZnode {
-  /** Absent if the write leaves the value as it is. */
-  readonly data?: Uint8Array | null | undefined;
-  readonly acl: readonly Acl[];
-  readonly version: number;
-  readonly aversion: number;
-  readonly sequence: number;
-}
-
-export function encodeOld({ data, acl, version, aversion, sequence }: OldZnode): UndoRecord['old'] {
-  const { text, base64 } = data === undefined ? {} : encodeData(data);
-  return { text, base64, acl: encodeAcl(acl), version, aversion, sequence };
+  // The user of an undo may need the older files next, and a cancelled write has no result that could name them.
+  const keepsFiles = saved === null || subject.operation === 'undo' || signal?.aborted;
+  const deleted = keepsFiles ? [] : deleteSurplus(undoFolder, { ...saved, isSingle });
+  return ok({
+    written: written.value,
+    ...undo,
+    warnings: warning === null ? deleted : [warning, ...deleted],
+  });
 }

@@ -36,7 +36,8 @@ export function warningsField(warnings: readonly TreeWarning[]): WarningsField {
   return warnings.length === 0 ? {} : { warnings: [...warnings] };
 }
 
-/** A write reports itself whether it saved its undo file, which replaces what its preview expected. */
+/** A write reports itself what happened to the undo files, which replaces what its preview expected. */
 export function resultWarnings(planned: readonly TreeWarning[] | undefined, ofUndo: readonly TreeWarning[]) {
-  return warningsField([...(planned ?? []).filter(({ kind }) => kind !== 'undoNotSaved'), ...ofUndo]);
+  const kept = planned?.filter(({ kind }) => kind !== 'undoNotSaved' && kind !== 'undoFilesToDelete') ?? [];
+  return warningsField([...kept, ...ofUndo]);
 }

@@ -11,10 +11,10 @@ import type { Reporter } from '../tree-tasks.ts';
 import { digestOf } from './files/undo-format.ts';
 
 export interface CurrentZnode {
-  /** Both are null if the session has neither READ nor ADMIN permission. */
+  /** The Stat and the ACL are null if the session has neither READ nor ADMIN permission. */
   readonly stat: Stat | null;
   readonly acl: readonly Acl[] | null;
-  /** Of the value. `hidden` without READ permission, and `unread` if it was not needed. */
+  /** The digest of the value is `hidden` without READ permission, and `unread` if the value was not needed. */
   readonly digest: string;
   readonly shortValue?: Uint8Array | null;
 }

@@ -1,41 +1,36 @@
-/** Reads an undo file, and decides for each of its znodes whether another client has changed it since. */
+/** Reads an undo file, and tells the values and ACLs that its write left from those of another client. */
 import { openAcl } from '../../../engine/store/acl.ts';
 import type { Acl, Stat } from '../../../engine/store/records.ts';
 import { parseAcl } from '../../tree-files/worker/acl-text.ts';
 import { decodeData } from '../../tree-files/worker/bundle.ts';
-import { matchesAcl } from '../subtree/znode-facts.ts';
 import { digestOf, readUndoLines, type UndoRecord } from './files/undo-format.ts';
 
-/** The version that a write gave a value or an ACL. `zxid` is a transaction after the write, if one is known. */
-interface Mark {
-  readonly version: number;
-  readonly zxid: number | null;
-}
-
-/** A record without its value, which is read only if it must be put back. */
-export interface SavedZnode {
-  readonly change: UndoRecord['change'];
-  readonly old?: { readonly digest: string; readonly acl: readonly Acl[] } & Pick<
-    NonNullable<UndoRecord['old']>,
-    'version' | 'sequence'
-  >;
-  readonly value?: { readonly digest: string; readonly marks: Mark[] };
-  readonly acl?: { readonly acl: readonly Acl[]; readonly marks: Mark[] };
+/** A record without its old value, which is read only if the undo must put it back. */
+export interface SavedZnode extends Pick<UndoRecord, 'change' | 'value' | 'isEphemeral'> {
+  readonly old?: {
+    /** The digest is absent if the write changed only the ACL. */
+    readonly digest: string | undefined;
+    readonly acl: readonly Acl[];
+    readonly version: number;
+    readonly sequence: number;
+  };
+  readonly acl?: { readonly acl: readonly Acl[]; readonly version: number };
 }
 
 export interface SavedWrite {
   /** The last transaction before the write. */
   readonly zxid: number;
-  /** False after a crash. `znodes` then also has those that the write did not reach. */
+  /** The last transaction after the write, or infinity if the file does not have it. */
+  readonly lastZxid: number;
+  /** False after a crash. `znodes` then also has the znodes that the write did not reach. */
   readonly isEnded: boolean;
   readonly znodes: ReadonlyMap<string, SavedZnode>;
 }
 
-/**
- * `laterUndos` are the files of the undos that followed. If they returned a znode to the state in which this write
- * left it, its higher version is not another client's change. Throws `MalformedInput` and system errors.
- */
-export async function readSavedWrite(file: string, laterUndos: readonly string[] = []): Promise<SavedWrite> {
+const hasOldValue = ({ change, value }: UndoRecord): boolean => change === 'deleted' || value !== undefined;
+
+/** Throws `MalformedInput` and system errors. */
+export async function readSavedWrite(file: string): Promise<SavedWrite> {
   const znodes = new Map<string, SavedZnode>();
   const sent = new Set<string>();
   const acls = new Map<string, readonly Acl[]>();
@@ -46,77 +41,54 @@ export async function readSavedWrite(file: string, laterUndos: readonly string[]
     acls.set(key, acl);
     return acl;
   };
-  const ends = { zxid: 0, isEnded: false, lastZxid: null as number | null };
-  const markOf = (version: number): Mark => ({
-    version,
-    get zxid() {
-      return ends.lastZxid;
-    },
-  });
+  const write = { zxid: 0, lastZxid: Number.POSITIVE_INFINITY, isEnded: false, znodes };
   await readUndoLines(file, (line) => {
-    if ('format' in line) ends.zxid = line.zxid;
-    else if ('end' in line) Object.assign(ends, { isEnded: true, lastZxid: line.zxid });
+    if ('format' in line) write.zxid = line.zxid;
+    else if ('end' in line) Object.assign(write, { isEnded: true, lastZxid: line.zxid ?? write.lastZxid });
     else if ('sent' in line) for (const path of line.sent) sent.add(path);
     // A write that plans again after a conflict saves its remaining znodes again.
     else if (!sent.has(line.path)) {
-      const { path, change, old, value, acl } = line;
+      const { path, old, acl, ...fields } = line;
       znodes.set(path, {
-        change,
+        ...fields,
         ...(old && {
           old: {
-            digest: digestOf(decodeData(old)),
+            digest: hasOldValue(line) ? digestOf(decodeData(old)) : undefined,
             acl: aclOf(old.acl),
             version: old.version,
             sequence: old.sequence,
           },
         }),
-        ...(value && { value: { digest: value.digest, marks: [markOf(value.version)] } }),
-        ...(acl && { acl: { acl: aclOf(acl.entries), marks: [markOf(acl.version)] } }),
+        ...(acl && { acl: { acl: aclOf(acl.entries), version: acl.version } }),
       });
     }
   });
-  if (ends.isEnded) for (const path of znodes.keys()) if (!sent.has(path)) znodes.delete(path);
-  for (const later of laterUndos)
-    for (const [path, { value, acl }] of (await readSavedWrite(later)).znodes) {
-      const own = znodes.get(path);
-      own?.value?.marks.push(...(value?.marks ?? []));
-      own?.acl?.marks.push(...(acl?.marks ?? []));
-    }
-  return { zxid: ends.zxid, isEnded: ends.isEnded, znodes };
+  if (write.isEnded) for (const path of znodes.keys()) if (!sent.has(path)) znodes.delete(path);
+  return write;
 }
 
-/** Calls `take` with the old value of each znode that `isWanted` selects. Throws like `readSavedWrite`. */
+/** Calls `take` with the old value of each path that `isWanted` selects. Throws like `readSavedWrite`. */
 export function readOldValues(
   file: string,
-  isWanted: (record: UndoRecord) => boolean,
-  take: (path: string, data: Uint8Array | null, digest: string) => void,
+  isWanted: (path: string) => boolean,
+  take: (path: string, data: Uint8Array | null) => void,
 ): Promise<void> {
   return readUndoLines(file, (line) => {
-    if (!('change' in line) || line.old === undefined || !isWanted(line)) return;
-    const data = decodeData(line.old);
-    take(line.path, data, digestOf(data));
+    if ('change' in line && line.old !== undefined && hasOldValue(line) && isWanted(line.path))
+      take(line.path, decodeData(line.old));
   });
 }
 
 /**
- * Whether a value is still that of the write. The digest alone misses a client that has set the same value, and the
- * version misses one that has created the znode again.
+ * Whether the write was the last to set the znode's value. The version reveals a client that has set the same value,
+ * and the zxid reveals one that has created the znode again.
  */
-export function isValueAsWritten({ value }: SavedZnode, stat: Stat, digest: string): boolean {
-  return (
-    value?.digest === digest &&
-    value.marks.some(({ version, zxid }) => stat.version === version && stat.mzxid <= (zxid ?? stat.mzxid))
-  );
+export function wroteValue({ znodes, zxid, lastZxid }: SavedWrite, path: string, stat: Stat): boolean {
+  return stat.version === znodes.get(path)?.value?.version && stat.mzxid > zxid && stat.mzxid <= lastZxid;
 }
 
-/** A new parent gets its final ACL with a second request, which adds one to its ACL version. */
-export function isAclAsWritten({ acl, change }: SavedZnode, stat: Stat, current: readonly Acl[]): boolean {
-  if (acl === undefined) return false;
-  const isExpected = ({ version, zxid }: Mark) =>
-    stat.czxid <= (zxid ?? stat.czxid) &&
-    (stat.aversion === version || ((change === 'created' || version === 0) && stat.aversion === version + 1));
-  // The server replaces `auth` with the identities of the writer.
-  const hasAuth = acl.acl.some(({ scheme }) => scheme === 'auth');
-  const literal = acl.acl.filter(({ scheme }) => scheme !== 'auth');
-  return acl.marks.some(isExpected) && matchesAcl(current, hasAuth ? [...current, ...literal] : literal);
+/** Whether the write was the last to set the znode's ACL. A new znode may get its final ACL with a second request. */
+export function wroteAcl({ znodes, lastZxid }: SavedWrite, path: string, stat: Stat): boolean {
+  const version = znodes.get(path)?.acl?.version;
+  return stat.czxid <= lastZxid && (stat.aversion === version || (version === 0 && stat.aversion === 1));
 }

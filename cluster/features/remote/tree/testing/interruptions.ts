@@ -83,7 +83,7 @@ type Interruption = {
   readonly countsWrites?: boolean;
 };
 
-const writeMethods: ReadonlySet<unknown> = new Set(['writeLarge', 'setAcl', 'multi']);
+const writeMethods: ReadonlySet<unknown> = new Set(['writeLarge', 'setData', 'delete', 'setAcl', 'multi']);
 let nextRoot = 0;
 
 /** Returns the interruptions after which the repeated operation leaves another tree than an uninterrupted one. */

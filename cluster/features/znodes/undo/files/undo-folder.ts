@@ -1,111 +1,174 @@
 /**
- * The undo files of one cluster, in a folder that all clusters share. They hold production data, so only the owner
- * can read them, and the oldest are deleted. All methods throw system errors.
+ * The folder with the undo files of all clusters, as one connection uses it. The files hold production data, so only
+ * the owner can read them. All methods throw system errors.
  */
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, existsSync, readdirSync, rmSync, statSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  rmSync,
+  statfsSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { UndoEntry, UndoList } from '../../../../api/tree/write-impact.ts';
-import { MalformedInput } from '../../../../base/bytes.ts';
-import { isSystemError } from '../../../../control/jobs/file-errors.ts';
-import { readRange } from '../../../../engine/runtime/text-file.ts';
-import { errorText } from '../../../../i18n/error.ts';
-import { parseHeader } from './undo-format.ts';
+import { sizeText } from '../../../../base/size-text.ts';
+import { makeFolder } from '../../../../control/supervisor/make-folder.ts';
+import { draftOf } from '../../../../engine/runtime/durable-file.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { bulkWriteMessages } from '../../../../i18n/messages/bulk-write.en.ts';
 
 export interface UndoLimits {
-  /** An undo holds the saved values in memory. */
-  readonly fileBytes: number;
-  readonly filesPerCluster: number;
-  readonly files: number;
-  readonly totalBytes: number;
+  /** The limit for the values in one file, which an undo holds in memory. */
+  readonly valueBytes: number;
+  /** Bulk writes and single writes have separate totals, so that neither kind pushes out the other. */
+  readonly bulkBytes: number;
+  readonly singleBytes: number;
+}
+
+export interface UndoFile {
+  readonly id: string;
+  readonly file: string;
+  /** True if the file belongs to a `set`, `delete` or `setACL` of one znode, or to the undo of one. */
+  readonly isSingle: boolean;
+}
+
+interface NewFile extends Pick<UndoFile, 'isSingle'> {
+  readonly bytes: number;
 }
 
 const defaultLimits: UndoLimits = {
-  fileBytes: 512 * 2 ** 20,
-  filesPerCluster: 20,
-  files: 200,
-  totalBytes: 2 * 2 ** 30,
+  valueBytes: 512 * 2 ** 20,
+  bulkBytes: 2 * 2 ** 30,
+  singleBytes: 256 * 2 ** 20,
 };
-/** The header has a path, which is far shorter in practice. */
-const headerBytesMax = 64 * 1024;
-const fileName = /^(\d{8}-\d{6}-[\da-f]{4})\.jsonl(\.draft)?$/;
+/** The name of a single write's file has its size in KiB, so that the total needs no `stat` of each file. */
+const fileName = /^(\d{8}-\d{6}-[\da-f]{4})(?:\.(\d+)k)?\.jsonl(\.draft)?$/;
+const blockBytes = 4_096;
 /** A draft that is not written to for this long was left by a crash. */
 const draftAgeMsMax = 3_600_000;
 
+const sizeOnDisk = (bytes: number): number => Math.ceil(bytes / blockBytes) * blockBytes;
+
 export class UndoFolder {
   readonly path: string;
-  /** A file belongs to this cluster if it has one of these keys, so that a change of membership does not hide it. */
-  readonly cluster: readonly string[];
+  /** The connection's servers, each with the chroot and any SSH destination. */
+  readonly addresses: readonly string[];
   /** False if the user has switched undo files off. The existing ones can still be used. */
   readonly isEnabled: boolean;
-  readonly limits: UndoLimits;
+  readonly #limits: UndoLimits;
 
-  constructor(options: Pick<UndoFolder, 'path' | 'cluster' | 'isEnabled'>, limits: Partial<UndoLimits> = {}) {
+  constructor(
+    options: Pick<UndoFolder, 'path' | 'addresses' | 'isEnabled'>,
+    limits: Partial<UndoLimits> = {},
+  ) {
     this.path = options.path;
-    this.cluster = options.cluster;
+    this.addresses = options.addresses;
     this.isEnabled = options.isEnabled;
-    this.limits = { ...defaultLimits, ...limits };
+    this.#limits = { ...defaultLimits, ...limits };
   }
 
-  /** Creates nothing, because a preview calls it. */
-  checkWritable(): void {
-    let existing = this.path;
-    while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
-    readdirSync(existing);
-    accessSync(existing, constants.W_OK);
+  /** Returns the reason why one file must not hold values of this size, or null. */
+  sizeProblem(valueBytes: number): DisplayText | null {
+    const limit = this.#limits.valueBytes;
+    return valueBytes > limit ? bulkWriteMessages.undoTooLarge({ mebibytes: limit / 2 ** 20 }) : null;
   }
 
-  newFile(savedAtMs: number): { readonly id: string; readonly file: string } {
-    const time = new Date(savedAtMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-    const id = `${time}-${randomBytes(2).toString('hex')}`;
-    return { id, file: join(this.path, `${id}.jsonl`) };
-  }
-
-  list(): UndoList {
-    const list: UndoList = { writes: [], unreadable: [] };
-    for (const { id, file, sizeBytes, isDraft } of this.#files()) {
-      if (isDraft) continue;
-      try {
-        const [line = ''] = readRange(file, 0, headerBytesMax).toString().split('\n', 1);
-        const { cluster, operation, path, from, undoes, savedAtMs } = parseHeader(line);
-        const entry: UndoEntry = { id, operation, path, from, undoes, savedAtMs, sizeBytes, file };
-        if (cluster.some((key) => this.cluster.includes(key))) list.writes.push(entry);
-      } catch (failure) {
-        if (!(failure instanceof MalformedInput) && !isSystemError(failure)) throw failure;
-        list.unreadable.push({ file, problem: errorText(failure) });
-      }
+  /** Returns the reason why the disk has no room for a file, or null. The test leaves nothing behind. */
+  spaceProblem(bytes: number): DisplayText | null {
+    let folder = this.path;
+    while (!existsSync(folder) && dirname(folder) !== folder) folder = dirname(folder);
+    const { bavail, bsize } = statfsSync(folder);
+    const [needed, free] = [sizeOnDisk(bytes), bavail * bsize];
+    if (needed > free)
+      return bulkWriteMessages.undoNoSpace({ needed: sizeText(needed), free: sizeText(free), folder });
+    // Only a write reveals a missing permission, an exhausted quota or a limit on the size of files.
+    const probe = draftIn(folder, newId(0));
+    try {
+      writeFileSync(probe, '\n');
+      truncateSync(probe, bytes);
+    } finally {
+      if (existsSync(probe)) rmSync(probe);
     }
-    list.writes.sort((a, b) => b.savedAtMs - a.savedAtMs);
-    return list;
+    return null;
   }
 
-  /** Applies the limits. `newest` is kept even if a wrong clock has made it look old. */
-  prune(newest: string): void {
-    const older = this.list().writes.filter(({ id }) => id !== newest);
-    for (const { file } of older.slice(this.limits.filesPerCluster - 1)) rmSync(file, { force: true });
-    let count = 0;
-    let bytes = 0;
-    const files = this.#files().sort((a, b) => Number(b.id === newest) - Number(a.id === newest));
-    for (const { id, file, sizeBytes, isDraft, modifiedMs } of files) {
-      count += 1;
-      bytes += sizeBytes;
-      const isSurplus = isDraft
-        ? Date.now() - modifiedMs > draftAgeMsMax
-        : id !== newest && (count > this.limits.files || bytes > this.limits.totalBytes);
-      if (isSurplus) rmSync(file, { force: true });
+  /** Creates a draft with an unused id. The draft reserves that id against other processes. */
+  openDraft(savedAtMs: number, createId = newId) {
+    makeFolder(this.path);
+    for (;;) {
+      const id = createId(savedAtMs);
+      const file = draftIn(this.path, id);
+      if (existsSync(file)) continue;
+      const descriptor = openSync(file, 'wx', 0o600);
+      if (readdirSync(this.path).filter((name) => name.startsWith(id)).length <= 1)
+        return { id, file, descriptor };
+      closeSync(descriptor);
+      rmSync(file);
     }
   }
 
-  /** Of all clusters, newest first. */
-  #files() {
-    const files = (existsSync(this.path) ? readdirSync(this.path) : []).flatMap((name) => {
-      const [, id, draft] = fileName.exec(name) ?? [];
+  pathOf(id: string, { isSingle, bytes }: NewFile): string {
+    return join(this.path, isSingle ? `${id}.${sizeOnDisk(bytes) / 1_024}k.jsonl` : `${id}.jsonl`);
+  }
+
+  files(): readonly UndoFile[] {
+    return this.#entries()
+      .filter(({ isDraft }) => !isDraft)
+      .map(({ id, name, isSingle }) => ({ id, isSingle, file: join(this.path, name) }));
+  }
+
+  /** Returns the oldest files of the same kind, which exceed the total beside a new file. */
+  pushedOutBy(added: NewFile & { readonly id?: string }): readonly UndoFile[] {
+    const { isSingle } = added;
+    const others = this.#entries()
+      .filter((entry) => !entry.isDraft && entry.isSingle === isSingle && entry.id !== added.id)
+      .map(({ id, name, bytes }) => {
+        // Another process may have deleted the file meanwhile.
+        const stat = isSingle ? undefined : statSync(join(this.path, name), { throwIfNoEntry: false });
+        return { id, name, bytes: sizeOnDisk(stat?.size ?? bytes), modifiedMs: stat?.mtimeMs ?? 0 };
+      });
+    const limit = isSingle ? this.#limits.singleBytes : this.#limits.bulkBytes;
+    let total = others.reduce((sum, { bytes }) => sum + bytes, sizeOnDisk(added.bytes));
+    const oldestFirst = others.sort((a, b) => a.modifiedMs - b.modifiedMs || (a.id < b.id ? -1 : 1));
+    const surplus: UndoFile[] = [];
+    for (const { id, name, bytes } of oldestFirst) {
+      if (total <= limit) break;
+      surplus.push({ id, isSingle, file: join(this.path, name) });
+      total -= bytes;
+    }
+    return surplus;
+  }
+
+  /** No znode is written while its file is a draft, so a draft holds nothing that an undo needs. */
+  deleteStaleDrafts(): void {
+    for (const { name } of this.#entries().filter(({ isDraft }) => isDraft)) {
       const file = join(this.path, name);
-      // Another process may be pruning the folder.
-      const stat = id === undefined ? undefined : statSync(file, { throwIfNoEntry: false });
-      if (id === undefined || stat === undefined) return [];
-      return [{ id, file, isDraft: draft !== undefined, sizeBytes: stat.size, modifiedMs: stat.mtimeMs }];
-    });
-    return files.sort((a, b) => b.modifiedMs - a.modifiedMs);
+      const stat = statSync(file, { throwIfNoEntry: false });
+      if (stat !== undefined && Date.now() - stat.mtimeMs > draftAgeMsMax) rmSync(file, { force: true });
+    }
   }
+
+  #entries() {
+    return (existsSync(this.path) ? readdirSync(this.path) : [])
+      .map((name) => fileName.exec(name))
+      .filter((match) => match !== null)
+      .map(([name, id = '', kibibytes, draft]) => ({
+        id,
+        name,
+        isSingle: kibibytes !== undefined,
+        isDraft: draft !== undefined,
+        bytes: Number(kibibytes ?? 0) * 1_024,
+      }));
+  }
+}
+
+const draftIn = (folder: string, id: string): string => draftOf(join(folder, `${id}.jsonl`));
+
+function newId(timeMs: number): string {
+  const time = new Date(timeMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
+  return `${time}-${randomBytes(2).toString('hex')}`;
 }

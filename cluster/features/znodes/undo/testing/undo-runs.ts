@@ -1,12 +1,15 @@
 /** Applies a random bulk write to random trees, sometimes interrupts it, undoes it, and compares the trees. */
+import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Outcome } from '../../../../api/errors.ts';
 import type { ExistingRule } from '../../../../api/recovery/backups.ts';
+import type { UndoRequest } from '../../../../api/tree/tree-operations.ts';
 import type { WriteImpact } from '../../../../api/tree/write-impact.ts';
 import { isWithin } from '../../../../base/path.ts';
+import { ok } from '../../../../base/result.ts';
 import { createSeededRandom } from '../../../../base/seeded-random.ts';
-import { createPart, openAcl, type ZkClient } from '../../../../client/client.ts';
-import type { Acl } from '../../../../engine/store/records.ts';
+import { type ClientPromise, createPart, openAcl, type ZkClient } from '../../../../client/client.ts';
+import type { Acl, Stat } from '../../../../engine/store/records.ts';
 import type { TreeWrite } from '../../../../engine/store/requests.ts';
 import { interrupted, interruptions } from '../../../remote/tree/testing/interruptions.ts';
 import {
@@ -17,6 +20,7 @@ import {
   targetFor,
   unwrap,
 } from '../../../remote/tree/testing/store-sessions.ts';
+import { decodeBytes, statView } from '../../client/znode-convert.ts';
 import { deleteSubtrees, surveySubtrees } from '../../subtree/delete-subtrees.ts';
 import { planAcls, setAcls } from '../../subtree/set-acls.ts';
 import type { TreeTarget } from '../../subtree/target.ts';
@@ -24,10 +28,11 @@ import { planTransfer, runTransfer } from '../../subtree/transfer.ts';
 import { childrenCreated } from '../../subtree/znode-facts.ts';
 import type { Reporter } from '../../tree-tasks.ts';
 import { UndoFolder } from '../files/undo-folder.ts';
+import { listUndoFiles, type UndoTarget } from '../list-files.ts';
 import { undoTransfer } from '../plan-undo.ts';
+import { singleWriteHandlers } from '../single-writes.ts';
 
-type Random = ReturnType<typeof createSeededRandom>;
-export type UndoTarget = TreeTarget & { readonly undoFolder: UndoFolder };
+export type Random = ReturnType<typeof createSeededRandom>;
 
 interface State {
   readonly value: string | null;
@@ -37,7 +42,7 @@ interface State {
   readonly version: number;
   readonly counter: number;
 }
-type States = ReadonlyMap<string, State>;
+export type States = ReadonlyMap<string, State>;
 
 interface Write {
   readonly name: string;
@@ -47,18 +52,29 @@ interface Write {
   run(target: TreeTarget, reporter: Reporter): Outcome<unknown>;
 }
 
-const acls: readonly (readonly Acl[])[] = [openAcl, onlyAnn, [...onlyAnn, ...readOnly]];
-const pick = <Item>(random: Random, items: readonly Item[]) => items[random.below(items.length)] as Item;
+export const acls: readonly (readonly Acl[])[] = [openAcl, onlyAnn, [...onlyAnn, ...readOnly]];
+export const pick = <Item>(random: Random, items: readonly Item[]) =>
+  items[random.below(items.length)] as Item;
 
 /** Previews the undo and applies it, as an operator would. */
-export async function undo(
-  target: UndoTarget,
-  id: string,
-  options: { readonly keepVersions?: boolean } = {},
-) {
-  const transfer = async () => ({ ...unwrap(await undoTransfer(target, id, silentReporter())), ...options });
+export async function undo(target: UndoTarget, id: string, options: Omit<UndoRequest, 'id'> = {}) {
+  const transfer = async () => unwrap(await undoTransfer(target, { ...options, id }, silentReporter()));
   const plan = unwrap(await planTransfer(target, await transfer(), silentReporter()));
   return unwrap(await runTransfer(target, { ...(await transfer()), confirm: plan.id }, silentReporter()));
+}
+
+/** Returns the handlers for writes to one znode, which use the session of `target`. */
+export function singleWrites(target: UndoTarget) {
+  const withStat = async (path: string, send: (client: ZkClient) => ClientPromise<Stat>) => {
+    const sent = await target.request(path, send);
+    return sent.ok ? ok({ path, stat: statView(sent.value) }) : sent;
+  };
+  return singleWriteHandlers(target, {
+    set: ({ path, data, version }) =>
+      withStat(path, (client) => client.setData({ path, data: decodeBytes(data), version })),
+    setAcl: (input) => withStat(input.path, (client) => client.setAcl(input)),
+    remove: (input) => target.request(input.path, (client) => client.delete(input)),
+  });
 }
 
 /** Returns what the run did, so that a test can check that its seeds cover every kind. */
@@ -68,7 +84,7 @@ export async function checkUndo(
 ) {
   const random = createSeededRandom(`undo ${seed}`);
   const root = `/undo-${seed}`;
-  const undoFolder = new UndoFolder({ path, cluster: [root], isEnabled: true });
+  const undoFolder = new UndoFolder({ path: join(path, root), addresses: [], isEnabled: true });
   const intact = { ...targetFor(sessions, 'ann'), undoFolder, batchSize: 2 + random.below(6) };
   const read = () => readStates(intact, root);
   unwrap(await sessions.ann.create({ path: root }));
@@ -85,13 +101,13 @@ export async function checkUndo(
   const isComplete = written.ok && !signal.aborted;
   if (interruption === null) unwrap(written);
   if (isComplete) expect(write.impact, label).toMatchObject(realImpact({ before, after }, write, root));
-  const [entry] = undoFolder.list().writes;
+  const [entry] = unwrap(await listUndoFiles(intact)).writes;
   if (entry === undefined) {
     expect(contentOf(after), label).toEqual(contentOf(before));
     return 'nothing written';
   }
   if (random.below(3) === 0) {
-    const transfer = unwrap(await undoTransfer(intact, entry.id, silentReporter()));
+    const transfer = unwrap(await undoTransfer(intact, { id: entry.id }, silentReporter()));
     const confirm = unwrap(await planTransfer(intact, transfer, silentReporter())).id;
     const stopped = interrupted(sessions.ann, stop());
     const { request } = targetFor(sessions, 'ann', stopped.client);
@@ -180,7 +196,7 @@ function realImpact({ before, after }: Record<'before' | 'after', States>, write
 }
 
 /** The two trees of a run draw from few names and values, so that they partly agree. */
-async function createTree(client: ZkClient, root: string, random: Random): Promise<void> {
+export async function createTree(client: ZkClient, root: string, random: Random): Promise<void> {
   const values = [null, '', 'on', 'off', 'x'.repeat(100), 'y'.repeat(100), Buffer.of(0xff, 0, 0xfe)];
   const writes: TreeWrite[] = [];
   const add = (path: string, depth: number): void => {
