@@ -41,7 +41,11 @@ export async function commitDraft(dependencies: Dependencies, path: string): Pro
   const written = await channel.command('znode.set', { path, data, version });
   if (written.ok) {
     store.dispatch({ kind: 'edit.committed', path });
-    await tracker.track({ kind: 'znode.set', path }, async () => written);
+    await tracker.track(
+      { kind: 'znode.set', path },
+      async () => written,
+      ({ warnings }) => warnings,
+    );
     return;
   }
   const { error } = written;

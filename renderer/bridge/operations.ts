@@ -6,6 +6,8 @@ import type { UploadTarget } from '../../cluster/api/outage/diagnosis-upload.ts'
 import type { ExportOutcome } from '../../cluster/api/recovery/backups.ts';
 import type { ListedChild } from '../../cluster/api/tree/tree-listing.ts';
 import type { SearchRequest, TreeWriteRequest } from '../../cluster/api/tree/tree-operations.ts';
+import type { TreeWarning } from '../../cluster/api/tree/tree-warnings.ts';
+import type { UndoRule } from '../../cluster/api/tree/write-impact.ts';
 import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import type { Compression } from '../../cluster/base/magic-bytes.ts';
 import type { Result } from '../../cluster/base/result.ts';
@@ -83,7 +85,9 @@ export interface Operations {
   /** Resolves to the created path. On failure, resolves to null and shows a notice. */
   createZnode(znode: NewZnode): Promise<string | null>;
   /** Conditional on the znode's version. */
-  deleteZnode(znode: ZnodeValue): void;
+  deleteZnode(znode: ZnodeValue, undo?: UndoRule): void;
+  /** Shows the warnings of an ACL change in a notice, because the new ACL may hide its form. */
+  showAclWarnings(path: string, warnings: readonly TreeWarning[]): void;
   commitDraft(path: string): void;
   loadLog(member: number, chunk: number): void;
   /** Uploads after any earlier files. Progress is reported through the store, and a new incident is opened. */

@@ -3,7 +3,7 @@
 import type { CommandOutput } from '../../cluster/api/commands.ts';
 import type { ZnodeValue } from '../../cluster/api/tree/znode.ts';
 import { parentPath } from '../../cluster/base/path.ts';
-import type { Result } from '../../cluster/base/result.ts';
+import { ok, type Result } from '../../cluster/base/result.ts';
 import { encodeBytes } from '../format/bytes.ts';
 import { ancestry } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';
@@ -17,7 +17,7 @@ import type { Tracker } from './tracker.ts';
 
 const empty = encodeBytes(new Uint8Array());
 
-type ZnodeOperations = Pick<Operations, 'createZnode' | 'deleteZnode' | 'commitDraft'>;
+type ZnodeOperations = Pick<Operations, 'createZnode' | 'deleteZnode' | 'showAclWarnings' | 'commitDraft'>;
 
 interface Dependencies {
   readonly store: Store;
@@ -34,9 +34,18 @@ export function znodeOperations(dependencies: Dependencies): ZnodeOperations {
       const created = await tracker.track({ kind: 'znode.create', path }, () => createZnode(channel, znode));
       return created.ok ? created.value.path : null;
     },
-    deleteZnode({ path, stat: { version } }: ZnodeValue) {
-      void tracker.track({ kind: 'znode.delete', path }, () =>
-        channel.command('znode.delete', { path, version }),
+    deleteZnode({ path, stat: { version } }: ZnodeValue, undo) {
+      void tracker.track(
+        { kind: 'znode.delete', path },
+        () => channel.command('znode.delete', { path, version, ...(undo && { undo }) }),
+        (deleted) => deleted?.warnings,
+      );
+    },
+    showAclWarnings(path, warnings) {
+      void tracker.track(
+        { kind: 'znode.setAcl', path },
+        async () => ok(null),
+        () => warnings,
       );
     },
     commitDraft: (path) => void commitDraft(dependencies, path),

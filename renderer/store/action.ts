@@ -15,6 +15,7 @@ import type {
   TreeOperationView,
   TreeWriteRequest,
 } from '../../cluster/api/tree/tree-operations.ts';
+import type { TreeWarning } from '../../cluster/api/tree/tree-warnings.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/tree/znode.ts';
 import type { ChangesScope, ChangesWatch } from '../../cluster/api/tree/znode-changes.ts';
 import type { WorkloadView } from '../../cluster/api/workload/workload.ts';
@@ -98,7 +99,12 @@ export type Action =
       readonly operation: Operation;
       readonly atMs: number;
     }
-  | { readonly kind: 'operation.finished'; readonly id: number; readonly atMs: number }
+  | {
+      readonly kind: 'operation.finished';
+      readonly id: number;
+      readonly atMs: number;
+      readonly warnings?: readonly TreeWarning[] | undefined;
+    }
   | {
       readonly kind: 'operation.failed';
       readonly id: number;

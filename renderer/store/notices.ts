@@ -1,4 +1,5 @@
 /** Notices that show the progress and result of operations. */
+import type { TreeWarning } from '../../cluster/api/tree/tree-warnings.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 import type { Operation } from './operation.ts';
@@ -6,6 +7,7 @@ import type { Operation } from './operation.ts';
 export type Outcome =
   | { readonly kind: 'pending' }
   | { readonly kind: 'done'; readonly atMs: number }
+  | { readonly kind: 'warned'; readonly warnings: readonly TreeWarning[] }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 export interface Notice {
@@ -15,7 +17,7 @@ export interface Notice {
   readonly outcome: Outcome;
 }
 
-/** Failures stay visible until dismissed. */
+/** Failures and warnings stay visible until dismissed. */
 const successVisibleMs = 4_000;
 const noticesMax = 8;
 
@@ -27,7 +29,11 @@ export function reduceNotices(state: readonly Notice[], action: Action): readonl
       return [...state, notice].slice(-noticesMax);
     }
     case 'operation.finished':
-      return setOutcome(state, action.id, { kind: 'done', atMs: action.atMs });
+      return setOutcome(
+        state,
+        action.id,
+        action.warnings ? { kind: 'warned', warnings: action.warnings } : { kind: 'done', atMs: action.atMs },
+      );
     case 'operation.failed':
       return setOutcome(state, action.id, { kind: 'failed', failure: action.failure });
     case 'notice.dismissed':

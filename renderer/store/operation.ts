@@ -27,4 +27,5 @@ export type Operation =
   | { readonly kind: 'storedData' }
   | { readonly kind: 'znode.create'; readonly path: string }
   | { readonly kind: 'znode.set'; readonly path: string }
+  | { readonly kind: 'znode.setAcl'; readonly path: string }
   | { readonly kind: 'znode.delete'; readonly path: string };

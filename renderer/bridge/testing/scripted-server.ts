@@ -267,7 +267,9 @@ export class ScriptedServer {
       case 'tree.applications':
         return ok(this.responses.get(name) ?? { atMs: this.now(), applications: [] });
       case 'tree.survey':
-        return this.#jobs.survey(commands[name].input.parse(input));
+        return this.responses.has(name)
+          ? ok(this.responses.get(name))
+          : this.#jobs.survey(commands[name].input.parse(input));
       case 'tree.search':
         return this.#jobs.search(commands[name].input.parse(input));
       case 'tree.begin':
@@ -282,7 +284,9 @@ export class ScriptedServer {
       case 'znode.set':
         return this.znodes.set(commands[name].input.parse(input));
       case 'znode.delete':
-        return this.znodes.remove(commands[name].input.parse(input));
+        return this.responses.has(name)
+          ? ok(this.responses.get(name))
+          : this.znodes.remove(commands[name].input.parse(input));
       case 'log.read': {
         const request = commands[name].input.parse(input);
         if (this.readLog !== null) return ok(this.readLog(request));

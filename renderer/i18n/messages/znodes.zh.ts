@@ -119,6 +119,9 @@ export const zh = {
   'create.reserved': '"." 和 ".." 不能作为名称',
 
   'delete.leaf': '删除 {path}？',
+  'delete.leafChecking': '若仍为版本 {version}，则删除该 Znode。',
+  'delete.leafUndoable':
+    '若仍为版本 {version}，则删除该 Znode。删除前会保存撤销文件，可通过树上方的“撤销写入…”恢复。',
   'delete.leafHelp': '若仍为版本 {version}，则删除该 Znode。此操作无法撤销。',
   'delete.subtree': '删除 {path} 及其下所有内容？',
   'delete.counting': '正在统计其下内容…',

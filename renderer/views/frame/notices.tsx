@@ -1,16 +1,19 @@
-/** Toasts for recent operations. Successes disappear automatically; failures stay until dismissed. */
+/** Toasts for recent operations. Successes disappear automatically; failures and warnings stay until dismissed. */
+
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Notice, Outcome } from '../../store/notices.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { TreeWarnings } from '../tree-warnings.tsx';
 import { WatchNotice } from '../znodes/changes/watch-notice.tsx';
 import { formatOperationTitle } from './operation-titles.ts';
 
 const icons = {
   pending: <LoaderCircle size="1rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />,
   done: <CircleCheck size="1rem" className="text-ok" aria-hidden />,
+  warned: <CircleAlert size="1rem" className="text-warn" aria-hidden />,
   failed: <CircleAlert size="1rem" className="text-bad" aria-hidden />,
 } as const satisfies Record<Outcome['kind'], unknown>;
 
@@ -48,8 +51,13 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
             <FailureText failure={outcome.failure} />
           </div>
         )}
+        {outcome.kind === 'warned' && (
+          <div className="max-h-60 overflow-y-auto">
+            <TreeWarnings warnings={outcome.warnings} />
+          </div>
+        )}
       </div>
-      {outcome.kind === 'failed' && (
+      {(outcome.kind === 'failed' || outcome.kind === 'warned') && (
         <button
           type="button"
           aria-label={t('common.dismiss')}
@@ -66,5 +74,6 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
 const outcomeLabels = {
   pending: 'notice.running',
   done: 'notice.done',
+  warned: 'notice.done',
   failed: 'notice.failed',
 } as const satisfies Record<Outcome['kind'], string>;

@@ -23,6 +23,8 @@ export function formatOperationTitle(t: Translate, operation: Operation): string
       return t('notice.create', { path: operation.path });
     case 'znode.set':
       return t('notice.set', { path: operation.path });
+    case 'znode.setAcl':
+      return t('writes.acl', { path: operation.path });
     case 'znode.delete':
       return t('notice.delete', { path: operation.path });
     default:

@@ -1,11 +1,15 @@
 /** Delete dialogs. A leaf needs one click to confirm; subtrees need a preview and a typed confirmation. */
+import { useEffect } from 'react';
 import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { TreeWarnings } from '../tree-warnings.tsx';
 import { useCan } from '../use-can.ts';
+import { useCommand } from '../use-command.ts';
 import { DeleteSubtrees } from './bulk/delete-subtrees.tsx';
+import { useIsRemote } from './remote/use-is-remote.ts';
 
 export function DeleteDialog(props: { readonly value: ZnodeValue; readonly onClose: () => void }) {
   const t = useTranslate();
@@ -37,17 +41,30 @@ export function DeleteManyDialog(props: { readonly paths: readonly string[]; rea
   );
 }
 
+/** Finds out whether the deletion of a leaf can be undone, and if not, why. */
+function useLeafHelp({ path, stat }: ZnodeValue) {
+  const canRestore = useCan('copies');
+  const isRemote = useIsRemote();
+  const { state, send } = useCommand('tree.survey');
+  useEffect(() => {
+    if (isRemote) void send({ paths: [path] });
+  }, [isRemote, send, path]);
+  if (stat.ephemeralOwner !== '0') return { help: 'delete.leafHelp' } as const;
+  if (!isRemote) return { help: canRestore ? 'delete.leafRestorable' : 'delete.leafHelp' } as const;
+  if (state.kind !== 'done') return { help: 'delete.leafChecking' } as const;
+  const warnings = state.value.warnings?.filter(({ kind }) => kind === 'undoNotSaved' || kind === 'notSaved');
+  const isUndoable = state.value.impact?.undo === 'on' && !warnings?.length;
+  return { help: isUndoable ? 'delete.leafUndoable' : 'delete.leafHelp', warnings } as const;
+}
+
 function DeleteLeaf({ value, onClose }: { readonly value: ZnodeValue; readonly onClose: () => void }) {
   const t = useTranslate();
-  const canRestore = useCan('copies');
+  const { help, warnings } = useLeafHelp(value);
   const { deleteZnode } = useOperations();
   return (
     <>
-      <p className="text-ink-2">
-        {t(canRestore && value.stat.ephemeralOwner === '0' ? 'delete.leafRestorable' : 'delete.leafHelp', {
-          version: value.stat.version,
-        })}
-      </p>
+      <p className="text-ink-2">{t(help, { version: value.stat.version })}</p>
+      <TreeWarnings warnings={warnings} />
       <DialogButtons>
         <Button autoFocus onClick={onClose}>
           {t('common.cancel')}
@@ -56,7 +73,7 @@ function DeleteLeaf({ value, onClose }: { readonly value: ZnodeValue; readonly o
           changes
           tone="danger"
           onClick={() => {
-            deleteZnode(value);
+            deleteZnode(value, help === 'delete.leafUndoable' ? 'required' : undefined);
             onClose();
           }}
         >

@@ -2,7 +2,7 @@
 
 import { aclError, lostAccess, parseAclList } from '../../../../cluster/api/tree/acl.ts';
 import { fail, ok } from '../../../../cluster/base/result.ts';
-import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
+import { type ShellCommand, toShellResult, usageError, warningLines, withPath } from './shell-command.ts';
 import { statLines } from './shell-text.ts';
 import { setAllAcls } from './subtree.ts';
 
@@ -22,9 +22,10 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
       const identity = await sendCommand('identity.read', {});
       if (!identity.ok) return toShellResult(path, identity, () => []);
       const response = await sendCommand('znode.setAcl', { path, acl, version });
-      return toShellResult(path, response, ({ stat }) => [
+      return toShellResult(path, response, ({ stat, warnings }) => [
         ...(flags.has('s') ? statLines(stat) : []),
         ...lostAccess(acl, identity.value.identities).map(String),
+        ...warningLines(warnings),
       ]);
     }),
   },

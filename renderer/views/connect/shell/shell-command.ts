@@ -1,4 +1,5 @@
 /** Types and helpers shared by shell commands. */
+import type { TreeWarning } from '../../../../cluster/api/tree/tree-warnings.ts';
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import type { Operations } from '../../../bridge/operations.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
@@ -7,7 +8,12 @@ import type { ShellArguments } from './parse-arguments.ts';
 
 /** `refused` is a server error; `usage` and `mistake` are input errors. */
 export type ShellFailure =
-  | { readonly kind: 'refused'; readonly failure: Failure; readonly path: string }
+  | {
+      readonly kind: 'refused';
+      readonly failure: Failure;
+      readonly path: string;
+      readonly warnings?: readonly string[];
+    }
   | { readonly kind: 'usage' }
   | { readonly kind: 'mistake'; readonly hint: LabelKey };
 
@@ -43,4 +49,8 @@ export function toShellResult<Value>(
   format: (value: Value) => readonly string[],
 ): ShellResult {
   return outcome.ok ? ok(format(outcome.value)) : fail({ kind: 'refused', failure: outcome.error, path });
+}
+
+export function warningLines(warnings: readonly TreeWarning[] = []): readonly string[] {
+  return warnings.map(({ text }) => String(text));
 }

@@ -6,7 +6,7 @@ import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
 import { identityCommands } from './identity-commands.ts';
 import type { ShellArguments } from './parse-arguments.ts';
-import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
+import { type ShellCommand, toShellResult, usageError, warningLines, withPath } from './shell-command.ts';
 import { aclLines, statLines } from './shell-text.ts';
 import { deleteAll, listSubtree } from './subtree.ts';
 
@@ -70,14 +70,19 @@ const set = withPath(async (path, args, sendCommand) => {
   const [, text] = args.operands;
   if (text === undefined || version === null) return usageError;
   const response = await sendCommand('znode.set', { path, data: encodeBytes(utf8Bytes(text)), version });
-  return toShellResult(path, response, ({ stat }) => (args.flags.has('s') ? statLines(stat) : []));
+  return toShellResult(path, response, ({ stat, warnings }) => [
+    ...(args.flags.has('s') ? statLines(stat) : []),
+    ...warningLines(warnings),
+  ]);
 });
 
 const remove = withPath(async (path, args, sendCommand) => {
   const version = parseVersion(args);
   return version === null
     ? usageError
-    : toShellResult(path, await sendCommand('znode.delete', { path, version }), () => []);
+    : toShellResult(path, await sendCommand('znode.delete', { path, version }), (deleted) =>
+        warningLines(deleted?.warnings),
+      );
 });
 
 export const shellCommands: Readonly<Record<string, ShellCommand>> = {

@@ -4,7 +4,7 @@ import type { AclChange, TreeOperationOutcome } from '../../../../cluster/api/tr
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import { bridgeMessages } from '../../../../cluster/i18n/messages/bridge.en.ts';
 import type { Failure } from '../../../store/failure.ts';
-import { type SendRequest, type ShellResult, toShellResult } from './shell-command.ts';
+import { type SendRequest, type ShellResult, toShellResult, warningLines } from './shell-command.ts';
 
 const pageSize = 1_000;
 /** A longer listing would take minutes. */
@@ -41,26 +41,32 @@ export async function deleteAll(sendCommand: SendRequest, path: string): Promise
   const request = { paths: [path], seen, withBackup: false, inSession: true };
   const finished = await finish(sendCommand, await sendCommand('tree.begin', { kind: 'delete', ...request }));
   if (!finished.ok || finished.value.kind !== 'delete') return toShellResult(path, finished, () => []);
-  const { deleted, goneAlready, leftListed, warnings = [] } = finished.value;
+  const { deleted, goneAlready, leftListed } = finished.value;
+  const warnings = warningLines(finished.value.warnings);
   const [left] = leftListed;
   if (left !== undefined)
-    return refused(left.path, left.why === 'failed' || left.why === 'unreadable' ? 'noAuth' : 'notEmpty');
+    return refused(
+      left.path,
+      left.why === 'failed' || left.why === 'unreadable' ? 'noAuth' : 'notEmpty',
+      warnings,
+    );
   // Only the root and the system znodes are neither deleted nor listed.
-  return deleted + goneAlready === 0 ? refused(path, 'noAuth') : ok(warnings.map(({ text }) => String(text)));
+  return deleted + goneAlready === 0 ? refused(path, 'noAuth') : ok(warnings);
 }
 
 /** Fails if a znode keeps its ACL. */
 export async function setAllAcls(sendCommand: SendRequest, change: AclChange): Promise<ShellResult> {
   const finished = await finish(sendCommand, await sendCommand('tree.setAcls', change));
   if (!finished.ok || finished.value.kind !== 'acl') return toShellResult(change.path, finished, () => []);
-  const { failedListed, unreadable, warnings = [] } = finished.value;
+  const { failedListed, unreadable } = finished.value;
+  const warnings = warningLines(finished.value.warnings);
   const [failed] = [...failedListed, ...unreadable.listed];
-  if (failed === undefined) return ok(warnings.map(({ text }) => String(text)));
-  return refused(failed.path, failed.why === 'noAuth' ? 'noAuth' : 'badVersion');
+  if (failed === undefined) return ok(warnings);
+  return refused(failed.path, failed.why === 'noAuth' ? 'noAuth' : 'badVersion', warnings);
 }
 
-function refused(path: string, code: Failure['code']): ShellResult {
-  return fail({ kind: 'refused', failure: { code, what: path }, path });
+function refused(path: string, code: Failure['code'], warnings: readonly string[] = []): ShellResult {
+  return fail({ kind: 'refused', warnings, failure: { code, what: path }, path });
 }
 
 async function finish(

@@ -36,7 +36,11 @@ export function useShell(): Shell {
     if (failure.kind === 'usage') return [{ kind: 'failure', text: command.usage }, hint(t(command.help))];
     if (failure.kind === 'mistake') return [{ kind: 'failure', text: command.usage }, hint(t(failure.hint))];
     const text = failureText(failure.failure, failure.path);
-    return [{ kind: 'failure', text }, hint(t(failureMeaning(failure.failure.code)))];
+    return [
+      { kind: 'failure', text },
+      hint(t(failureMeaning(failure.failure.code))),
+      ...output(failure.warnings ?? []),
+    ];
   }
 
   async function execute(line: string): Promise<OutputLines> {

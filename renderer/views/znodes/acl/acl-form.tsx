@@ -7,6 +7,7 @@ import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { CommandError } from '../../command-error.tsx';
+import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useQuery } from '../../use-query.ts';
 import { aclToRows, previewAcl, rowProblem, rowsToAcl } from './acl-draft.ts';
@@ -30,6 +31,7 @@ export function AclForm(props: {
   const [isRecursive, setRecursive] = useState(false);
   const [recursiveAcl, setRecursiveAcl] = useState<readonly ZnodeAcl[] | null>(null);
   const { query } = useQuery('identity.read', {});
+  const { showAclWarnings } = useOperations();
   const set = useCommand('znode.setAcl');
   const isReady: boolean = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
 
@@ -37,7 +39,9 @@ export function AclForm(props: {
     const acl = await rowsToAcl(rows);
     if (isRecursive) return setRecursiveAcl(acl);
     const written = await set.send({ path, acl, version: aversion });
-    if (written.ok) onDone();
+    if (!written.ok) return;
+    if (written.value.warnings) showAclWarnings(path, written.value.warnings);
+    onDone();
   };
 
   if (recursiveAcl !== null)

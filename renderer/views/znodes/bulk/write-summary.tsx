@@ -34,8 +34,9 @@ export function WriteLosses({ impact }: Impact) {
 export function useUndoChoice(impact: WriteImpact | undefined) {
   const t = useTranslate();
   const [isChosen, setChosen] = useState(true);
+  // A preview reserves room for the largest possible file, so an unavailable one is still attempted.
   const rule: { readonly undo?: UndoRule } =
-    impact?.undo === undefined ? {} : { undo: impact.undo === 'on' && isChosen ? 'required' : 'off' };
+    impact?.undo === 'on' ? { undo: isChosen ? 'required' : 'off' } : {};
   const field =
     impact?.undo === 'on' ? (
       <Checkbox label={t('undo.save')} checked={isChosen} onChange={setChosen} />

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { engineName } from '../../../../cluster/api/engine/engine-schemas.ts';
 import { sampleRemote } from '../../../store/testing/samples.ts';
@@ -17,9 +17,9 @@ afterEach(() => {
   scripted.close();
 });
 
-async function openDialog(protection: 'off' | 'readOnly', button: string) {
+async function openDialog(protection: 'off' | 'readOnly', button: string, path = '/app') {
   scripted.server.foreign = sampleRemote({ protection });
-  render(scripted.open('#/znodes/app'));
+  render(scripted.open(`#/znodes${encodeURI(path)}`));
   await scripted.advance(0);
   await scripted.advance(0);
   fireEvent.click(await screen.findByRole('button', { name: button }));
@@ -64,9 +64,55 @@ it("proposes the parent's ACL for a new znode and its missing parents", async ()
   for (const { input } of created) expect(input).toMatchObject({ acl });
 });
 
+const id = '20260301-140500-3f9c';
+const write = {
+  id,
+  operation: 'restore',
+  path: '/app',
+  savedAtMs: 0,
+  sizeBytes: 1,
+  file: '/undo',
+  connection: 'live',
+  cluster: 'other',
+};
+const inputsOf = (command: string) =>
+  scripted.server.commands.filter(({ name }) => name === command).map(({ input }) => input);
+
+it('asks before it deletes an undo file, and then chooses no other', async () => {
+  const older = { ...write, id: '20260301-140400-0000' };
+  scripted.server.responses.set('undo.list', { writes: [write, older], unreadable: [] });
+  scripted.server.responses.set('undo.forget', null);
+  scripted.server.rejections.set('undo.plan', 'There is no plan.');
+  const dialog = await openDialog('off', 'Undo a write…');
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete the undo file…' }));
+  await scripted.advance(0);
+  dialog.getByText(/live \(another cluster\)/);
+  expect(inputsOf('undo.forget')).toEqual([]);
+  scripted.server.responses.set('undo.list', { writes: [older], unreadable: [] });
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete the undo file' }));
+  await scripted.advance(0);
+  expect(inputsOf('undo.forget')).toEqual([{ id }]);
+  expect(dialog.getByLabelText('Write to undo')).toHaveProperty('value', '');
+});
+
+it.each([
+  ['on', /An undo file is saved first/, 'required'],
+  ['unavailable', /This cannot be undone/, undefined],
+])(
+  'says whether the deletion of a leaf can be undone (%s), and keeps its warning visible',
+  async (undo, text, rule) => {
+    scripted.server.responses.set('tree.survey', { impact: { undo } });
+    scripted.server.responses.set('znode.delete', { warnings: [{ text: 'The oldest file was deleted.' }] });
+    const dialog = await openDialog('off', 'Delete', '/app/config');
+    dialog.getByText(text);
+    fireEvent.click(dialog.getByRole('button', { name: 'Delete' }));
+    await scripted.advance(6_000);
+    expect(inputsOf('znode.delete')).toEqual([{ path: '/app/config', version: 0, undo: rule }]);
+    screen.getByText('The oldest file was deleted.');
+  },
+);
+
 it('names the losses of an undo on its button, and sends the chosen options', async () => {
-  const id = '20260301-140500-3f9c';
-  const write = { id, operation: 'restore', path: '/app', savedAtMs: 0, sizeBytes: 1, file: '/undo' };
   const counts = {
     created: 0,
     deleted: 2,
@@ -83,12 +129,20 @@ it('names the losses of an undo on its button, and sends the chosen options', as
     difference: { added: 0, changed: 1, removed: 2, unchanged: 0, kept: 0, skipped: 0, listed: [] },
     impact: { ...counts, source: 'the old znodes', undo: 'on' },
   });
-  const dialog = await openDialog('off', 'Undo a bulk write…');
+  const dialog = await openDialog('off', 'Undo a write…');
   await scripted.advance(0);
   dialog.getByText('Source: the old znodes.');
   dialog.getByText('Losses: 2 znodes deleted, 1 value overwritten, 1 data version not kept.');
   fireEvent.click(dialog.getByRole('checkbox', { name: /Keep data versions/ }));
-  await scripted.advance(0);
+  fireEvent.click(dialog.getByRole('checkbox', { name: /Overwrite znodes/ }));
+  fireEvent.change(dialog.getByLabelText('Restore to another path'), { target: { value: 'saved/' } });
+  await waitFor(
+    async () => {
+      await scripted.advance(0);
+      dialog.getByText('Source: the old znodes.');
+    },
+    { timeout: 10_000 },
+  );
   fireEvent.click(dialog.getByRole('button', { name: 'Write 1 znode and delete 2 znodes' }));
   await scripted.advance(0);
   const sent = scripted.server.commands.find(({ name }) => name === 'tree.begin');
@@ -96,6 +150,8 @@ it('names the losses of an undo on its button, and sends the chosen options', as
     kind: 'undo',
     file: id,
     keepVersions: true,
+    existing: 'overwrite',
+    to: '/saved',
     confirm: 'plan',
     undo: 'required',
   });
