@@ -1,4 +1,5 @@
 /** String helpers for znode paths. */
+import { escapeControls } from '../../cluster/base/command-text.ts';
 import { parentPath } from '../../cluster/base/path.ts';
 
 export function baseName(path: string): string {
@@ -19,4 +20,10 @@ export function ancestry(path: string): readonly string[] {
 export function normalizeZnodePath(text: string): string {
   const parts = text.trim().split('/').filter(Boolean);
   return `/${parts.join('/')}`;
+}
+
+/** A path field shows `previous` with escapes. Returns the path that its edited text stands for. */
+export function editedPath(text: string, previous: string): string {
+  const escaped = [...previous].filter((character) => escapeControls(character) !== character);
+  return escaped.reduce((path, character) => path.replaceAll(escapeControls(character), character), text);
 }

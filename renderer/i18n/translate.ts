@@ -4,6 +4,7 @@
  */
 
 import { defaultEngine, type EngineName } from '../../cluster/api/engine/engines.ts';
+import { escapeControls } from '../../cluster/base/command-text.ts';
 import { appendSpaced, expand, type ParametersOf, type Template } from '../../cluster/i18n/template.ts';
 import type { en } from './catalogue.en.ts';
 import { type Language, languageTags } from './language.ts';
@@ -24,7 +25,10 @@ export type Translate = <Key extends MessageKey>(key: Key, ...parameters: Argume
 
 export type Catalogue = Readonly<Record<MessageKey, Template>>;
 
-/** Numeric parameters are formatted for the locale, except that `zxid {index}` is hexadecimal. */
+/**
+ * Numeric parameters are formatted for the locale, except that `zxid {index}` is hexadecimal. Text parameters are
+ * escaped, because a direction override in a znode's name would reverse the rest of the message.
+ */
 export function createTranslate(
   language: Language,
   catalogue: Catalogue,
@@ -39,7 +43,7 @@ export function createTranslate(
     const template = variants[`${key}@${engine}`] ?? catalogue[key];
     const formatParameter = (name: string) => {
       const value = values[name];
-      if (typeof value !== 'number') return value ?? '';
+      if (typeof value !== 'number') return escapeControls(value ?? '');
       const isZxid = typeof template === 'string' && template.includes(`zxid {${name}}`);
       return isZxid ? `0x${value.toString(16)}` : number.format(value);
     };

@@ -2,6 +2,7 @@
 
 import type { KafkaState } from '../../cluster/api/tree/application-state.ts';
 import type { ActiveNameNode } from '../../cluster/base/active-namenode.ts';
+import { escapeControls } from '../../cluster/base/command-text.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';
 import { selectQuery } from '../store/queries.ts';
@@ -77,7 +78,7 @@ function PathLink({ path }: { readonly path: string }) {
       href={routeHash({ screen: 'znodes', path })}
       className="font-mono text-xs break-all underline underline-offset-2"
     >
-      {path}
+      {escapeControls(path)}
     </a>
   );
 }

@@ -1,9 +1,11 @@
 /** Renders paragraphs with backtick-delimited inline code. */
+
 import { Fragment } from 'react';
+import { escapeControls } from '../../cluster/base/command-text.ts';
 import { CommandText } from './host-context.tsx';
 
 export function CodeText({ text }: { readonly text: string }) {
-  return paragraphs(text)
+  return escapeControls(paragraphs(text))
     .split(/`([^`]+)`/)
     .map((part, at) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: fragments are identified only by position.

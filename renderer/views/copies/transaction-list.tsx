@@ -1,5 +1,7 @@
 /** A folded list of transactions, each linked to the Log screen. */
+
 import type { ListedTransaction } from '../../../cluster/api/outage/data-copies.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { timestampText } from '../../../cluster/base/timestamp.ts';
 import { routeHash } from '../../store/route.ts';
@@ -21,7 +23,7 @@ export function TransactionList(props: {
             >
               {hexId(zxid)}
             </a>{' '}
-            {timestampText(timeMs)} {operation} {path}
+            {timestampText(timeMs)} {operation} {escapeControls(path)}
           </li>
         ))}
       </ul>

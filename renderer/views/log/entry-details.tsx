@@ -1,6 +1,8 @@
 /** The fields of a log entry, with links to its znodes and session. */
+
 import type { ReactNode } from 'react';
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -86,7 +88,7 @@ function Znodes({ entry: { path, parts, result } }: { readonly entry: LogEntryVi
         >
           {t(operationLabels[part.operation])}{' '}
           <a href={routeHash({ screen: 'znodes', path: part.path })} className={`font-mono ${link}`}>
-            {part.path}
+            {escapeControls(part.path)}
           </a>
         </li>
       ))}
@@ -100,7 +102,7 @@ function ZnodeLinks({ path }: { readonly path: string }) {
   return (
     <span className={links}>
       <a href={routeHash({ screen: 'znodes', path })} className={`font-mono ${link}`}>
-        {path}
+        {escapeControls(path)}
       </a>
       <a href={routeHash({ ...logRoute, question: { ...emptyLogCriteria, path } })} className={link}>
         {t('log.allOfZnode')}

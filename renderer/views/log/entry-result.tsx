@@ -2,6 +2,7 @@
 
 import { Ban, Check } from 'lucide-react';
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { capitalize } from '../../../cluster/i18n/template.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -59,7 +60,8 @@ export function ResultDescription({ entry }: { readonly entry: LogEntryView }) {
     case 'created':
       return (
         <p>
-          {t('log.resultCreated')} <span className="font-mono text-xs break-all">{result.path}</span>
+          {t('log.resultCreated')}{' '}
+          <span className="font-mono text-xs break-all">{escapeControls(result.path)}</span>
         </p>
       );
     case 'void':

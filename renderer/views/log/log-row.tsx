@@ -1,9 +1,11 @@
 // biome-ignore-all lint/a11y/useSemanticElements: virtualized rows need absolute positioning, which tables lack.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant.
 /** One row of the log grid: every member's entry at one index. */
+
 import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';
@@ -112,7 +114,7 @@ const Cell = memo(function Cell({ cell, plain, current, willTruncate, markers }:
     const { term, operation, path } = cell.entry;
     return (
       <div role="gridcell" className="truncate border-l border-line px-2 text-xs leading-6">
-        {`${t('log.termShort', { term: String(term) })} ${t(operationLabels[operation])} ${path ?? ''}`}
+        {`${t('log.termShort', { term: String(term) })} ${t(operationLabels[operation])} ${escapeControls(path ?? '')}`}
       </div>
     );
   }
@@ -201,7 +203,7 @@ function EntryText({
       {t(operationLabels[entry.operation])}{' '}
       {entry.path !== null && (
         <span className="ml-0.5 font-mono text-ink-2">
-          {result?.kind === 'created' ? result.path : entry.path}
+          {escapeControls(result?.kind === 'created' ? result.path : entry.path)}
           {parts !== null && parts.total > 1 && ` +${parts.total - 1}`}
         </span>
       )}

@@ -1,5 +1,7 @@
 /** Palette items for a partly typed znode path and its completions, and for a search of the tree. */
+
 import { FolderTree, Search } from 'lucide-react';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { childrenPageMax } from '../../../cluster/base/limits.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { normalizeZnodePath } from '../../format/znode-path.ts';
@@ -34,7 +36,7 @@ export function useZnodeItems(query: string): readonly PaletteItem[] {
     id: path,
     group: 'palette.group.znodes',
     icon: FolderTree,
-    label: path,
+    label: escapeControls(path),
     ...(path === exactPath && !paths.includes(exactPath) ? { hint: t('palette.openPath') } : {}),
     run: () => navigate({ screen: 'znodes', path }),
     runInNewPane: () => navigate(withSidePane(selection, path)),

@@ -1,5 +1,7 @@
 /** Shown for a path that does not exist. Offers to create the znode or view its history. */
+
 import { useState } from 'react';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { baseName } from '../../format/znode-path.ts';
@@ -54,7 +56,7 @@ export function MissingZnode(props: {
         title={t('znode.absent')}
         detail={
           <>
-            <p className="font-mono text-xs break-all">{path}</p>
+            <p className="font-mono text-xs break-all">{escapeControls(path)}</p>
             <p className="mt-1">
               {t('znode.absentHelp')} {last !== null && t('znode.absentWas', { version: last.stat.version })}
             </p>

@@ -1,5 +1,7 @@
 /** Toolbar with the path input, favourites and navigation buttons. */
+
 import { ArrowUp, Columns2, Copy, PanelLeft, RefreshCw } from 'lucide-react';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
@@ -76,7 +78,7 @@ function UnsavedElsewhere() {
         href={routeHash({ screen: 'znodes', path: first })}
         className="truncate font-mono underline underline-offset-2"
       >
-        {first}
+        {escapeControls(first)}
       </a>
     </p>
   );

@@ -1,8 +1,10 @@
 /** Header of a znode pane: path, type, and create, edit and delete buttons. */
+
 import { FilePlus2, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeLifetime } from '../../../cluster/api/tree/tree-listing.ts';
 import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { decodePercent } from '../../../cluster/base/percent-encoding.ts';
 import { decodeZnodeValue } from '../../bridge/compression.ts';
@@ -106,9 +108,9 @@ function EncodedName({ name }: { readonly name: string }) {
   return (
     <dl className="grid w-full grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-1 text-xs">
       <dt className="text-ink-3">{t('znode.decodedName')}</dt>
-      <dd className="font-mono break-all">{decoded}</dd>
+      <dd className="font-mono break-all">{escapeControls(decoded)}</dd>
       <dt className="text-ink-3">{t('znode.storedName')}</dt>
-      <dd className="font-mono break-all text-ink-2">{name}</dd>
+      <dd className="font-mono break-all text-ink-2">{escapeControls(name)}</dd>
     </dl>
   );
 }
@@ -126,7 +128,7 @@ function Breadcrumbs({ path }: { readonly path: string }) {
   const end = ancestors.slice(isLong ? -trailingCount : leadingCount);
   const gap = parentPath(end[0] ?? path);
   return (
-    <nav aria-label={t('znodes.path')} title={path} className="min-w-0 truncate text-md">
+    <nav aria-label={t('znodes.path')} title={escapeControls(path)} className="min-w-0 truncate text-md">
       {ancestors.slice(0, leadingCount).map((ancestor) => (
         <Crumb key={ancestor} ancestor={ancestor} isLast={ancestor === path} />
       ))}
@@ -151,11 +153,11 @@ function Crumb({ ancestor, isLast }: { readonly ancestor: string; readonly isLas
       {parentPath(ancestor) !== '/' && <span className="text-ink-3">/</span>}
       {isLast ? (
         <strong className="font-semibold" aria-current="page">
-          {baseName(ancestor)}
+          {escapeControls(baseName(ancestor))}
         </strong>
       ) : (
         <a href={routeHash({ screen: 'znodes', path: ancestor })} className={linkClass}>
-          {baseName(ancestor)}
+          {escapeControls(baseName(ancestor))}
         </a>
       )}
     </span>

@@ -1,5 +1,7 @@
 /** The terminal's ZooKeeper client, modelled on zkCli.sh. */
+
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectConnectString } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
@@ -72,14 +74,14 @@ export function ShellPanel() {
             className={classNames('min-h-5 break-words whitespace-pre-wrap', lineClasses[kind])}
           >
             {kind === 'typed' && <span className="text-accent">{prompt} </span>}
-            {String(text)}
+            {escapeControls(String(text))}
           </div>
         ))}
       </div>
       {choices.length > 0 && (
         <p role="status" className="flex flex-wrap gap-x-4 text-ink-3">
           {choices.map((choice) => (
-            <span key={choice}>{choice}</span>
+            <span key={choice}>{escapeControls(choice)}</span>
           ))}
         </p>
       )}

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { AclChange, AclOutcome } from '../../../../cluster/api/tree/tree-operations.ts';
 import type { UndoRule } from '../../../../cluster/api/tree/write-impact.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import type { Failure } from '../../../store/failure.ts';
@@ -82,7 +83,7 @@ function AclPreview(props: {
       <p className="text-xs text-ink-2">{t('acl.unchanged', { count: unchanged })}</p>
       <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all empty:hidden">
         {paths.slice(0, pathsShownMax).map((changedPath) => (
-          <li key={changedPath}>{changedPath}</li>
+          <li key={changedPath}>{escapeControls(changedPath)}</li>
         ))}
         {rest > 0 && <li className="font-sans text-ink-3">{t('delete.andMore', { count: rest })}</li>}
       </ul>

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { SubtreeSurvey } from '../../../../cluster/api/tree/tree-operations.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
@@ -75,7 +76,7 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
       )}
       {undo.field}
       <ConfirmPhrase
-        phrase={singlePath ?? String(znodes)}
+        phrase={escapeControls(singlePath ?? String(znodes))}
         request={
           singlePath === undefined
             ? t('delete.typeCount', { count: String(znodes) })
@@ -103,10 +104,10 @@ function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
     >
       <ul>
         {isOne
-          ? survey.paths.map((path) => <li key={path}>{path}</li>)
+          ? survey.paths.map((path) => <li key={path}>{escapeControls(path)}</li>)
           : survey.subtrees.map(({ path, znodes, isReserved }) => (
               <li key={path} className="flex justify-between gap-4">
-                <span>{path}</span>
+                <span>{escapeControls(path)}</span>
                 <span className="font-sans whitespace-nowrap text-ink-3">
                   {isReserved ? t('delete.reservedKept') : count(znodes)}
                 </span>

@@ -6,6 +6,7 @@ import type {
   TreeWriteRequest,
 } from '../../../../cluster/api/tree/tree-operations.ts';
 import { isVerified, verifiedText } from '../../../../cluster/api/tree/write-preview.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -108,7 +109,7 @@ function Deleted({ deletion }: { readonly deletion: Deletion }) {
             {leftListed.slice(0, leftShownMax).map(({ path, why }) => (
               <li key={path} className="flex flex-wrap gap-x-2">
                 <a href={routeHash({ screen: 'znodes', path })} className="font-mono break-all underline">
-                  {path}
+                  {escapeControls(path)}
                 </a>
                 <span>{t(reasons[why])}</span>
               </li>

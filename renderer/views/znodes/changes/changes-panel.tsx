@@ -1,4 +1,5 @@
 /** Changes tab: live changes to a znode or subtree, each with a diff. */
+
 import { Eye, EyeOff } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type {
@@ -6,6 +7,7 @@ import type {
   ObservedChange,
   ObservedValue,
 } from '../../../../cluster/api/tree/znode-changes.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { decompressData } from '../../../bridge/compression.ts';
 import { type Content, detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -152,10 +154,10 @@ function ChangeTable(props: {
       cell: ({ path }) => (
         <a
           href={routeHash({ screen: 'znodes', path })}
-          title={path}
+          title={escapeControls(path)}
           className="font-mono text-xs text-accent hover:underline"
         >
-          {path}
+          {escapeControls(path)}
         </a>
       ),
     },

@@ -1,5 +1,7 @@
 /** Title bars with swap and close buttons for all panes. One that does not fit on screen has a row of its own. */
+
 import { ArrowLeftRight, X } from 'lucide-react';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -33,13 +35,17 @@ export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly num
             <button
               type="button"
               aria-current={index === active}
-              title={path}
+              title={escapeControls(path)}
               onClick={() => dispatch({ kind: 'pane.entered', pane: index })}
               className="flex min-w-0 grow font-mono text-xs"
             >
-              {path !== '/' && <span className="truncate text-ink-3">{parentPath(path)}</span>}
+              {path !== '/' && (
+                <span className="truncate text-ink-3">{escapeControls(parentPath(path))}</span>
+              )}
               <span className="max-w-full shrink-0 truncate font-semibold">
-                {path === '/' || parentPath(path) === '/' ? baseName(path) : `/${baseName(path)}`}
+                {escapeControls(
+                  path === '/' || parentPath(path) === '/' ? baseName(path) : `/${baseName(path)}`,
+                )}
               </span>
             </button>
             {index > 0 && (

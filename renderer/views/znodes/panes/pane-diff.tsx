@@ -1,7 +1,9 @@
 /** Live diff against another pane's znode, whose value can be copied into a draft. */
+
 import { PencilLine } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { pathOf } from '../../../store/selection.ts';
@@ -35,7 +37,9 @@ export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
           className="max-w-full shrink-0 self-start font-mono"
         >
           {others.map((znode) => (
-            <option key={pathOf(znode)}>{pathOf(znode)}</option>
+            <option key={pathOf(znode)} value={pathOf(znode) ?? ''}>
+              {escapeControls(pathOf(znode) ?? '')}
+            </option>
           ))}
         </Select>
       )}
@@ -61,7 +65,7 @@ function ValueDiff(props: { readonly value: ZnodeValue; readonly other: ZnodeVal
   if (opened === null || other === null) return <Message kind="waiting" title={t('value.decompressing')} />;
   const content = detectContent(other.bytes);
   const label = (value: ZnodeValue) =>
-    `${value.path} (${t('edit.version', { version: value.stat.version })})`;
+    `${escapeControls(value.path)} (${t('edit.version', { version: value.stat.version })})`;
   return (
     <>
       <ContentDiff

@@ -1,6 +1,8 @@
 /** Menu of favourite and recent paths, and the button that edits a favourite. */
+
 import { Clock, History, Star } from 'lucide-react';
 import { useState } from 'react';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { setFavourite } from '../../../store/places.ts';
@@ -30,7 +32,7 @@ export function FavouritesMenu() {
         <MenuItem
           key={path}
           icon={<Star size="0.875rem" aria-hidden />}
-          label={name}
+          label={escapeControls(name)}
           hint={truncatePath(path)}
           onSelect={() => navigate({ screen: 'znodes', path })}
         />
@@ -91,7 +93,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
     >
       <Field
         label={t('path.name')}
-        help={path}
+        help={escapeControls(path)}
         control={(ids) => (
           <TextInput {...ids} autoFocus value={input} onChange={({ target }) => setInput(target.value)} />
         )}
@@ -122,5 +124,5 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
 
 /** Keeps the end of the path, which is the most specific part. */
 function truncatePath(path: string): string {
-  return path.length > 48 ? `…${path.slice(-47)}` : path;
+  return escapeControls(path.length > 48 ? `…${path.slice(-47)}` : path);
 }

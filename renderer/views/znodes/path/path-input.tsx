@@ -1,8 +1,10 @@
 /** Znode path input with completions from the server. */
+
 import { CornerDownLeft } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { ListedChild } from '../../../../cluster/api/tree/tree-listing.ts';
-import { normalizeZnodePath } from '../../../format/znode-path.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
+import { editedPath, normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
@@ -76,8 +78,8 @@ export function PathInput({ path }: { readonly path: string }) {
         aria-controls={`${id}-list`}
         {...(active >= 0 ? { 'aria-activedescendant': `${id}-${active}` } : {})}
         title={t('znodes.pathHelp')}
-        value={inputText}
-        onChange={({ target }) => edit(target.value)}
+        value={escapeControls(inputText)}
+        onChange={({ target }) => edit(editedPath(target.value, inputText))}
         onKeyDown={handleKeyDown}
         className="min-w-0 grow font-mono text-xs"
       />
@@ -196,7 +198,7 @@ function Completions(props: {
             index === active ? 'bg-accent-soft' : 'hover:bg-hover',
           )}
         >
-          <span className="truncate">{name}</span>
+          <span className="truncate">{escapeControls(name)}</span>
           {stat !== null && stat.numChildren > 0 && (
             <span className="text-ink-3">{count(stat.numChildren)}</span>
           )}

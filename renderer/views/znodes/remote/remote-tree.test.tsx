@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { engineName } from '../../../../cluster/api/engine/engine-schemas.ts';
 import { sampleRemote } from '../../../store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
@@ -75,6 +75,15 @@ const write = {
   connection: 'live',
   cluster: 'other',
 };
+const counts = {
+  created: 0,
+  deleted: 2,
+  moved: 0,
+  overwritten: 1,
+  aclsChanged: 0,
+  versionsLost: 1,
+  opened: 0,
+};
 const inputsOf = (command: string) =>
   scripted.server.commands.filter(({ name }) => name === command).map(({ input }) => input);
 
@@ -101,8 +110,21 @@ it.each([
 ])(
   'says whether the deletion of a leaf can be undone (%s), and keeps its warning visible',
   async (undo, text, rule) => {
-    scripted.server.responses.set('tree.survey', { impact: { undo } });
-    scripted.server.responses.set('znode.delete', { warnings: [{ text: 'The oldest file was deleted.' }] });
+    scripted.server.responses.set('tree.survey', {
+      zxid: '9',
+      subtrees: [],
+      znodes: 1,
+      dataBytes: 0,
+      ephemerals: 0,
+      owners: [],
+      ownersTotal: 0,
+      guarded: 0,
+      paths: [],
+      impact: { ...counts, undo },
+    });
+    scripted.server.responses.set('znode.delete', {
+      warnings: [{ kind: 'undoFilesDeleted', count: 1, paths: [], text: 'The oldest file was deleted.' }],
+    });
     const dialog = await openDialog('off', 'Delete', '/app/config');
     dialog.getByText(text);
     fireEvent.click(dialog.getByRole('button', { name: 'Delete' }));
@@ -113,15 +135,6 @@ it.each([
 );
 
 it('names the losses of an undo on its button, and sends the chosen options', async () => {
-  const counts = {
-    created: 0,
-    deleted: 2,
-    moved: 0,
-    overwritten: 1,
-    aclsChanged: 0,
-    versionsLost: 1,
-    opened: 0,
-  };
   scripted.server.responses.set('undo.list', { writes: [write], unreadable: [] });
   scripted.server.responses.set('undo.plan', {
     id: 'plan',
@@ -136,13 +149,14 @@ it('names the losses of an undo on its button, and sends the chosen options', as
   fireEvent.click(dialog.getByRole('checkbox', { name: /Keep data versions/ }));
   fireEvent.click(dialog.getByRole('checkbox', { name: /Overwrite znodes/ }));
   fireEvent.change(dialog.getByLabelText('Restore to another path'), { target: { value: 'saved/' } });
-  await waitFor(
-    async () => {
-      await scripted.advance(0);
-      dialog.getByText('Source: the old znodes.');
-    },
-    { timeout: 10_000 },
+  // The dialog plans only after a pause in the typing.
+  await act(() =>
+    vi.waitFor(async () => {
+      await scripted.context.advance(0);
+      expect(inputsOf('undo.plan').at(-1)).toHaveProperty('to');
+    }, 10_000),
   );
+  await scripted.advance(0);
   fireEvent.click(dialog.getByRole('button', { name: 'Write 1 znode and delete 2 znodes' }));
   await scripted.advance(0);
   const sent = scripted.server.commands.find(({ name }) => name === 'tree.begin');
@@ -155,4 +169,18 @@ it('names the losses of an undo on its button, and sends the chosen options', as
     confirm: 'plan',
     undo: 'required',
   });
+});
+
+it('escapes a direction override in a name, and accepts the escaped path as a confirmation', async () => {
+  const path = '/app/a\u202egnp.exe';
+  const shown = String.raw`/app/a\u202egnp.exe`;
+  for (const written of [path, `${path}/child`]) scripted.server.znodes.write(written, '');
+  const dialog = await openDialog('off', 'Delete', path);
+  expect(document.body.textContent).toContain(`${shown}/child`);
+  expect(document.body.textContent).not.toContain('\u202e');
+  screen.getByDisplayValue(shown);
+  fireEvent.change(dialog.getByRole('textbox'), { target: { value: shown } });
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete 2 znodes' }));
+  await scripted.advance(0);
+  expect(inputsOf('tree.begin')).toMatchObject([{ paths: [path] }]);
 });

@@ -1,5 +1,7 @@
 /** Lists the znodes that an ACL hid from an operation. */
+
 import type { UnreadableZnodes } from '../../../../cluster/api/tree/tree-unreadable.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 
@@ -32,7 +34,7 @@ export function ProblemList(props: {
         <ul>
           {listed.map(({ path, reason }) => (
             <li key={`${path} ${reason}`} className="flex flex-wrap gap-x-2">
-              <span className="font-mono break-all text-ink">{path}</span>
+              <span className="font-mono break-all text-ink">{escapeControls(path)}</span>
               <span>{reason}</span>
             </li>
           ))}

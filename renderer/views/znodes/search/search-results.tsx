@@ -4,6 +4,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
 import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree/tree-operations.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -236,20 +237,22 @@ function HitRow(props: {
   );
 }
 
+const shownPath = (path: string): string => escapeControls(decodePercent(path));
+
 /** A search result: its path and an excerpt with the match highlighted. */
 function HitText({ hit }: { readonly hit: SearchHit }) {
   const { bytes, dateTime } = useFormats();
   const { path, inPath, inValue } = hit;
   return (
     <div className="min-w-0">
-      <p className="truncate font-mono text-xs" title={path}>
+      <p className="truncate font-mono text-xs" title={escapeControls(path)}>
         {inPath === null ? (
-          decodePercent(path)
+          shownPath(path)
         ) : (
           <>
-            {decodePercent(path.slice(0, inPath.from))}
-            <Highlight>{decodePercent(path.slice(inPath.from, inPath.to))}</Highlight>
-            {decodePercent(path.slice(inPath.to))}
+            {shownPath(path.slice(0, inPath.from))}
+            <Highlight>{shownPath(path.slice(inPath.from, inPath.to))}</Highlight>
+            {shownPath(path.slice(inPath.to))}
           </>
         )}
       </p>

@@ -2,8 +2,9 @@
 
 import { useCallback, useEffect, useState } from 'react';
 import type { ExistingRule, NewAclRule } from '../../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
-import { normalizeZnodePath } from '../../../format/znode-path.ts';
+import { editedPath, normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Field, TextInput } from '../../../ui/field.tsx';
@@ -90,8 +91,8 @@ export function CopyDialog(props: {
             <TextInput
               {...ids}
               autoFocus
-              value={input}
-              onChange={({ target }) => setInput(target.value)}
+              value={escapeControls(input)}
+              onChange={({ target }) => setInput(editedPath(target.value, input))}
               className="font-mono"
             />
           )}

@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useState } from 'react';
 import type { ExportOutcome } from '../../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
 import { exportName, saveExport } from '../../../bridge/transfer-operations.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
@@ -54,7 +55,7 @@ export function ExportDialog(props: { readonly paths: readonly string[]; readonl
       <ul className="flex flex-col gap-2" aria-live="polite">
         {paths.map((path) => (
           <li key={path}>
-            <p className="font-mono text-xs break-all">{path}</p>
+            <p className="font-mono text-xs break-all">{escapeControls(path)}</p>
             <Outcome saved={saved.find((candidate) => candidate.path === path)} />
           </li>
         ))}

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { TreeDifference } from '../../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
 import { lineDiff } from '../../../format/line-diff.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
@@ -78,7 +79,7 @@ export function PlannedChanges(props: {
                 key: 'path',
                 label: t('znodes.path'),
                 track: 'minmax(10rem,1fr)',
-                cell: ({ path }) => <span className="font-mono text-xs">{path}</span>,
+                cell: ({ path }) => <span className="font-mono text-xs">{escapeControls(path)}</span>,
               },
               {
                 key: 'what',

@@ -1,4 +1,5 @@
 /** Footer showing how many children are loaded or match the filter. */
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { filterText, type TreeState } from '../../../store/tree.ts';
 import { type Directory, loadedChildren } from '../../../store/tree-pages.ts';
@@ -16,7 +17,7 @@ export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   return (
     <div className="shrink-0 border-t border-line px-2.5 py-1 text-xs text-ink-3">
       <p className="flex justify-between gap-3">
-        <span className="truncate font-mono">{path}</span>
+        <span className="truncate font-mono">{escapeControls(path)}</span>
         <span className="whitespace-nowrap">
           {isFiltered
             ? t('tree.matching', { total: count(total), all: count(directory.all ?? total) })

@@ -1,7 +1,9 @@
 /** Renders tree rows and maps visible rows to pages of children. */
+
 import { CheckSquare, Clock, Columns2, File, Folder, Hourglass, Package, Pencil, Unplug } from 'lucide-react';
 import { memo } from 'react';
 import type { ZnodeLifetime } from '../../../../cluster/api/tree/tree-listing.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { parentPath } from '../../../../cluster/base/path.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -136,7 +138,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           <Icon size="0.875rem" className={kind === 'ephemeral' ? 'text-warn' : 'text-ink-3'} aria-hidden />
         </span>
       )}
-      <span className="truncate">{decodePercent(row.name)}</span>
+      <span className="truncate">{escapeControls(decodePercent(row.name))}</span>
       {title !== undefined && <span className="sr-only">{title}</span>}
       {isInOtherPane && (
         <Columns2

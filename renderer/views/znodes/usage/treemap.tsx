@@ -1,7 +1,9 @@
 /** The children of a subtree as tiles whose areas are their sizes. A tile also outlines its own children. */
+
 import { TriangleAlert } from 'lucide-react';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { SubtreeUsage, TreeUsage } from '../../../../cluster/api/tree/tree-usage.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { isWithin, parentPath } from '../../../../cluster/base/path.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -110,7 +112,9 @@ function Tile(
         className={classNames('flex w-full items-center gap-1 px-1.5 pt-1', !hasRoom(area) && 'px-0.5')}
       >
         {isOverLimit && <TriangleAlert size="0.875rem" className="shrink-0 text-bad" aria-hidden />}
-        {hasRoom(area) && <span className="truncate font-medium">{baseName(subtree.path)}</span>}
+        {hasRoom(area) && (
+          <span className="truncate font-medium">{escapeControls(baseName(subtree.path))}</span>
+        )}
       </span>
       {hasRoom(area) && (
         <span aria-hidden className="w-full truncate px-1.5 text-ink-2">
@@ -125,7 +129,7 @@ function Tile(
               style={{ ...placement(part, inner), background: tint(42), borderColor: tint(22) }}
               className="absolute truncate border text-2xs"
             >
-              {hasRoom(part) && <span className="px-1">{baseName(child.path)}</span>}
+              {hasRoom(part) && <span className="px-1">{escapeControls(baseName(child.path))}</span>}
             </span>
           ))}
         </span>

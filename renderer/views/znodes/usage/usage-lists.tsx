@@ -1,6 +1,8 @@
 /** The largest subtrees, values, child lists and sessions of a measurement, as tables. */
+
 import { type ReactNode, useState } from 'react';
 import { limitPercent, type SubtreeUsage, type TreeUsage } from '../../../../cluster/api/tree/tree-usage.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { isWithin, parentPath } from '../../../../cluster/base/path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -68,7 +70,7 @@ export function UsageLists(props: Props) {
           {rows.slice(0, rowsMax).map(({ key, name, cells }) => (
             <tr key={key} className="h-7 border-t border-line">
               <th scope="row" title={key} className="w-full max-w-0 truncate text-left font-mono font-normal">
-                {name}
+                {escapeControls(name)}
               </th>
               {head.slice(1).map((title, column) => (
                 <td key={title} className="pl-3 text-right whitespace-nowrap tabular-nums">
@@ -94,7 +96,7 @@ function useTables({ usage, subtree, onChoose, onLeave }: Props): Record<(typeof
     key: path,
     name: (
       <a href={routeHash({ screen: 'znodes', path })} onClick={onLeave} className={linkClass}>
-        {path}
+        {escapeControls(path)}
       </a>
     ),
   });
@@ -107,7 +109,7 @@ function useTables({ usage, subtree, onChoose, onLeave }: Props): Record<(typeof
           key: child.path,
           name: (
             <button type="button" onClick={() => onChoose(child.path)} className={linkClass}>
-              {child.path}
+              {escapeControls(child.path)}
             </button>
           ),
           cells: [bound(child) + count(child.znodes), bound(child) + bytes(child.bytes)],

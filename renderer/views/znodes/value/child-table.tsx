@@ -9,6 +9,7 @@ import {
   tableRowsMax,
 } from '../../../../cluster/api/tree/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
+import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { childPathOf } from '../../../../cluster/base/path.ts';
 import { decodePercent } from '../../../../cluster/base/percent-encoding.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -152,8 +153,10 @@ function useColumns(
       track: 'minmax(6.25rem,3fr)',
       // A contender's name starts with a UUID, which would hide its sequence number.
       cell: ({ name, contender }) => (
-        <span title={name} className="font-mono text-xs">
-          {contender === null ? decodePercent(name) : name.replace(/^(_c_)?[\da-f-]{32}.*(?=\d{10}$)/, '…')}
+        <span title={escapeControls(name)} className="font-mono text-xs">
+          {escapeControls(
+            contender === null ? decodePercent(name) : name.replace(/^(_c_)?[\da-f-]{32}.*(?=\d{10}$)/, '…'),
+          )}
         </span>
       ),
     },
