@@ -1,7 +1,7 @@
 /** Previews and runs a recursive delete. */
 
 import type { Outcome } from '../../../api/errors.ts';
-import { grants, isMasked } from '../../../api/tree/acl.ts';
+import { grants, isMasked, type KnownIdentity } from '../../../api/tree/acl.ts';
 import type { Deletion, SubtreeSurvey } from '../../../api/tree/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree/tree-unreadable.ts';
 import type { UndoRule } from '../../../api/tree/write-impact.ts';
@@ -72,7 +72,8 @@ export async function surveySubtrees(
       if (znode.isReadable) checkParent(path, znode.acl, znode.children.length);
       else addUnreadable(unreadable, { path, why: 'noAuth' });
       undoSize.add(path, stat?.dataLength ?? 0, [znode.acl]);
-      if (reader.undoFolder?.isEnabled) noteUnsaved(znode, warnings.value);
+      const isReadable = znode.isReadable && !isAdminOnly(znode.acl, identities.value);
+      if (reader.undoFolder?.isEnabled) noteUnsaved({ ...znode, isReadable }, warnings.value);
       return totals.znodes > loadLimits.znodes && !reader.isOwner ? tooLarge(root) : undefined;
     };
     const walked = await reader.walk({ ...reporter, from: root, includeData: false, visit });
@@ -96,8 +97,15 @@ export async function surveySubtrees(
   });
 }
 
+/** `getACL` needs READ or ADMIN, so its success does not prove that the value is readable. */
+const isAdminOnly = (acl: readonly Acl[], identities: readonly KnownIdentity[]): boolean =>
+  grants(acl, 'admin', identities) && !grants(acl, 'read', identities);
+
 /** Warns if an undo could not put the znode back after its deletion. */
-function noteUnsaved({ path, stat, acl, isReadable }: VisitedZnode, warnings: Warnings): void {
+function noteUnsaved(
+  { path, stat, acl, isReadable }: Pick<VisitedZnode, 'path' | 'stat' | 'acl' | 'isReadable'>,
+  warnings: Warnings,
+): void {
   // An unreadable parent is not deleted.
   if (stat === null || (!isReadable && stat.numChildren > 0)) return;
   if (ownerOf(stat) !== null) warnings.add('ephemeralsDeleted', path);

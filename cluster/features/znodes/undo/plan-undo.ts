@@ -64,7 +64,8 @@ export function undoTransfer(
       keepsVersions: keepVersions === true,
       createsParents: existing === 'overwrite' || to !== undefined,
     };
-    const undo = { ...state, ...found.value, decisions: selectZnodes(state) };
+    const match = to === undefined && hasOtherHistory(state) ? 'other' : found.value.match;
+    const undo = { ...state, ...found.value, match, decisions: selectZnodes(state) };
     const { header, isSingle, copies, placement } = undo;
     const { destination, ...source } = await buildTrees(undo);
     const from: MergeSource = {
@@ -110,6 +111,20 @@ function withAncestors(paths: Iterable<string>): readonly string[] {
   const all = new Set([rootPath]);
   for (const path of paths) for (let at = path; !all.has(at); at = parentPath(at)) all.add(at);
   return [...all].sort();
+}
+
+/**
+ * A cluster that was started from another one's snapshot has the same known znodes. Its history still shows if a
+ * znode lacks the saved value although no transaction since the start of the write has changed that znode.
+ */
+function hasOtherHistory({ saved, current }: UndoState): boolean {
+  for (const [path, { old }] of saved.znodes) {
+    const now = current.get(path);
+    if (old?.digest === undefined || now?.digest === old.digest || now?.digest === 'hidden') continue;
+    const changedAt = now === undefined ? current.get(parentPath(path))?.stat?.pzxid : now.stat?.mzxid;
+    if (changedAt !== undefined && changedAt <= saved.zxid) return true;
+  }
+  return false;
 }
 
 async function warningsOf({ decisions, saved, header, match, copies }: Undo, later: LaterWrites) {

@@ -324,6 +324,14 @@ describe('the cluster of a file', () => {
     expect(await undoTransfer(through('dev', 'zk-2:2181'), { id }, reporter)).toMatchObject(refused);
   });
 
+  it('differs from a clone that never had the deleted znode', async () => {
+    const id = await removed('/to/old');
+    sessions = storeSessions();
+    for (const path of ['/from', '/from/a', '/from/new', '/to']) await create(path);
+    for (let count = 0; count < 9; count += 1) await set('/from', '');
+    expect(textsOf((await preview({ id }, targetWith())).difference)).toHaveProperty('undoOtherHistory');
+  });
+
   it('is judged by the address and the SSH destination if no known znode remains', async () => {
     await remove('/from', 'off');
     target = through('live', 'localhost:2181', 'bastion-1');
@@ -517,6 +525,13 @@ describe('undo files', () => {
     expect(await setAcls(unable, { path: '/to', acl: onlyAnn, undo: 'required' }, reporter)).toMatchObject({
       error: { facts: { reason: 'undoNotSaved' } },
     });
+  });
+
+  it('lack a leaf without READ permission, which the preview names', async () => {
+    await create('/to/hidden', 'secret', [{ scheme: 'world', id: 'anyone', permissions: 16 }]);
+    expect(textsOf(unwrap(await surveySubtrees(target, ['/to'], reporter)))['notSaved']).toContain(
+      '/to/hidden',
+    );
   });
 
   it('lack the znodes that the preview names', async () => {

@@ -134,6 +134,8 @@ class Sequence {
     for (let runs = random.below(5) === 0 ? 2 : 1; runs > 0; runs -= 1) {
       const { plan, differing } = await undo(this.#target, id, request);
       expect(differing, this.#label).toBe(0);
+      const kinds = plan.difference.warnings?.map(({ kind }) => kind) ?? [];
+      expect(kinds, this.#label).not.toContain('undoOtherHistory');
       const kept = plan.difference.listed.filter(({ what }) => what === 'kept');
       if (this.#mode === 'newest first') expect(kept, this.#label).toEqual([]);
     }
