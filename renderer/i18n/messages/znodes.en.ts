@@ -122,7 +122,7 @@ export const en = {
   'delete.leaf': 'Delete {path}?',
   'delete.leafChecking': 'Deletes this znode if it is still version {version}.',
   'delete.leafUndoable':
-    'Deletes this znode if it is still version {version}. An undo file is saved first, so “Undo a write…” above the tree can put it back.',
+    'Deletes this znode if it is still version {version}. An undo file is saved first, so the undo button above the tree can put it back.',
   'delete.leafHelp': 'Deletes this znode if it is still version {version}. This cannot be undone.',
   'delete.subtree': 'Delete {path} and its descendants?',
   'delete.counting': 'Counting descendants…',

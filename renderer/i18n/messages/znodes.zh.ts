@@ -121,7 +121,7 @@ export const zh = {
   'delete.leaf': '删除 {path}？',
   'delete.leafChecking': '若仍为版本 {version}，则删除该 Znode。',
   'delete.leafUndoable':
-    '若仍为版本 {version}，则删除该 Znode。删除前会保存撤销文件，可通过树上方的“撤销写入…”恢复。',
+    '若仍为版本 {version}，则删除该 Znode。删除前会保存撤销文件，可通过树上方的撤销按钮恢复。',
   'delete.leafHelp': '若仍为版本 {version}，则删除该 Znode。此操作无法撤销。',
   'delete.subtree': '删除 {path} 及其下所有内容？',
   'delete.counting': '正在统计其下内容…',

@@ -23,7 +23,7 @@ export function TransactionList(props: {
             >
               {hexId(zxid)}
             </a>{' '}
-            {timestampText(timeMs)} {operation} {escapeControls(path)}
+            {timestampText(timeMs)} {operation} {escapeControls(path ?? '')}
           </li>
         ))}
       </ul>

@@ -70,7 +70,7 @@ export function UsageLists(props: Props) {
           {rows.slice(0, rowsMax).map(({ key, name, cells }) => (
             <tr key={key} className="h-7 border-t border-line">
               <th scope="row" title={key} className="w-full max-w-0 truncate text-left font-mono font-normal">
-                {escapeControls(name)}
+                {name}
               </th>
               {head.slice(1).map((title, column) => (
                 <td key={title} className="pl-3 text-right whitespace-nowrap tabular-nums">
