@@ -78,6 +78,8 @@ export const subjects = {
   undo: 'recursive delete with an undo file',
   withoutUndo: 'that delete without an undo file',
   largeUndo: 'that delete with an undo file and large values',
+  setUndo: 'muster set beside 10,000 undo files',
+  setWithoutUndo: 'that set without an undo file',
   diagnosisOfFiles: 'diagnosis of 10,000 files',
   diagnosis: 'diagnosis of a large log',
 } as const;
@@ -133,6 +135,7 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.export, 'speedup', { min: 5 }),
   budget(subjects.largeExport, 'memory', { max: 250 }),
   budget(subjects.undo, 'relativeToNoUndo', { max: 1.5 }),
+  budget(subjects.setUndo, 'relativeToNoUndo', { max: 1.2 }),
   budget(subjects.largeUndo, 'relativeToSmallValues', { max: 1.5 }),
   budget(subjects.diagnosis, 'relativeToLines', { max: 2 }),
   budget(subjects.diagnosisOfFiles, 'relativeToTenth', { max: 12 }),

@@ -1,6 +1,6 @@
-/** Runs `muster export` and `muster rm -r` with their default settings against one Apache ZooKeeper server. */
+/** Runs `muster export`, `muster rm -r` and `muster set` with their default settings against one Apache ZooKeeper server. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -15,6 +15,8 @@ const childrenPerParent = 1_000;
 const data = Buffer.alloc(100, 'x');
 const largeData = Buffer.alloc(4_000, 'x');
 const root = '/tree';
+const undoFiles = 10_000;
+const setPairs = 21;
 
 /** One `getData` and one `getChildren` per znode. Unlike the export, it reads no ACLs and writes no file. */
 const kazooWalk = `
@@ -122,6 +124,39 @@ export const exportBenchmarks: readonly Benchmark[] = [
       };
     },
   },
+  {
+    name: 'set-undo',
+    text: subjects.setUndo,
+    warmUp: false,
+    runsMax: runsMax(3),
+    async run(context) {
+      const tree = await startServer(context, childrenPerParent);
+      const set = async (...options: readonly string[]) =>
+        (await runMuster(tree, ['set', root, 'on', '--allow-writes', tree.connect, ...options])).durationMs;
+      await set();
+      const folder = join(tree.folder, 'undo');
+      const [name = ''] = readdirSync(folder);
+      for (let index = 1; index < undoFiles; index += 1) {
+        const id = `20260101-000000-${index.toString(16).padStart(4, '0')}`;
+        copyFileSync(join(folder, name), join(folder, id + name.slice(id.length)));
+      }
+      // The two commands alternate, so that a change in the machine's load affects both.
+      let [savedMs, unsavedMs] = [0, 0];
+      for (let pair = 0; pair < setPairs; pair += 1) {
+        savedMs += await set();
+        unsavedMs += await set('--no-undo');
+      }
+      if (readdirSync(folder).length !== undoFiles + setPairs)
+        throw new Error('the number of undo files is wrong');
+      return {
+        readings: [
+          { subject: subjects.setUndo, metric: 'duration', value: savedMs / setPairs },
+          { subject: subjects.setWithoutUndo, metric: 'duration', value: unsavedMs / setPairs },
+          { subject: subjects.setUndo, metric: 'relativeToNoUndo', value: savedMs / unsavedMs },
+        ],
+      };
+    },
+  },
 ];
 
 interface ServedTree {
@@ -211,7 +246,9 @@ async function runMuster(tree: ServedTree, words: readonly string[]) {
   const command = [...words, '--connection', tree.connect, '--json'];
   const args = ['--import', reportUsage, join(import.meta.dirname, 'muster.js'), ...command];
   const { stdout, stderr, ...times } = await runClient(tree, process.execPath, args);
-  const { maxRSS, userCPUTime, systemCPUTime }: NodeJS.ResourceUsage = JSON.parse(stderr);
+  const { maxRSS, userCPUTime, systemCPUTime }: NodeJS.ResourceUsage = JSON.parse(
+    stderr.trim().split('\n').at(-1) ?? '',
+  );
   const usage = { clientMs: (userCPUTime + systemCPUTime) / 1e3, peakMegabytes: (maxRSS * 1_024) / 1e6 };
   return { output: JSON.parse(stdout), ...times, ...usage };
 }
