@@ -5,7 +5,7 @@ import type { KnownIdentity } from '../../../api/tree/acl.ts';
 import { ok } from '../../../base/result.ts';
 import type { Znodes } from '../../../control/console-server/ports.ts';
 import type { RunRequest } from '../client/request-runner.ts';
-import type { UndoFolder } from '../undo/undo-folder.ts';
+import type { UndoFolder } from '../undo/files/undo-folder.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
 export interface TreeAccess {
@@ -15,7 +15,7 @@ export interface TreeAccess {
   readonly chroot: string;
   readonly request: RunRequest;
   readonly limiter: RateLimiter;
-  /** Without it, no undo files are saved. */
+  /** Without this folder, no undo files are saved. */
   readonly undoFolder?: UndoFolder;
   /** The identities of the session, as far as they are known. */
   readonly identities: () => Outcome<readonly KnownIdentity[]>;

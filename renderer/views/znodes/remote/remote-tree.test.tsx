@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { engineName } from '../../../../cluster/api/engine/engine-schemas.ts';
 import { sampleRemote } from '../../../store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
@@ -17,9 +17,9 @@ afterEach(() => {
   scripted.close();
 });
 
-async function openDialog(protection: 'off' | 'readOnly', button: string) {
+async function openDialog(protection: 'off' | 'readOnly', button: string, path = '/app') {
   scripted.server.foreign = sampleRemote({ protection });
-  render(scripted.open('#/znodes/app'));
+  render(scripted.open(`#/znodes${encodeURI(path)}`));
   await scripted.advance(0);
   await scripted.advance(0);
   fireEvent.click(await screen.findByRole('button', { name: button }));
@@ -64,18 +64,77 @@ it("proposes the parent's ACL for a new znode and its missing parents", async ()
   for (const { input } of created) expect(input).toMatchObject({ acl });
 });
 
+const id = '20260301-140500-3f9c';
+const write = {
+  id,
+  operation: 'restore',
+  path: '/app',
+  savedAtMs: 0,
+  sizeBytes: 1,
+  file: '/undo',
+  connection: 'live',
+  cluster: 'other',
+};
+const counts = {
+  created: 0,
+  deleted: 2,
+  moved: 0,
+  overwritten: 1,
+  aclsChanged: 0,
+  versionsLost: 1,
+  opened: 0,
+};
+const inputsOf = (command: string) =>
+  scripted.server.commands.filter(({ name }) => name === command).map(({ input }) => input);
+
+it('asks before it deletes an undo file, and then chooses no other', async () => {
+  const older = { ...write, id: '20260301-140400-0000' };
+  scripted.server.responses.set('undo.list', { writes: [write, older], unreadable: [] });
+  scripted.server.responses.set('undo.forget', null);
+  scripted.server.rejections.set('undo.plan', 'There is no plan.');
+  const dialog = await openDialog('off', 'Undo a write…');
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete the undo file…' }));
+  await scripted.advance(0);
+  dialog.getByText(/live \(another cluster\)/);
+  expect(inputsOf('undo.forget')).toEqual([]);
+  scripted.server.responses.set('undo.list', { writes: [older], unreadable: [] });
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete the undo file' }));
+  await scripted.advance(0);
+  expect(inputsOf('undo.forget')).toEqual([{ id }]);
+  expect(dialog.getByLabelText('Write to undo')).toHaveProperty('value', '');
+});
+
+it.each([
+  ['on', /An undo file is saved first/, 'required'],
+  ['unavailable', /This cannot be undone/, undefined],
+])(
+  'says whether the deletion of a leaf can be undone (%s), and keeps its warning visible',
+  async (undo, text, rule) => {
+    scripted.server.responses.set('tree.survey', {
+      zxid: '9',
+      subtrees: [],
+      znodes: 1,
+      dataBytes: 0,
+      ephemerals: 0,
+      owners: [],
+      ownersTotal: 0,
+      guarded: 0,
+      paths: [],
+      impact: { ...counts, undo },
+    });
+    scripted.server.responses.set('znode.delete', {
+      warnings: [{ kind: 'undoFilesDeleted', count: 1, paths: [], text: 'The oldest file was deleted.' }],
+    });
+    const dialog = await openDialog('off', 'Delete', '/app/config');
+    dialog.getByText(text);
+    fireEvent.click(dialog.getByRole('button', { name: 'Delete' }));
+    await scripted.advance(6_000);
+    expect(inputsOf('znode.delete')).toEqual([{ path: '/app/config', version: 0, undo: rule }]);
+    screen.getByText('The oldest file was deleted.');
+  },
+);
+
 it('names the losses of an undo on its button, and sends the chosen options', async () => {
-  const id = '20260301-140500-3f9c';
-  const write = { id, operation: 'restore', path: '/app', savedAtMs: 0, sizeBytes: 1, file: '/undo' };
-  const counts = {
-    created: 0,
-    deleted: 2,
-    moved: 0,
-    overwritten: 1,
-    aclsChanged: 0,
-    versionsLost: 1,
-    opened: 0,
-  };
   scripted.server.responses.set('undo.list', { writes: [write], unreadable: [] });
   scripted.server.responses.set('undo.plan', {
     id: 'plan',
@@ -83,11 +142,20 @@ it('names the losses of an undo on its button, and sends the chosen options', as
     difference: { added: 0, changed: 1, removed: 2, unchanged: 0, kept: 0, skipped: 0, listed: [] },
     impact: { ...counts, source: 'the old znodes', undo: 'on' },
   });
-  const dialog = await openDialog('off', 'Undo a bulk write…');
+  const dialog = await openDialog('off', 'Undo a write…');
   await scripted.advance(0);
   dialog.getByText('Source: the old znodes.');
   dialog.getByText('Losses: 2 znodes deleted, 1 value overwritten, 1 data version not kept.');
   fireEvent.click(dialog.getByRole('checkbox', { name: /Keep data versions/ }));
+  fireEvent.click(dialog.getByRole('checkbox', { name: /Overwrite znodes/ }));
+  fireEvent.change(dialog.getByLabelText('Restore to another path'), { target: { value: 'saved/' } });
+  // The dialog plans only after a pause in the typing.
+  await act(() =>
+    vi.waitFor(async () => {
+      await scripted.context.advance(0);
+      expect(inputsOf('undo.plan').at(-1)).toHaveProperty('to');
+    }, 10_000),
+  );
   await scripted.advance(0);
   fireEvent.click(dialog.getByRole('button', { name: 'Write 1 znode and delete 2 znodes' }));
   await scripted.advance(0);
@@ -96,7 +164,23 @@ it('names the losses of an undo on its button, and sends the chosen options', as
     kind: 'undo',
     file: id,
     keepVersions: true,
+    existing: 'overwrite',
+    to: '/saved',
     confirm: 'plan',
     undo: 'required',
   });
+});
+
+it('escapes a direction override in a name, and accepts the escaped path as a confirmation', async () => {
+  const path = '/app/a\u202egnp.exe';
+  const shown = String.raw`/app/a\u202egnp.exe`;
+  for (const written of [path, `${path}/child`]) scripted.server.znodes.write(written, '');
+  const dialog = await openDialog('off', 'Delete', path);
+  expect(document.body.textContent).toContain(`${shown}/child`);
+  expect(document.body.textContent).not.toContain('\u202e');
+  screen.getByDisplayValue(shown);
+  fireEvent.change(dialog.getByRole('textbox'), { target: { value: shown } });
+  fireEvent.click(dialog.getByRole('button', { name: 'Delete 2 znodes' }));
+  await scripted.advance(0);
+  expect(inputsOf('tree.begin')).toMatchObject([{ paths: [path] }]);
 });
