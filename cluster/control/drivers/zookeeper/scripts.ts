@@ -3,7 +3,7 @@
  * links to them operate on this server. Scripts that the installation lacks are replaced with minimal launchers.
  */
 import { existsSync, rmSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import type { Installation } from './installation.ts';
 import { loggingConfigurations } from './logging.ts';
 import {
@@ -12,6 +12,7 @@ import {
   type ServerDirectory,
   writeServerFile,
 } from './server-directory.ts';
+import { netcatFallback, ownServerCheck, startShell, startupFiles } from './shell-scripts.ts';
 import { databasePath, withoutOverride } from './write-permission.ts';
 
 export const serverClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
@@ -73,6 +74,10 @@ export function writeScripts(
   writeServerFile(join(bin, 'zkEnv.sh'), environment(directory, installation, clientPort));
   writeServerFile(join(bin, 'zk-java'), javaWrapper(installation), executable);
   writeServerFile(join(bin, shellScriptName), shellScript(directory), executable);
+  for (const [name, text] of Object.entries(startupFiles(directory.id)))
+    writeServerFile(join(bin, name), text);
+  const hasNetcat = process.env['PATH']?.split(delimiter).some((folder) => existsSync(join(folder, 'nc')));
+  if (!hasNetcat) writeServerFile(join(bin, 'nc'), netcatFallback, executable);
   for (const [name, fallback] of Object.entries(fallbacks)) {
     const original = join(installation.scripts, name);
     if (existsSync(original)) symlinkSync(original, join(bin, name));
@@ -81,10 +86,11 @@ export function writeScripts(
 }
 
 /** Apache's scripts run `$cygwin` as a command, which succeeds if it is unset. Newer ones need an exported CLASSPATH. */
-function environment({ path }: ServerDirectory, { classPath }: Installation, clientPort: number): string {
+function environment({ id, path }: ServerDirectory, { classPath }: Installation, clientPort: number): string {
   return `ZOO_SERVER_DIR=${shellQuote(path)}
 ZOOCFGDIR="$ZOO_SERVER_DIR/conf"
 ZOOCFG="$ZOOCFGDIR/zoo.cfg"
+${ownServerCheck(id)}
 ZOO_LOG_DIR="$ZOO_SERVER_DIR/log"
 ZOOPIDFILE="$ZOO_SERVER_DIR/zookeeper_server.pid"
 ZOO_CLIENT_PORT=$(sed -n '1s/^# [0-9]* //p' "$ZOO_SERVER_DIR/${runningConfigurationName}" 2>/dev/null) || true
@@ -95,7 +101,8 @@ JAVA=zk-java
 JMXDISABLE=true
 cygwin=false
 export ZOO_SERVER_DIR ZOOPIDFILE ZOO_CLIENT_PORT CLASSPATH PATH
-if [ -f "$ZOOCFGDIR/java.env" ]; then . "$ZOOCFGDIR/java.env"; fi
+# The shell must open even if java.env has a syntax error.
+if [ "\${0##*/}" != ${shellScriptName} ] && [ -f "$ZOOCFGDIR/java.env" ]; then . "$ZOOCFGDIR/java.env"; fi
 `;
 }
 
@@ -154,9 +161,10 @@ exec ${shellQuote(java)} "$@"
 
 function shellScript({ id }: ServerDirectory): string {
   return `${header}cd "$ZOO_SERVER_DIR" || exit 1
+export ZOO_SHELL_DIR="$ZOO_SERVER_DIR"
 [ $# -eq 0 ] || exec "$@"
 echo "ZooKeeper server ${id} in $ZOO_SERVER_DIR"
 echo "Tools: ${Object.keys(fallbacks).join(' ')}"
-exec "\${SHELL:-/bin/sh}"
+${startShell(id)}
 `;
 }
