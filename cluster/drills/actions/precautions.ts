@@ -33,7 +33,7 @@ export interface NewestData {
 /** What the operator has done besides the scored actions. */
 export interface PrecautionFacts {
   hasDiagnosed(): boolean;
-  /** Whether a complete backup or export of the tree has been made since the injection. */
+  /** Whether a complete backup, export or copy of the tree has been made since the injection. */
   isTreeSaved(atMs: number): boolean;
   wallMs(): number;
 }

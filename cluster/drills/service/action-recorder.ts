@@ -73,7 +73,8 @@ export class ActionRecorder implements CommandInterceptor {
     this.precautions = new Precautions({
       hasDiagnosed: options.hasDiagnosed,
       wallMs: Date.now,
-      isTreeSaved(atMs) {
+      isTreeSaved: (atMs) => {
+        if (this.#shell?.hasCopyOfDeletedLog(atMs)) return true;
         const observation = options.context()?.observation;
         return (
           observation !== undefined &&

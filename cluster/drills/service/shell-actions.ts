@@ -12,6 +12,7 @@ import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/
 import { fieldOf } from '../actions/action-context.ts';
 import type { ExecutedCommand } from '../actions/describe-action.ts';
 import { commandsOfFileChange, databasePath, hasData, type ServerFiles } from '../actions/file-changes.ts';
+import { deleteLogsCommand } from '../drill-steps.ts';
 import { databaseFiles, entriesOf, newestFirst } from './database-files.ts';
 import { type Fingerprint, fingerprintOf } from './file-content.ts';
 import type { OperatorCopies } from './operator-copies.ts';
@@ -57,6 +58,8 @@ export class ShellActions {
   /** The servers that had no process when their files were last read. */
   #down: ReadonlySet<number> = new Set();
   readonly #withoutLog = new Set<number>();
+  /** The files of each running server just before its current log was deleted. */
+  readonly #beforeLogDeletion = new Map<number, KnownFiles>();
   #afterInjection: ReadonlyMap<number, KnownFiles> = new Map();
   #runningCommands = 0;
 
@@ -124,6 +127,17 @@ export class ShellActions {
     return files !== undefined && this.#searchFor(files, files.database)();
   }
 
+  /** Whether a log that was deleted under a running server has a copy, together with the snapshot that precedes it. */
+  hasCopyOfDeletedLog(madeByMs: number): boolean {
+    return [...this.#beforeLogDeletion.values()].some((files) => {
+      const sorted = files.database.toSorted(newestFirst);
+      const newest = ['log.', 'snapshot.'].flatMap(
+        (kind) => sorted.find((name) => name.startsWith(kind)) ?? [],
+      );
+      return this.#searchFor(files, newest, madeByMs)();
+    });
+  }
+
   /** For an action that has just changed or removed data files, the search for their copy. Null for any other action. */
   copySearchOf({
     command,
@@ -156,6 +170,7 @@ export class ShellActions {
   async during<Value>(command: string, run: () => Promise<Value>): Promise<Value> {
     if (!fileCommands.test(command)) return run();
     if (this.#beforeDeletion.size > 0) this.#scan([], 'now');
+    if (command === deleteLogsCommand.name) this.resetContents();
     this.#runningCommands += 1;
     try {
       return await run();
@@ -229,13 +244,14 @@ export class ShellActions {
       });
       const [currentLog] = before.filter((name) => name.startsWith('log.')).sort(newestFirst);
       if (files.database.some((name) => !before.includes(name))) this.#withoutLog.delete(id);
-      else if (isRunning && currentLog !== undefined && !files.database.includes(currentLog))
+      else if (known && isRunning && currentLog !== undefined && !files.database.includes(currentLog)) {
         this.#withoutLog.add(id);
+        this.#beforeLogDeletion.set(id, known);
+      }
     }
   }
 
-  #searchFor({ contents }: KnownFiles, names: readonly string[]): CopySearch {
-    const madeByMs = Date.now();
+  #searchFor({ contents }: KnownFiles, names: readonly string[], madeByMs = Date.now()): CopySearch {
     const wanted = names.map((name) => contents.get(name) ?? []);
     return () => {
       const originals = this.#directories.flatMap((directory) => [...databaseFiles(directory).values()]);
