@@ -60,6 +60,9 @@ class WorkloadProgram {
         this.#workload?.setServers(message.servers);
         this.#load?.setServers(message.servers);
         break;
+      case 'setPaused':
+        if (this.#workload !== null) this.#workload.isPaused = message.isPaused;
+        break;
       case 'judge':
         void this.#verify(message);
         break;
@@ -89,7 +92,8 @@ class WorkloadProgram {
       historyFile,
       remote,
       readBarrier,
-      onSecond: (second, totals) => void this.#parent.send({ kind: 'second', second, totals }),
+      onSecond: (second, totals, requests) =>
+        void this.#parent.send({ kind: 'second', second, totals, requests }),
     });
     await this.#parent.send({ kind: 'begun' });
   }

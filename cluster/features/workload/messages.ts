@@ -17,6 +17,13 @@ import {
 import { fail, ok, type Result } from '../../base/result.ts';
 import { saslSettings } from '../sasl/sasl-settings.ts';
 
+/** The requests since the start, by their kind, such as `create /shop/orders/*`. `error` is the last failure's code. */
+const requestCounts = z.record(
+  z.string(),
+  z.object({ answered: z.number(), failed: z.number(), error: z.string() }),
+);
+export type RequestCounts = z.infer<typeof requestCounts>;
+
 /** `host:port,host:port` */
 const servers = z.string().min(1);
 
@@ -59,6 +66,8 @@ const clientsCommand = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('beginLoad'), load: loadFault, servers }),
   /** Updates the connect string without closing existing connections. */
   z.object({ kind: z.literal('setServers'), servers }),
+  /** Paused clients keep their sessions and their znodes, but start no operation. */
+  z.object({ kind: z.literal('setPaused'), isPaused: z.boolean() }),
   /** Stops the clients, reads every running member and checks the history. */
   z.object({
     kind: z.literal('judge'),
@@ -82,6 +91,7 @@ const clientsMessage = z.discriminatedUnion('kind', [
     kind: z.literal('second'),
     second: workloadSecond,
     totals: workloadView.shape.totals,
+    requests: requestCounts,
   }),
   z.object({ kind: z.literal('verdict'), verdict: workloadVerdict }),
   /** Sent last, before the process ends. */

@@ -25,7 +25,7 @@ import { applicationEvents } from './applications/events.ts';
 import { type ApplicationRuntime, findRuntime, JarDownloads } from './applications/runtime.ts';
 import { clientEvents } from './client-events.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
-import type { ClientsMessage } from './messages.ts';
+import type { ClientsMessage, RequestCounts } from './messages.ts';
 import type { WorkloadTarget } from './target.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
@@ -65,6 +65,8 @@ export class WorkloadService {
   #application: Application | null = null;
   #onResponse: ResponseHandler | null = null;
   #rollbacks: PermittedRollback[] = [];
+  /** The counts that the clients reported last. */
+  requestCounts: RequestCounts = {};
   /** Unsuccessful writes that the live totals leave out. */
   #discarded = { failed: 0, unknown: 0 };
 
@@ -165,6 +167,16 @@ export class WorkloadService {
     });
   }
 
+  /** The clients keep their sessions during `work`, but start no operation. */
+  async whilePaused<Value>(work: () => Promise<Value>): Promise<Value> {
+    this.#process?.send({ kind: 'setPaused', isPaused: true });
+    try {
+      return await work();
+    } finally {
+      this.#process?.send({ kind: 'setPaused', isPaused: false });
+    }
+  }
+
   /** Records a rollback caused by a recovery or restore. */
   recordRollback(cut: PermittedRollback): void {
     this.#rollbacks.push(cut);
@@ -238,6 +250,7 @@ export class WorkloadService {
     switch (message.kind) {
       case 'second': {
         const seconds = [...this.#view.seconds, message.second].slice(-workloadSecondsKept);
+        this.requestCounts = message.requests;
         const failed = (message.totals.failed ?? 0) - this.#discarded.failed;
         const unknown = message.totals.unknown - this.#discarded.unknown;
         this.#setView({ ...this.#view, seconds, totals: { ...message.totals, failed, unknown } });

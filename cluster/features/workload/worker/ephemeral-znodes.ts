@@ -15,7 +15,7 @@ export class EphemeralZnodes {
   /** A path ending in `-` creates a sequential znode. */
   async register(path: string, fields: Fields): ClientPromise<CreatedZnode> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
-    const created = await this.#session.measure('wrote', () =>
+    const created = await this.#session.measure('create', path, () =>
       this.#session.create({ path, data: bytesOf(fields), mode }),
     );
     if (created.ok) {
@@ -26,17 +26,19 @@ export class EphemeralZnodes {
   }
 
   update(path: string, fields: Fields): ClientPromise<Stat> {
-    return this.#session.measure('wrote', () => this.#session.zk.setData({ path, data: bytesOf(fields) }));
+    return this.#session.measure('setData', path, () =>
+      this.#session.zk.setData({ path, data: bytesOf(fields) }),
+    );
   }
 
   remove(path: string): ClientPromise<null> {
-    return this.#session.measure('wrote', () => this.#session.zk.delete({ path }));
+    return this.#session.measure('delete', path, () => this.#session.zk.delete({ path }));
   }
 
   /** Reads after a sync and records the owner session in the history. */
   async readOwner(path: string): ClientPromise<ReadZnode> {
     const calledAt = this.#session.history.events;
-    const response = await this.#session.measure('read', () => this.#session.readLatest(path));
+    const response = await this.#session.measure('getData', path, () => this.#session.readLatest(path));
     if (response.ok) {
       const owner = ownerNumber(response.value.stat);
       this.#session.note({ f: 'owned', key: path, owner }, calledAt);
@@ -45,7 +47,7 @@ export class EphemeralZnodes {
   }
 
   list(path: string): ClientPromise<readonly string[]> {
-    return this.#session.measure('read', () => this.#session.zk.getChildren(path));
+    return this.#session.measure('getChildren', path, () => this.#session.zk.getChildren(path));
   }
 
   /** Lists the children. Calls `changed` once, when they change or the watch is lost. */
@@ -56,7 +58,7 @@ export class EphemeralZnodes {
       if (since !== null) this.#session.note({ f: 'watched', key: path, of: 'children', since, known });
       changed();
     };
-    const listed = await this.#session.measure('read', () =>
+    const listed = await this.#session.measure('getChildren', path, () =>
       this.#session.zk.getChildren(path, onWatchEvent),
     );
     if (listed.ok) since = listed.zxid;

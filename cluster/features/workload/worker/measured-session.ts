@@ -96,10 +96,24 @@ export class MeasuredSession {
     return result;
   }
 
-  async measure<Value>(kind: 'read' | 'wrote', send: () => ClientPromise<Value>): ClientPromise<Value> {
+  async measure<Value>(
+    operation: string,
+    path: string,
+    send: () => ClientPromise<Value>,
+  ): ClientPromise<Value> {
     const dueMs = performance.now() - this.#lateMs;
     const response = await send();
-    this.#options.meter[kind](classifyOutcome(response), performance.now() - dueMs);
+    const { meter } = this.#options;
+    meter[operation.startsWith('get') ? 'read' : 'wrote'](
+      classifyOutcome(response),
+      performance.now() - dueMs,
+    );
+    // Sibling znodes and numbered parents share a kind, which limits the number of kinds.
+    const kind = `${operation} ${path.replace(/[^/]+$|\d+/g, '*')}`;
+    meter.countRequest(
+      kind,
+      response.ok || stateErrors.has(response.error.code) ? null : response.error.code,
+    );
     this.#lastZxid = Math.max(this.#lastZxid, response.zxid ?? 0);
     // A missing parent indicates a rollback.
     if (!response.ok && response.error.operation === 'create' && response.error.code === 'noNode')

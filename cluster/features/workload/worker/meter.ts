@@ -1,5 +1,7 @@
 /** Per-second client statistics: outcomes, latencies and gaps between acknowledged writes. */
+
 import type { WorkloadSecond, WorkloadView } from '../../../api/workload/workload.ts';
+import type { RequestCounts } from '../messages.ts';
 
 /** `refused` is an error response such as BadVersion. `failed` means that the request was not executed. */
 export type OperationOutcome = 'done' | 'refused' | 'failed' | 'unknown';
@@ -33,6 +35,7 @@ class Tally {
 }
 
 export class Meter {
+  readonly requests: RequestCounts = {};
   readonly #nowMs: () => number;
   readonly #deadlineMs: number;
   readonly #totals = { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 };
@@ -74,6 +77,15 @@ export class Meter {
       this.#updateGap();
       this.#acknowledgedMs = this.#nowMs();
     }
+  }
+
+  /** `error` is null if the ensemble has served the request. */
+  countRequest(kind: string, error: string | null): void {
+    const counts = this.requests[kind] ?? { answered: 0, failed: 0, error: '' };
+    this.requests[kind] =
+      error === null
+        ? { ...counts, answered: counts.answered + 1 }
+        : { ...counts, failed: counts.failed + 1, error };
   }
 
   sessionExpired(): void {

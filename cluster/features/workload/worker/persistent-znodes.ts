@@ -61,7 +61,7 @@ export class PersistentZnodes {
     const completions = parts.map(({ path, serial, version }) =>
       this.#recordInvocation({ f: 'setData', key: path, value: { data: serial, version } }),
     );
-    const response = await this.#session.measure('wrote', () =>
+    const response = await this.#session.measure('multi', parts[0]?.path ?? '/', () =>
       this.#session.zk.multi(
         parts.map(({ path, serial, fields, version }) => {
           return { kind: 'setData', path, data: bytesOf(serial, fields), version };
@@ -94,7 +94,7 @@ export class PersistentZnodes {
   readLatest(path: string): ClientPromise<ReadZnode> {
     return this.#recordOperation(
       { f: 'getData', key: path, value: null },
-      () => this.#session.measure('read', () => this.#session.readLatest(path)),
+      () => this.#session.measure('getData', path, () => this.#session.readLatest(path)),
       ({ data, stat }, zxid) => {
         const text = textOf(data);
         return { data: readSerial(text) ?? text, version: stat.version, written: stat.mzxid, zxid };
@@ -106,7 +106,7 @@ export class PersistentZnodes {
   async readLocal(path: string, label = path): ClientPromise<ReadZnode> {
     const { lastZxid: known, history } = this.#session;
     const calledAt = history.events;
-    const response = await this.#session.measure('read', () => this.#session.zk.getData(path));
+    const response = await this.#session.measure('getData', path, () => this.#session.zk.getData(path));
     const { zxid } = response;
     if (zxid === null || (!response.ok && response.error.code !== 'noNode')) return response;
     const seen = response.ok
@@ -121,7 +121,7 @@ export class PersistentZnodes {
     send: () => ClientPromise<Output>,
     toRecord: (value: Output, zxid: number) => RecordedResult,
   ): ClientPromise<Output> {
-    return this.#recordOperation(call, () => this.#session.measure('wrote', send), toRecord);
+    return this.#recordOperation(call, () => this.#session.measure(call.f, String(call.key), send), toRecord);
   }
 
   async #recordOperation<Output>(

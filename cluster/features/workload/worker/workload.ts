@@ -13,7 +13,7 @@ import { createSeededRandom, type SeededRandom } from '../../../base/seeded-rand
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { checkWorkload, type MemberTree } from '../../checkers/workload/verdict.ts';
-import type { ReadBarrier, RemoteAccess } from '../messages.ts';
+import type { ReadBarrier, RemoteAccess, RequestCounts } from '../messages.ts';
 import type { ReadableMember } from '../target.ts';
 import type { Activity } from './activities/activity.ts';
 import { type ClientFactory, remoteClientFactory } from './client-factory.ts';
@@ -42,7 +42,11 @@ export interface WorkloadOptions {
   readonly historyFile: string;
   readonly remote?: RemoteAccess | undefined;
   readonly readBarrier?: ReadBarrier;
-  readonly onSecond: (second: WorkloadSecond, totals: WorkloadView['totals']) => void;
+  readonly onSecond: (
+    second: WorkloadSecond,
+    totals: WorkloadView['totals'],
+    requests: RequestCounts,
+  ) => void;
 }
 
 /** Rollbacks that occurred (`forgotten`), and those whose data loss is acceptable (`permitted`). */
@@ -77,6 +81,7 @@ export async function launchWorkload(options: WorkloadOptions): Promise<Workload
 }
 
 export class Workload {
+  isPaused = false;
   readonly #options: WorkloadOptions;
   readonly #resources: Resources;
   readonly #meter: Meter;
@@ -202,6 +207,7 @@ export class Workload {
   }
 
   #startOperation(lateMs: number): void {
+    if (this.isPaused) return;
     const worker = this.#random.pick(this.#workers);
     const operation = worker.session.withDelay(lateMs, () =>
       this.#resources.history.isFull
@@ -216,15 +222,16 @@ export class Workload {
   async #runUnrecorded({ session }: WorkloadClient): Promise<void> {
     const { root: path } = this.#resources.folders;
     if (this.#random.chance(0.5)) {
-      const written = await session.measure('wrote', () =>
+      const written = await session.measure('setData', path, () =>
         session.zk.setData({ path, data: new Uint8Array(0) }),
       );
       if (written.ok) this.#unrecorded += 1;
-    } else await session.measure('read', () => session.readLatest(path));
+    } else await session.measure('getData', path, () => session.readLatest(path));
   }
 
   #reportSecond(): void {
-    this.#options.onSecond(this.#meter.nextSecond(this.#probe.next()), this.totals);
+    const probe = this.isPaused ? 'bad' : this.#probe.next();
+    this.#options.onSecond(this.#meter.nextSecond(probe), this.totals, this.#meter.requests);
   }
 
   async #readMemberTrees(
