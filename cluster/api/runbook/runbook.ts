@@ -28,7 +28,13 @@ export const pagesByGroup = {
   storage: ['full-disk', 'slow-disk', 'failing-disk', 'damaged-log', 'refused-directory', 'divergence'],
   clients: ['overload', 'expiring-sessions'],
   backups: ['no-backup', 'older-backup', 'deleted-data'],
-  zookeeperGuides: ['zookeeper-compare-data', 'zookeeper-epochs', 'zookeeper-resync', 'zookeeper-overload'],
+  zookeeperGuides: [
+    'zookeeper-routine',
+    'zookeeper-compare-data',
+    'zookeeper-epochs',
+    'zookeeper-resync',
+    'zookeeper-overload',
+  ],
   zookeeperCauses: outageCauses.map(pageOfCause),
 } as const;
 

@@ -1,4 +1,5 @@
 /** Side panel that shows the runbook while the current screen stays usable. */
+
 import { ArrowLeft, Flag, List, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { searchPages } from '../../../cluster/api/runbook/runbook-search.ts';
@@ -12,6 +13,7 @@ import { selectOwnRun } from '../drills/run-selectors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { Contents, SearchResults } from '../runbook/page-list.tsx';
 import { PageView } from '../runbook/page-view.tsx';
+import { PrintButton } from '../runbook/print-button.tsx';
 import { useRunbook } from '../runbook/use-runbook.ts';
 
 export function RunbookPanel() {
@@ -59,6 +61,7 @@ function OpenPanel({ location }: { readonly location: RunbookLocation }) {
         )}
         <h2 className="grow text-sm font-semibold">{t('runbook.title')}</h2>
         <BackToDrill onClose={() => open(null)} />
+        {location !== 'index' && <PrintButton name={location} onOpen={visit} />}
         {location !== 'index' && (
           <IconButton
             label={t('runbook.index')}
