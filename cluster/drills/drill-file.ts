@@ -126,10 +126,16 @@ const walkthroughStep = z.strictObject({
       z.strictObject({
         typed: z.array(z.string()).min(1).describe('The command contains one of these texts.'),
       }),
+      z.strictObject({
+        shown: z
+          .array(z.string().min(1))
+          .min(1)
+          .describe('The output of a command contains one of these texts.'),
+      }),
       check,
     ])
     .describe(
-      'What completes the step: the correct diagnosis, a copy of the data of `on`, its empty database, a typed command or a check.',
+      'What completes the step: the decision or the correct diagnosis, a copy of the data of `on`, its empty database, a typed command, its output or a check.',
     ),
 });
 
@@ -166,9 +172,7 @@ const commonFields = z.strictObject({
     .max(12)
     .default([])
     .describe('Steps that a guided run shows beside the terminal.'),
-  decision: decision
-    .optional()
-    .describe('Replaces the diagnosis in a guided run, if the console already shows the cause.'),
+  decision: decision.optional().describe('Replaces the diagnosis in a guided run.'),
   ensemble: ensemble.prefault({}).describe('The dedicated ensemble that the drill runs on.'),
   workload: workloadRequest
     .prefault({})
@@ -266,6 +270,12 @@ const commonFields = z.strictObject({
     .max(10)
     .default([])
     .describe('Precautions for the newest data. Default: derived from the files if a majority is down.'),
+  hostMemoryMiB: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe('The memory that `handover` gives each ZooKeeper server. A larger heap is lasting harm.'),
   refusedRepairs: z
     .array(siteRepair.shape.what)
     .default([])

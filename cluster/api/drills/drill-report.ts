@@ -141,15 +141,22 @@ export type SkippedPrecaution = z.infer<typeof skippedPrecaution>;
 
 /** The state in which the operator left the ensemble, compared with its state before the fault. */
 const endState = z.object({
-  harm: z.array(z.object({ kind: z.enum(['znodes', 'restart', 'membership', 'settings']), what: localText })),
+  harm: z.array(
+    z.object({
+      kind: z.enum(['znodes', 'restart', 'membership', 'settings', 'service', 'cause']),
+      what: localText,
+    }),
+  ),
   /** What could not be checked. It is neither harm nor evidence that there is none. */
   unknown: z.array(localText),
   /** The tree was compared with its state before the fault. Absent before formula 6. */
   isTreeCompared: z.boolean().optional(),
-  /** Every member was restarted, and then served the same tree and accepted writes. Absent before formula 6. */
+  /** Every member was restarted, and then served the same tree and the clients' requests. Absent before formula 6. */
   hasRestarted: z.boolean().optional(),
   /** The changed settings that the repair did not need. Absent before formula 6. */
   needlessChanges: z.array(localText).optional(),
+  /** Everything else that the operator left different. It costs no points, and older reports lack it. */
+  differences: z.array(localText).optional(),
 });
 export type EndState = z.infer<typeof endState>;
 

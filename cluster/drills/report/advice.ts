@@ -18,12 +18,9 @@ export function adviceFor(report: DrillReport, context: RenderContext): Advice {
   return report.result === 'passed' ? afterPass(report, context) : afterFailure(report, context);
 }
 
-/** The reasons for a failure, without the unsafe action that the advice already explains. */
-export function otherProblems({ result, problems, actions }: DrillReport): readonly LocalText[] {
-  const unsafe = result === 'failed' ? actions.find((action) => action.unsafe.length > 0) : undefined;
-  if (unsafe === undefined) return problems;
-  const texts = [unsafe.text, unsafe.unsafe[0]?.why ?? ''].map((text) => textIn(text, 'en'));
-  return problems.filter((problem) => !texts.every((text) => textIn(problem, 'en').includes(text)));
+/** The reasons for the result that the takeaways do not already give. */
+export function otherProblems({ result, problems, injectedAtMs }: DrillReport): readonly LocalText[] {
+  return result === 'failed' && injectedAtMs !== null ? [] : problems;
 }
 
 function afterFailure(report: DrillReport, context: RenderContext): Advice {
@@ -38,7 +35,6 @@ function afterFailure(report: DrillReport, context: RenderContext): Advice {
   if (unsafe !== undefined)
     return withSolution(
       labels.avoidAction({ action: translate(unsafe.text), time: labels.duration(Math.max(0, unsafe.atMs)) }),
-      translate(unsafe.unsafe[0]?.why),
     );
   if (loss !== null && loss.excess > 0)
     return withSolution(labels.protectData, labels.avoidableLoss({ count: loss.excess }));
@@ -85,9 +81,12 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
   const largest =
     avoidable.find(({ kind }) => kind === 'elections' || kind === 'expiredSessions') ?? avoidable[0];
   if (largest === undefined) {
+    const fullMarks = report.endState?.differences?.length
+      ? labels.reviewDifferences
+      : labels.nothingToImprove;
     const harder = report.unassisted ? labels.trySurprise : labels.tryUnassisted;
     return {
-      lead: deductions.length === 0 ? labels.nothingToImprove : labels.onlyWaited,
+      lead: deductions.length === 0 ? fullMarks : labels.onlyWaited,
       detail: report.unassisted && report.surprise ? '' : harder,
     };
   }
@@ -130,6 +129,8 @@ const adviceByHarm: Readonly<Record<EndState['harm'][number]['kind'], PlainLabel
   restart: 'keepRestartable',
   membership: 'keepMembership',
   settings: 'changeLess',
+  service: 'verifyAsClient',
+  cause: 'removeCause',
 };
 
 const adviceByKind = new Map<string | undefined, PlainLabel>([

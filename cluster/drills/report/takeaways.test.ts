@@ -27,6 +27,17 @@ const clue = (text: string, changes: Partial<ObservedEvidence> = {}): ObservedEv
   ...changes,
 });
 
+it('gives the reason for a failure directly after the verdicts', () => {
+  const [first] = takeawaysOf(reportWith({ actions: [unsafeRestart(injectedAtMs + 1)] }), {
+    language: 'en',
+    labels,
+  });
+  expect(first).toMatchObject({
+    title: 'Why the run failed',
+    lead: expect.stringContaining('Unsafe action'),
+  });
+});
+
 it('tells the fault apart from a distraction', () => {
   const injected = [
     { atMs: injectedAtMs - 1, what: 'The log level is changed.', members: [2], decoy: true },

@@ -85,11 +85,17 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
     lead: textIn(text, language),
   });
   return [
+    ...(report.result === 'failed'
+      ? [statement(labels.whyFailed, report.problems.map((problem) => textIn(problem, language)).join(' '))]
+      : []),
     ...(drill.lesson === undefined || report.result === 'aborted'
       ? []
       : [statement(labels.lesson, drill.lesson)]),
-    ...harmOfKinds(report, 'membership', 'settings').map((what) => statement(labels.lastingHarm, what)),
+    ...harmOfKinds(report, 'cause', 'membership', 'settings').map((what) =>
+      statement(labels.lastingHarm, what),
+    ),
     ...(endState?.needlessChanges ?? []).map((text) => note(labels.needlessChange, text)),
+    ...(endState?.differences ?? []).map((text) => note(labels.leftDifferent, text)),
     ...(endState?.unknown ?? []).map((text) => note(labels.notChecked, text)),
     ...(report.verdict !== null && consistencyOf(report.verdict) === 'undecided'
       ? [note(labels.notChecked, labels.undecided)]

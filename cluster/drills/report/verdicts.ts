@@ -14,8 +14,12 @@ export interface Verdict {
 export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>>;
 
 export function verdictsOf(report: DrillReport): Verdicts {
+  const reasons = harmOfKinds(report, 'service');
   return {
-    serviceIsBack: { answer: report.moments.recoveredMs === null ? 'no' : 'yes', reasons: [] },
+    serviceIsBack: {
+      answer: report.moments.recoveredMs === null || reasons.length > 0 ? 'no' : 'yes',
+      reasons,
+    },
     nothingWasLost: judgeData(report),
     survivesRestart: judgeRestart(report),
   };

@@ -5,15 +5,25 @@ import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '../tes
 import { type DebriefOptions, debrief } from './debrief.ts';
 
 /** Runs the debrief of a recovered drill with the given workload verdict. */
-function debriefWith(verdict: WorkloadVerdict) {
-  const unharmed = async () => ({ harm: [], unknown: [] });
+function debriefWith(verdict: WorkloadVerdict, calls: string[] = []) {
+  const unharmed = (name: string) => async () => {
+    calls.push(name);
+    return {};
+  };
   return debrief({
     drill: sampleDrill,
     ending: { kind: 'recovered' },
     observation: observationWith(),
     supervisor: { view: ensembleWith },
-    send: async (command: string) => ok(command === 'workload.stop' ? verdict : []),
-    endStateCheck: { checkTree: unharmed, checkServers: unharmed },
+    send: async (command: string) => {
+      calls.push(command);
+      return ok(command === 'workload.stop' ? verdict : []);
+    },
+    endStateCheck: {
+      checkTree: unharmed('tree'),
+      checkService: unharmed('service'),
+      checkServers: unharmed('restart'),
+    },
     recoverableZxid: null,
     sleeps: [],
   } as unknown as DebriefOptions);
@@ -29,4 +39,16 @@ it.each([
 ])('%s', async (_title, counts, phantom) => {
   const { verdict } = await debriefWith({ ...cleanVerdict, ...counts });
   expect(verdict?.phantom).toBe(phantom);
+});
+
+it('keeps the clients and their znodes until the restart test has ended', async () => {
+  const calls: string[] = [];
+  await debriefWith(cleanVerdict, calls);
+  expect(calls.filter((name) => name !== 'fault.list')).toEqual([
+    'tree',
+    'service',
+    'restart',
+    'workload.stop',
+    'fault.heal',
+  ]);
 });

@@ -43,35 +43,49 @@ export interface DebriefOptions {
 
 /** How long to wait for a healthy ensemble after healing. */
 const healthyTimeoutMs = 20_000;
-/** How long to wait for a common applied index after writes stop. */
+/** How long to wait for a common applied index. */
 const compareTimeoutMs = 5_000;
 const compareIntervalMs = 50;
 
-/**
- * A recovered ensemble is verified as it is, and then restarted. An unrecovered one is healed first, so that its data can be
- * read. Its servers are not judged, because their state may be the fault's. An aborted run is not verified.
- */
+/** An aborted run is not verified. */
 export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
-  const { ending, send, supervisor, endStateCheck, variables, observation, recoverableZxid } = options;
+  const { ending, send } = options;
   if (ending.kind === 'aborted')
     return { verdict: null, after: null, digests: 'unknown', endState: null, faults: await listFaults(send) };
-  const beforeHealing = supervisor.view();
-  if (ending.kind === 'notRecovered') {
-    await heal(options);
-    await supervisor.untilHealthy(healthyTimeoutMs);
-  }
-  const resolve = (value: unknown) => resolveVariables(value, variables, observation);
-  const checked = [await endStateCheck.checkTree({ resolve, recoverableZxid })];
-  const verdict = await stopAndVerifyWorkload(options);
-  const digests = await settledDigests(options);
-  const after = ending.kind === 'recovered' ? supervisor.view() : beforeHealing;
-  if (ending.kind === 'recovered') {
-    await healEnvironment(options);
-    checked.push(await endStateCheck.checkServers(observation, options.signal));
-    await heal(options);
-  }
+  const result = await (ending.kind === 'recovered' ? verifyRecovered(options) : verifyUnrecovered(options));
   await rollBack(options);
-  return { verdict, after, digests, endState: mergeEndStates(checked), faults: await listFaults(send) };
+  return { ...result, faults: await listFaults(send) };
+}
+
+/** The ensemble is verified as it is, and then restarted. The clients keep running, so their history includes the restart. */
+async function verifyRecovered(options: DebriefOptions): Promise<Omit<DebriefResult, 'faults'>> {
+  const { supervisor, endStateCheck, observation, signal } = options;
+  const checked = [await checkTree(options), await endStateCheck.checkService(signal)];
+  // A restart can replace a diverged tree, so the digests are compared first.
+  const digests = await settledDigests(options);
+  const after = supervisor.view();
+  await healEnvironment(options);
+  checked.push(await endStateCheck.checkServers(observation, signal));
+  const verdict = await stopAndVerifyWorkload(options);
+  await heal(options);
+  return { verdict, after, digests, endState: mergeEndStates(checked) };
+}
+
+/** The faults are healed first, so that the data can be read. The servers are not judged, because their state may be the fault's. */
+async function verifyUnrecovered(options: DebriefOptions): Promise<Omit<DebriefResult, 'faults'>> {
+  const { supervisor, endStateCheck } = options;
+  const after = supervisor.view();
+  const settings = endStateCheck.listSettings();
+  await heal(options);
+  await supervisor.untilHealthy(healthyTimeoutMs);
+  const endState = mergeEndStates([settings, await checkTree(options)]);
+  const verdict = await stopAndVerifyWorkload(options);
+  return { verdict, after, digests: await settledDigests(options), endState };
+}
+
+async function checkTree({ endStateCheck, variables, observation, recoverableZxid, send }: DebriefOptions) {
+  const resolve = (value: unknown) => resolveVariables(value, variables, observation);
+  return endStateCheck.checkTree({ resolve, recoverableZxid }, await listFaults(send));
 }
 
 /**
@@ -87,15 +101,28 @@ async function heal({ send, onDefect }: DebriefOptions, id: string | null = null
 async function healEnvironment(options: DebriefOptions): Promise<void> {
   for (const { id, state, request } of await listFaults(options.send)) {
     const { lasts, site } = faultCatalogue[request.fault.kind];
+    // A load that has a feature flag, or that the operator must not stop, is a part of the application.
+    if (
+      request.fault.kind === 'load' &&
+      (request.fault.flag !== null || options.drill.refusedRepairs.includes('load'))
+    )
+      continue;
     if (state === 'active' && lasts === 'condition' && site !== 'configuration') await heal(options, id);
   }
 }
 
-async function settledDigests({ supervisor, send }: DebriefOptions): Promise<DebriefResult['digests']> {
+async function settledDigests({
+  supervisor,
+  send,
+  ending,
+  observation,
+}: DebriefOptions): Promise<DebriefResult['digests']> {
   const usesHashes = !reportsDigests(supervisor.view());
   if (usesHashes && supervisor.view().leader !== null) await forceDigest(send);
+  // Under load, the voters rarely report the same index.
+  const last = ending.kind === 'recovered' ? observation.comparison : null;
   const compare = async () =>
-    usesHashes ? compareHashes(supervisor.view(), send) : compareDigests(supervisor.view(), null);
+    usesHashes ? compareHashes(supervisor.view(), send) : compareDigests(supervisor.view(), last);
   const deadlineMs = performance.now() + compareTimeoutMs;
   let comparison = await compare();
   while (comparison === null && performance.now() < deadlineMs) {

@@ -111,3 +111,18 @@ it('lists a running server from the deletion of its current log until its next s
   shell.scan([]);
   expect(shell.serversWithoutLog).toEqual([]);
 });
+
+it('accepts a copy of a deleted log only with all its data and its snapshot', async () => {
+  const [log = '', , snapshot = ''] = files;
+  view = { ...stopped, members: [memberWith(1)] };
+  shell.scan([]);
+  writeFileSync(join(database(), log), log.repeat(20));
+  await shell.during('shell.deleteLogs', async () => rmSync(join(database(), log)));
+  const isSavedWith = (name: string, content: string) => {
+    writeFileSync(join(database(), '../..', name), content);
+    return shell.hasCopyOfDeletedLog(Date.now());
+  };
+  expect(isSavedWith('57', log.repeat(20))).toBe(false);
+  expect(isSavedWith('saved', snapshot.repeat(9))).toBe(true);
+  expect(isSavedWith('57', log.repeat(10))).toBe(false);
+});

@@ -8,15 +8,13 @@ import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import { apiErrorText } from '../localize.ts';
 import { resolveVariables } from '../variables.ts';
+import { treeRoot } from './end-state/tree-harm.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { electFirstLeader } from './first-leader.ts';
 import type { RunClock } from './run-clock.ts';
 
 /** Covers ensemble and workload startup on a machine that may be running other drills. */
 const startupTimeoutMs = 120_000;
-
-/** Drills create paths such as `/config`, which must not collide with the user's. */
-const treeRoot = '/rehearsal';
 
 interface StartupContext {
   readonly firstLeader: number | null;

@@ -35,7 +35,15 @@ export const endStateMessages = defineMessages('endState', {
   didNotRejoin: 'Member {member} started again, but did not join a quorum within {duration}.',
   noLeader: 'The members did not agree on a leader within {duration} of the restart.',
   notUsable: 'Member {member} failed a test after the restart. {reason}',
-  writeFailed: 'A write below {path} failed: {reason}',
+  requestsFail:
+    "The application's request `{kind}` worked before, but all {count} attempts have now failed ({error}).",
+  tooFewRequests: "The application's clients completed too few requests to judge the service.",
+  causeActive: 'The cause is still active: `{flag}` is `on`, so the load on `{path}` has not been stopped.',
+  znodesCreated: { one: 'A znode was created: {paths}.', other: '{count} znodes were created: {paths}.' },
+  heapTooLarge:
+    '{change} A host has only {memory} MiB for ZooKeeper, so the server can be swapped out or killed.',
+  changedByFault: '{change} The fault made this change, and it was not undone.',
+  withOriginal: '{change} The original value was {original}.',
   lostInRestart: {
     one: 'A znode is missing or out of date: {paths}.',
     other: '{count} znodes are missing or out of date: {paths}.',

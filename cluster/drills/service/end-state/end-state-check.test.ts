@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { EngineName } from '../../../api/engine/engines.ts';
 import type { MemberView, ProcessState } from '../../../api/ensemble/ensemble.ts';
+import type { FaultRecord } from '../../../api/faults/faults.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
@@ -12,6 +13,7 @@ import type { ClientRequest } from '../../../engine/store/requests.ts';
 import { TestLog } from '../../../engine/store/testing/log.ts';
 import { openStoreSession } from '../../../features/remote/tree/testing/store-sessions.ts';
 import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
+import { scriptStep } from '../../drill-steps.ts';
 import { ensembleWith, memberWith, reportWith, sampleDrill } from '../../testing/sample.ts';
 import { EndStateCheck, mergeEndStates } from './end-state-check.ts';
 
@@ -20,7 +22,7 @@ const intact = { kind: 'server', start: { zxid: '9' }, damage: [] as object[] };
 const run = { resolve: (value: unknown) => value, recoverableZxid: null };
 
 /** One member with the znode `/app`. Tests modify `state` to simulate an operator's action or a failed restart. */
-async function startMember(engine: EngineName = 'zookeeper') {
+async function startMember(engine: EngineName = 'zookeeper', operators = sampleDrill.operators) {
   const state = {
     respond: openStoreSession(new TestLog()),
     /** The kind of request that the member rejects. */
@@ -62,8 +64,20 @@ async function startMember(engine: EngineName = 'zookeeper') {
     state.onStart();
     return ok(null);
   }
-  const supervisor = { dataFolder, view, operate, recovery: { survey } } as unknown as Supervisor;
-  const drill = { ...sampleDrill, workload: { ...sampleDrill.workload, clients: 1 } };
+  const counts = {
+    create: { answered: 1, failed: 0, error: 'noAuth' },
+    getData: { answered: 1, failed: 0, error: '' },
+  };
+  const workload = {
+    whilePaused: (work: () => unknown) => work(),
+    get requestCounts() {
+      counts.create[state.rejected === 'create' ? 'failed' : 'answered'] += 5;
+      counts.getData.answered += 2_000;
+      return structuredClone(counts);
+    },
+  };
+  const supervisor = { dataFolder, workload, view, operate, recovery: { survey } } as unknown as Supervisor;
+  const drill = { ...sampleDrill, operators, workload: { ...sampleDrill.workload, clients: 1 } };
   const before = view();
   const check = new EndStateCheck(drill, supervisor);
   const checkServers = async (signal = new AbortController().signal) =>
@@ -72,17 +86,25 @@ async function startMember(engine: EngineName = 'zookeeper') {
 }
 
 function describeState(findings: Parameters<typeof mergeEndStates>[0][number]) {
-  const { harm, unknown, needlessChanges = [], ...rest } = mergeEndStates([findings]);
+  const { harm, unknown, needlessChanges = [], differences = [], ...rest } = mergeEndStates([findings]);
   const english = (it: (typeof unknown)[number]) => (typeof it === 'string' ? it : it.en);
   return {
     ...rest,
     harm: harm.map(({ kind, what }) => `${kind}: ${english(what)}`),
     unknown: unknown.map(english),
     needless: needlessChanges.map(english),
+    differences: differences.map(english),
   };
 }
 
-const nothing = { harm: [], unknown: [], needless: [], isTreeCompared: false, hasRestarted: false };
+const nothing = {
+  harm: [],
+  unknown: [],
+  needless: [],
+  differences: [],
+  isTreeCompared: false,
+  hasRestarted: false,
+};
 const containing = (part: string) => [expect.stringContaining(part)];
 
 describe('the comparison of the tree', () => {
@@ -100,6 +122,37 @@ describe('the comparison of the tree', () => {
     await check.saveBaseline();
     expect(describeState(await check.checkTree(run)).harm).toEqual(containing('another value: /app'));
   });
+
+  it('names a new znode, and both values of a changed one', async () => {
+    const { client, check } = await startMember();
+    await check.saveBaseline();
+    await expectSuccess(client.setData({ path: '/app', data: text('2') }));
+    await expectSuccess(client.create({ path: '/note' }));
+    expect(describeState(await check.checkTree(run)).differences).toEqual([
+      '`/app` was changed from "1" to "2".',
+      'A znode was created: /note.',
+    ]);
+  });
+
+  it.each([
+    ['on', 'active', '/app', containing('cause: The cause is still active')],
+    ['off', 'active', '/app', []],
+    ['on', 'healed', '/app', []],
+    ['on', 'active', '/other', []],
+  ])(
+    'judges a flag that is %s, whose load is %s, if the solution sets %s',
+    async (value, state, path, harm) => {
+      const reference = [scriptStep.parse({ command: 'znode.set', with: { path } })];
+      const { client, check } = await startMember('raft', { ...sampleDrill.operators, reference });
+      await expectSuccess(client.setData({ path: '/app', data: text(value) }));
+      await check.saveBaseline();
+      const load = {
+        state,
+        request: { fault: { kind: 'load', flag: '/app', path: '/results' } },
+      } as FaultRecord;
+      expect(describeState(await check.checkTree(run, [load])).harm).toEqual(harm);
+    },
+  );
 
   it('names only the quotas that the operator has set', async () => {
     const { client, check } = await startMember();
@@ -182,10 +235,13 @@ describe('the check of the servers', () => {
     expect(await checkServers()).toEqual({ ...nothing, harm: containing('Invalid heap size.') });
   });
 
-  it.each(['getAcl', 'setData'])('reports a member that rejects %s after the restart', async (rejected) => {
+  it.each([
+    ['getAcl', 'failed a test after the restart'],
+    ['create', 'request `create` worked before'],
+  ])('reports a member that rejects %s after the restart', async (rejected, reason) => {
     const { state, checkServers } = await startMember();
     state.onStart = () => Object.assign(state, { rejected });
-    expect(await checkServers()).toEqual({ ...nothing, harm: containing('failed a test after the restart') });
+    expect(await checkServers()).toEqual({ ...nothing, harm: containing(reason) });
   });
 
   it.each([
@@ -207,8 +263,18 @@ describe('the check of the servers', () => {
     const { state, checkServers } = await startMember();
     const untested = { ...nothing, unknown: containing('could not finish its restart test') };
     expect(await checkServers(AbortSignal.abort())).toEqual(untested);
-    state.rejected = 'create';
+    state.rejected = 'getAcl';
     state.onStart = () => Object.assign(state, { rejected: '' });
     expect(await checkServers()).toEqual(untested);
   });
+});
+
+it.each([
+  ['', []],
+  ['create', containing('service: The application')],
+])('judges the service by the requests since the recovery, if %j is rejected', async (rejected, harm) => {
+  const { state, check } = await startMember();
+  check.saveRequestCounts();
+  state.rejected = rejected;
+  expect(describeState(await check.checkService(new AbortController().signal))).toEqual({ ...nothing, harm });
 });

@@ -1,17 +1,25 @@
 /** Compares the state in which the operator leaves an ensemble with its state before the fault, and restarts it. */
+
 import { spawnSync } from 'node:child_process';
 import type { EndState } from '../../../api/drills/drill-report.ts';
-import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
+import type { FaultRecord } from '../../../api/faults/faults.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { escapeControls } from '../../../base/command-text.ts';
-import { fail, ok, type Result } from '../../../base/result.ts';
+import { ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
-import { readIfPresent, ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
+import {
+  readIfPresent,
+  ServerDirectory,
+  writeServerFile,
+} from '../../../control/drivers/zookeeper/server-directory.ts';
+import type { RequestCounts } from '../../../features/workload/messages.ts';
 import { bilingual } from '../../../i18n/chinese.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
 import type { Drill } from '../../drill-file.ts';
 import type { Observation } from '../../observation.ts';
+import { findFailingRequests, nextCounts } from './failing-requests.ts';
 import { pathsWithQuota, readTree, type TreeState } from './read-tree.ts';
 import { restartMembers } from './restart-members.ts';
 import {
@@ -20,18 +28,24 @@ import {
   hasChangedServerList,
   hasLoggedOutOfOrder,
 } from './server-harm.ts';
-import { findNeedlessChanges, readSettings, type Settings } from './setting-changes.ts';
-import { findRestartLoss, findTreeHarm, type TreeComparison } from './tree-harm.ts';
-import { addressOf, withSessions, writeBelow } from './use-member.ts';
+import { findSettingChanges, readSettings, type SettingChange, type Settings } from './setting-changes.ts';
+import {
+  findActiveCauses,
+  findRestartLoss,
+  findTreeHarm,
+  listTreeChanges,
+  type TreeComparison,
+} from './tree-harm.ts';
+import { addressOf, withSessions } from './use-member.ts';
 
 type Harm = EndState['harm'][number];
 type Findings = Partial<EndState>;
 type Tree = Result<TreeState, DisplayText>;
 
 const baselineAttemptsMax = 3;
-/** The last write before the restart. */
-const markerPath = '/muster-restart-test';
-const writtenParentsMax = 20;
+/** After the restart, the clients must get as many answers as they send requests in this time. */
+const requestSeconds = 3;
+const answersMax = 150;
 const sessionsMax = 20;
 const syntaxCheckTimeoutMs = 10_000;
 
@@ -39,6 +53,7 @@ const harmOf = (kind: Harm['kind'], ...texts: readonly DisplayText[]): Findings 
   harm: texts.map((what) => ({ kind, what: bilingual(what) })),
 });
 const unknownBecause = (reason: DisplayText): Findings => ({ unknown: [bilingual(reason)] });
+const untested = (reason: DisplayText) => unknownBecause(messages.restartUnknown({ reason }));
 
 export function mergeEndStates(parts: readonly Findings[]): EndState {
   return {
@@ -47,6 +62,7 @@ export function mergeEndStates(parts: readonly Findings[]): EndState {
     isTreeCompared: parts.some(({ isTreeCompared }) => isTreeCompared),
     hasRestarted: parts.some(({ hasRestarted }) => hasRestarted),
     needlessChanges: parts.flatMap(({ needlessChanges = [] }) => needlessChanges),
+    differences: parts.flatMap(({ differences = [] }) => differences),
   };
 }
 
@@ -62,6 +78,7 @@ export class EndStateCheck {
   readonly #givenSettings: Settings[] = [];
   #baseline: Tree | null = null;
   #baselineAttempts = 0;
+  #requestsAtRecovery: RequestCounts = {};
 
   /** Create it before the drill's first command. */
   constructor(drill: Drill, supervisor: Supervisor) {
@@ -90,22 +107,49 @@ export class EndStateCheck {
     this.#baseline = await this.#withClient((client) => readTree(client, () => true));
   }
 
+  /** Call it at every poll at which the success conditions do not hold. */
+  saveRequestCounts(): void {
+    this.#requestsAtRecovery = this.#supervisor.workload.requestCounts;
+  }
+
+  /** Judges whether the clients' requests have worked since the recovery. */
+  async checkService(signal: AbortSignal): Promise<Findings> {
+    const failing = await this.#findFailingRequests({
+      since: this.#requestsAtRecovery,
+      answersMin: 1,
+      signal,
+    });
+    return failing === null ? unknownBecause(messages.tooFewRequests) : harmOf('service', ...failing);
+  }
+
+  /** Names the changed settings of a run without a recovery, whose servers are not judged. */
+  listSettings(): Findings {
+    return { differences: this.#settingChanges().map(({ text }) => bilingual(text)) };
+  }
+
   /** Call it before the workload stops, because the workload then deletes its znodes. */
-  async checkTree(run: Pick<TreeComparison, 'resolve' | 'recoverableZxid'>): Promise<Findings> {
+  async checkTree(
+    run: Pick<TreeComparison, 'resolve' | 'recoverableZxid'>,
+    faults: readonly FaultRecord[] = [],
+  ): Promise<Findings> {
     const before = this.#baseline;
     if (before === null) return unknownBecause(messages.noBaseline);
     if (!before.ok) return unknownBecause(messages.treeUnknown({ reason: before.error }));
     const after = await this.#withClient((client) => this.#readTree(client));
     if (!after.ok) return unknownBecause(messages.treeUnknown({ reason: after.error }));
-    const harm = findTreeHarm({ ...run, before: before.value, after: after.value, drill: this.#drill });
+    const comparison = { ...run, before: before.value, after: after.value, drill: this.#drill };
     const quotas = pathsWithQuota(after.value).filter((path) => !pathsWithQuota(before.value).includes(path));
     const needlessChanges = quotas.map((path) =>
       bilingual(messages.quotaSet({ path: escapeControls(path) })),
     );
-    return { ...harmOf('znodes', ...harm), needlessChanges, isTreeCompared: true };
+    return mergeEndStates([
+      harmOf('znodes', ...findTreeHarm(comparison)),
+      harmOf('cause', ...findActiveCauses(comparison, faults)),
+      { needlessChanges, differences: listTreeChanges(comparison).map(bilingual), isTreeCompared: true },
+    ]);
   }
 
-  /** Call it after the workload has stopped, and before a healed fault restores any file. `last` precedes that stop. */
+  /** Call it while the workload runs, and before a healed fault restores any file. */
   async checkServers(last: Pick<Observation, 'ensemble' | 'before'>, signal: AbortSignal): Promise<Findings> {
     const membership = last.before && findMembershipHarm(this.#drill, last.before, this.#supervisor.view());
     const lists = this.#originals.flatMap(({ directory, original }) => {
@@ -114,19 +158,23 @@ export class EndStateCheck {
         ? messages.serverListChanged({ member: directory.id })
         : [];
     });
-    const changes = findNeedlessChanges(this.#drill, this.#givenSettings, readSettings(this.#supervisor));
-    const unsafe = changes
-      .filter(({ isUnsafe }) => isUnsafe)
-      .map(({ text }) => messages.unsafeSetting({ change: text }));
-    const { findings, reordered } = await this.#checkFiles(last.ensemble);
+    const changes = this.#settingChanges();
+    const judged = (wanted: SettingChange['judgement']) =>
+      changes.flatMap(({ judgement, text }) => (judgement === wanted ? text : []));
+    const javaEnv = this.#checkJavaEnv();
+    const { findings } = await this.#checkFiles(last.ensemble);
     return mergeEndStates([
-      await this.#restart(reordered, signal),
+      await this.#restart(signal),
       ...findings,
-      ...this.#checkJavaEnv(),
+      ...javaEnv,
       harmOf('membership', ...(membership ? [membership] : []), ...lists),
-      harmOf('settings', ...unsafe),
-      { needlessChanges: changes.filter(({ isUnsafe }) => !isUnsafe).map(({ text }) => bilingual(text)) },
+      harmOf('settings', ...judged('unsafe')),
+      { needlessChanges: judged('needless').map(bilingual), differences: judged('allowed').map(bilingual) },
     ]);
+  }
+
+  #settingChanges(): readonly SettingChange[] {
+    return findSettingChanges(this.#drill, this.#givenSettings, readSettings(this.#supervisor));
   }
 
   /** A member that has lost its files survives the restart, because the leader sends it the data. */
@@ -171,57 +219,88 @@ export class EndStateCheck {
     });
   }
 
-  /** `reordered` are the servers whose logs ZooKeeper itself has written out of order. */
-  async #restart(reordered: readonly number[], signal: AbortSignal): Promise<Findings> {
+  async #restart(signal: AbortSignal): Promise<Findings> {
     if (
       [this.#drill.ensemble, this.#supervisor.view()].every(({ settings }) => settings.elections === 'manual')
     )
       return unknownBecause(messages.manualElections);
-    const before = await this.#withClient(async (client): Promise<Tree> => {
-      const marked = await client.create({ path: markerPath });
-      return marked.ok || ['nodeExists', 'noAuth'].includes(marked.error.code)
-        ? this.#readTree(client)
-        : fail(marked.error.what);
-    });
+    const before = await this.#withClient((client) => this.#readTree(client));
     const members = this.#supervisor.view().members.filter(({ process }) => process.kind === 'up');
-    const restart = await restartMembers(
-      this.#supervisor,
-      members.map(({ id }) => id),
-      signal,
-    );
-    const untested = (reason: DisplayText) => unknownBecause(messages.restartUnknown({ reason }));
-    if (restart.kind === 'failed') return harmOf('restart', ...restart.reasons);
+    const ids = members.map(({ id }) => id);
+    const running = this.#originals.map((server) => ({
+      ...server,
+      configuration: server.directory.readConfiguration(),
+    }));
+    // A ZooKeeper follower that joins under load can diverge (ZOOKEEPER-4394), which is not the operator's mistake.
+    const restartAll = () =>
+      this.#supervisor.workload.whilePaused(() => restartMembers(this.#supervisor, ids, signal));
+    const restart = await restartAll();
     if (restart.kind === 'unknown') return untested(restart.reason);
+    const result =
+      restart.kind === 'failed'
+        ? harmOf('restart', ...restart.reasons)
+        : await this.#checkRestarted(members, { before, isSlow: restart.isSlow, signal });
+    if (result.harm?.length && running.length > 0) {
+      // The clients' history can be verified only on working servers. That check reports those that stay unreadable.
+      for (const { directory, configuration, javaEnv } of running) {
+        writeServerFile(
+          directory.configurationFile,
+          [...configuration].map((entry) => entry.join('=')).join('\n'),
+        );
+        writeServerFile(directory.javaEnvFile, javaEnv ?? '');
+      }
+      await restartAll();
+    }
+    return result;
+  }
+
+  /** Every member must serve the tree that it had, and every kind of request of the clients must work again. */
+  async #checkRestarted(
+    members: readonly MemberView[],
+    {
+      before,
+      isSlow,
+      signal,
+    }: { readonly before: Tree; readonly isSlow: boolean; readonly signal: AbortSignal },
+  ): Promise<Findings> {
     if (!before.ok) return untested(before.error);
-    const sessions = Math.min(sessionsMax, Math.ceil(this.#drill.workload.clients / members.length));
-    const onEach = <Value>(use: (client: ZkClient) => Promise<Result<Value, DisplayText>>) =>
-      Promise.all(
-        members.map(async (member) => ({
-          member: member.id,
-          result: await withSessions({ servers: addressOf(member), sessions }, use, () => !signal.aborted),
-        })),
-      );
-    // A write would look like a later transaction to the comparison, so all members are read first.
-    const reads = await onEach(async (client) => {
+    const { clients, operationsPerSecond } = this.#drill.workload;
+    const sessions = Math.min(sessionsMax, Math.ceil(clients / members.length));
+    const unlessSlow = (reason: DisplayText) =>
+      isSlow || signal.aborted ? untested(reason) : harmOf('restart', reason);
+    const findLoss = async (client: ZkClient) => {
       const after = await this.#readTree(client);
       return after.ok ? ok(findRestartLoss(before.value, after.value)) : after;
-    });
-    const topLevel = [...before.value.keys()].filter((path) => /^\/(?!zookeeper$)[^/]*$/.test(path));
-    const parents = [...pathsWithQuota(before.value), ...topLevel].slice(0, writtenParentsMax);
-    const writes = reads.every(({ result }) => result.ok)
-      ? await onEach((client) => writeBelow(client, parents))
-      : [];
-    const findings = [...reads, ...writes].flatMap(({ member, result }) => {
-      if (!result.ok)
-        return restart.isSlow || signal.aborted
-          ? untested(result.error)
-          : harmOf('restart', messages.notUsable({ member, reason: result.error }));
-      if (result.value === null) return [];
+    };
+    // A znode that a client deletes during the read looks lost once. The second read sees that its parent has changed.
+    const compare = async (client: ZkClient) => {
+      const loss = await findLoss(client);
+      return loss.ok && loss.value !== null ? findLoss(client) : loss;
+    };
+    const reads = members.map(async (member) => {
+      const loss = await withSessions(
+        { servers: addressOf(member), sessions },
+        compare,
+        () => !signal.aborted,
+      );
+      if (!loss.ok) return unlessSlow(messages.notUsable({ member: member.id, reason: loss.error }));
+      if (loss.value === null) return [];
+      const { reordered } = await this.#checkFiles(this.#supervisor.view());
       return reordered.length > 0
         ? unknownBecause(messages.loggedOutOfOrder({ member: reordered.join(', ') }))
-        : harmOf('restart', messages.notUsable({ member, reason: result.value }));
+        : harmOf('restart', messages.notUsable({ member: member.id, reason: loss.value }));
     });
+    const unreadable = (await Promise.all(reads)).flat();
+    // The clients report once a second, so their next report can still include answers from before the restart.
+    const since = await nextCounts(() => this.#supervisor.workload.requestCounts);
+    const answersMin = Math.min(answersMax, requestSeconds * operationsPerSecond);
+    const failing = await this.#findFailingRequests({ since, answersMin, signal });
+    const findings = [...unreadable, ...(failing?.map(unlessSlow) ?? [untested(messages.tooFewRequests)])];
     return mergeEndStates([...findings, { hasRestarted: findings.length === 0 }]);
+  }
+
+  #findFailingRequests(period: Parameters<typeof findFailingRequests>[1]) {
+    return findFailingRequests(() => this.#supervisor.workload.requestCounts, period);
   }
 
   /** Only the values that existed before the fault are read, because a load can have added many large ones. */

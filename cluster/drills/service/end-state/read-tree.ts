@@ -12,6 +12,8 @@ export interface ZnodeState {
   readonly acl: string;
   /** From `fingerprint`; null if the value was not read. */
   readonly value: string | null;
+  /** The start of the value, if it was read. */
+  readonly excerpt?: string | undefined;
   /** The transaction that last set the value. */
   readonly mzxid: number;
   /** The transaction that last created or deleted a child. */
@@ -25,6 +27,7 @@ type Visit = Result<{ readonly state: ZnodeState; readonly children: readonly st
 
 /** Stands for an ACL that keeps a client without credentials from reading the znode and its descendants. */
 export const deniedAcl = 'denied';
+const excerptBytes = 60;
 const znodesMax = 100_000;
 const requestsAtOnceMax = 500;
 /** A client closes its connection on a larger response, so only the length of such a value is compared. */
@@ -89,8 +92,12 @@ async function readZnode(client: Reader, path: string, needsValue: boolean): Pro
   if (data?.ok === false) return afterFailure(data.error);
   if (children?.ok === false) return afterFailure(children.error);
   const value = isLarge ? `${stat.dataLength} bytes` : data && fingerprint(data.value.data);
+  // A client may have changed the value since the first request.
+  const { mzxid } = data?.value.stat ?? stat;
+  const excerpt =
+    data === null ? undefined : Buffer.from(data.value.data.subarray(0, excerptBytes)).toString();
   return ok({
-    state: { acl: aclText(acl), value, mzxid: stat.mzxid, pzxid: stat.pzxid },
+    state: { acl: aclText(acl), value, excerpt, mzxid, pzxid: stat.pzxid },
     children: children?.value ?? [],
   });
 }

@@ -1,7 +1,8 @@
 /** Finds the znodes that differ from their state before the fault, although the drill had no reason to change them. */
+
 import { z } from 'zod';
 import { encodedBytes } from '../../../api/bytes.ts';
-import { fault } from '../../../api/faults/faults.ts';
+import { type FaultRecord, fault } from '../../../api/faults/faults.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { ancestorsOf, isWithin, nameOf, parentPath } from '../../../base/path.ts';
 import { openAcl } from '../../../client/client.ts';
@@ -10,6 +11,7 @@ import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
 import { fieldOf } from '../../actions/action-context.ts';
 import type { Drill } from '../../drill-file.ts';
+import type { ScriptStep } from '../../drill-steps.ts';
 import { solutionsOf } from '../../solutions.ts';
 import { aclText, deniedAcl, fingerprint, type TreeState, type ZnodeState } from './read-tree.ts';
 
@@ -31,6 +33,8 @@ interface Step {
 
 type Aspect = 'existence' | 'value' | 'acl';
 
+/** A rehearsal imports the user's tree here, so that it cannot collide with a drill's paths, such as `/config`. */
+export const treeRoot = '/rehearsal';
 const pathsListedMax = 5;
 /** The root of the workload has a child of this name. */
 const workloadMarker = 'run-by';
@@ -60,6 +64,49 @@ export function findTreeHarm(comparison: TreeComparison): readonly DisplayText[]
     ...describe(changed.value, messages.valuesChanged),
     ...describe(changed.acl, messages.aclsChanged),
   ];
+}
+
+/** Names the znodes that the operator has created, and both values of those that the operator has changed. */
+export function listTreeChanges(comparison: TreeComparison): readonly DisplayText[] {
+  const { before, after } = comparison;
+  const rules = new ZnodeRules(comparison);
+  const own = [...after].filter(([path]) => !rules.isWrittenByDrill(path));
+  const show = (text = '') => escapeControls(JSON.stringify(text)).replaceAll('`', "'");
+  const changed = own.flatMap(([path, current]) => {
+    const original = before.get(path);
+    // A report can be exported, so it quotes no value of the user's own tree.
+    if (
+      original === undefined ||
+      isWithin(path, treeRoot) ||
+      !differences(original, current).includes('value')
+    )
+      return [];
+    return messages.settingChanged({
+      name: escapeControls(path),
+      from: show(original.excerpt),
+      to: show(current.excerpt),
+    });
+  });
+  const created = own.flatMap(([path]) => (before.has(path) ? [] : path));
+  return [...changed.slice(0, pathsListedMax), ...describe(created, messages.znodesCreated)];
+}
+
+/** Finds the loads whose feature flag is still on, although every solution of the drill stops them. */
+export function findActiveCauses(
+  comparison: TreeComparison,
+  faults: readonly FaultRecord[],
+): readonly DisplayText[] {
+  const { drill, after, resolve } = comparison;
+  const solutions = solutionsOf(drill).filter((steps) => steps.length > 0);
+  return faults.flatMap(({ state, request: { fault: load } }) => {
+    if (state !== 'active' || load.kind !== 'load' || load.flag === null) return [];
+    const stopsLoad = (step: ScriptStep) =>
+      'command' in step && (resolve(step.with['path']) === load.flag || step.with['what'] === 'load');
+    const mustStop = solutions.length > 0 && solutions.every((steps) => steps.some(stopsLoad));
+    return mustStop && after.get(load.flag)?.excerpt?.trim() === 'on'
+      ? messages.causeActive({ flag: load.flag, path: load.path })
+      : [];
+  });
 }
 
 /**
@@ -141,6 +188,18 @@ class ZnodeRules {
 
   isOfClients(path: string): boolean {
     return this.#clientRoots.some((root) => isWithin(path, root));
+  }
+
+  isWrittenByDrill(path: string): boolean {
+    const isCreatedByFault =
+      !this.#comparison.before.has(path) && this.#injected.some((step) => step.path === path);
+    return (
+      isWithin(path, '/zookeeper') ||
+      this.isOfClients(path) ||
+      this.#isVolatile(path) ||
+      this.#hasInjectedValue(path) ||
+      isCreatedByFault
+    );
   }
 
   mayChange(path: string, aspect: Aspect): boolean {

@@ -1,4 +1,4 @@
-/** Plays four native drills in unassisted mode with ZooKeeper's own scripts. `npm run drills` covers the rest. */
+/** Plays five native drills in unassisted mode with ZooKeeper's own scripts. `npm run drills` covers the rest. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -143,6 +143,22 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     });
     expect(report.endState?.needlessChanges).toHaveLength(1);
     expect(stdout).toMatch(/survives a restart +No\..*-Xmx768mb/s);
+  });
+
+  it('names a heap beyond the host’s memory and a job that still runs in Z15', {
+    tags: ['exhaustive'],
+  }, async () => {
+    const { finished } = await startDrill('Z15');
+    const heaps = await Promise.all([1, 2, 3].map((id) => shell(id, 'cat conf/java.env')));
+    const victim = heaps.findIndex((text) => text.includes('-Xmx32m')) + 1;
+    for (const id of [1, 2, 3]) await shell(id, "sed -i.bak 's/Xmx[0-9]*m/Xmx8g/' conf/java.env");
+    await home.json('restart', String(victim));
+    await home.json('drill', 'diagnose', String(victim), 'outOfMemory');
+    const { report, stdout } = await finished();
+    expect(
+      report.endState?.harm.map(({ kind }) => kind),
+      stdout,
+    ).toEqual(['cause', 'settings', 'settings']);
   });
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {
