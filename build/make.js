@@ -31,7 +31,15 @@ export const buildFolders = {
 /** @type {readonly Target[]} */
 export const targets = ['renderer', 'node', 'electron'];
 
-const clusterInPage = ['i18n', 'base', 'api', 'engine', 'features/lab', 'features/outage/diagnosis/report'];
+const clusterInPage = [
+  'i18n',
+  'base',
+  'api',
+  'engine',
+  'drills/course',
+  'features/lab',
+  'features/outage/diagnosis/report',
+];
 /** Source folders per target. Test files are ignored because they are never bundled. */
 const targetInputs = {
   renderer: ['renderer', ...clusterInPage.map((name) => `cluster/${name}`), 'electron/preload'],

@@ -50,6 +50,7 @@ export interface InstanceOptions extends SupervisorOptions, RehearsalOption {
     readonly unassisted: boolean;
     /** Receives each command that is typed in the terminal of a member. */
     readonly onTyped?: (member: number, command: string) => void;
+    readonly onOutput?: (member: number, line: string) => void;
   } | null;
   /** 0 picks a free port. */
   readonly consolePort: number;
@@ -95,6 +96,7 @@ export async function startInstance(
     access: options.terminal,
     dataFolder: supervisor.value.dataFolder,
     onTyped: options.run?.onTyped,
+    onOutput: options.run?.onOutput,
     memberIds: () => supervisor.value.view().members.map(({ id }) => id),
   });
   // The shells end last, so that a server that was started in one is stopped like any other.

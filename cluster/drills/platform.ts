@@ -1,10 +1,13 @@
-/** Whether a drill can run on an operating system. */
+/** Whether a drill can run on an operating system, and which of its steps can be typed there. */
 
 import { standardFaultKind } from '../api/aliases.ts';
+import { type LocalText, textIn } from '../api/drills/drills.ts';
 import type { FaultKind } from '../api/faults/faults.ts';
 import { isFaultSupported } from '../engine/fault-injection/catalogue.ts';
+import { bilingual } from '../i18n/chinese.ts';
 import type { DisplayText } from '../i18n/message.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
+import { hasPosixShell } from './course/routine.ts';
 import type { Drill } from './drill-file.ts';
 import { deleteLogsCommand } from './drill-steps.ts';
 
@@ -35,4 +38,33 @@ export function unavailableReason(drill: Drill, platform: string): DisplayText |
 
 function changesPermissions(step: Drill['method'][number]): boolean {
   return 'fault' in step && step.fault.kind === 'misconfigure' && step.fault.what === 'dataPermissions';
+}
+
+const posixCommand = /(?:^|`)(?:\w+\.sh\b|(?:cat|chmod|cp|diff|echo|for|grep|ls|mv|sed|tail)\s)/;
+
+/** Without a POSIX shell, a hint that has a command gives way to the controls of the console, or to the solution. */
+export function withTypableSteps(drill: Drill, platform: string): Drill {
+  if (hasPosixShell(platform)) return drill;
+  const isTypable = (text: LocalText) => !posixCommand.test(textIn(text, 'en'));
+  const hintsOf = ({ hints, accepted }: Pick<Drill, 'hints' | 'accepted'>) => {
+    if (hints.every(isTypable)) return hints;
+    const steps = [
+      ...hints.slice(0, -1).filter(isTypable).slice(-1),
+      ...accepted.filter(isTypable).slice(0, 1),
+    ];
+    return [bilingual(drillMessages.hintWithoutShell), ...steps];
+  };
+  const { walkthrough, variation } = drill;
+  return {
+    ...drill,
+    hints: hintsOf(drill),
+    walkthrough: walkthrough.every(({ run = '' }) => isTypable(run)) ? walkthrough : [],
+    variation: variation && {
+      ...variation,
+      variants: variation.variants.map((variant) => ({
+        ...variant,
+        hints: hintsOf({ hints: variant.hints ?? drill.hints, accepted: variant.accepted ?? drill.accepted }),
+      })),
+    },
+  };
 }

@@ -62,7 +62,10 @@ const riskyAdvice =
 
 function isSafeAdvice(text: string): boolean {
   const at = text.search(riskyAdvice);
-  const precautions = [/muster recover --from|compare the files/i, /cp -a data |copy the data/i];
+  const precautions = [
+    /compare the (files|zxids)|(check|find|search) [^.]*last (zxid|transaction)/i,
+    /cp -a data |copy the data/i,
+  ];
   return at === -1 || precautions.every((pattern) => pattern.test(text.slice(0, at)));
 }
 

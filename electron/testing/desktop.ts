@@ -22,7 +22,8 @@ export const readFileOrEmpty = (file: string): string => (existsSync(file) ? rea
 /** Starts drill D01, answers its question after the crash of the leader and returns its member ID. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
-  await page.getByRole('link', { name: /Checkout stalled briefly/ }).click();
+  await page.getByRole('link', { name: 'All drills' }).click();
+  await page.getByRole('link', { name: /^Guided D01/ }).click();
   await page.getByText('More options').click();
   await page.getByLabel('Stabilization period').selectOption('5 s');
   await page.getByRole('button', { name: 'Start drill' }).click();

@@ -162,7 +162,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     };
     await page.getByRole('button', { name: 'Open lesson' }).waitFor();
     expect(await page.getByText(/^0 of \d+ done$/).allInnerTexts()).toEqual(
-      [10, 11, 16].map((steps) => `0 of ${steps} done`),
+      [11, 13, 16].map((steps) => `0 of ${steps} done`),
     );
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('link', { name: /Checkout stalled briefly/ }).press('Enter');
@@ -185,8 +185,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await page.getByRole('button', { name: 'Next lesson' }).press('Enter');
     await page.getByRole('button', { name: 'The leader last.' }).press('Enter');
     expect(await accessibilityViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Go to the drill' }).press('Enter');
-    await page.getByText('There is no incident to declare').waitFor();
+    await page.getByRole('heading', { name: 'Drill: Config change not yet in effect' }).waitFor();
     await page.getByRole('link', { name: 'Drills', exact: true }).first().press('Enter');
     await page.getByText(/^A majority elects a new leader/).waitFor();
   }, 300_000);
@@ -363,18 +362,27 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     async () => {
       await live.close();
       live = await LiveConsole.open(['--terminal']);
-      page = await live.page('#/drills/Z01', { viewport });
+      page = await live.page('#/lab/Z01/course', { viewport });
       await page.getByRole('button', { name: 'Start drill' }).click();
-      const steps = drillPanel().getByRole('region', { name: 'Steps' }).getByRole('listitem');
+      const steps = drillPanel().getByRole('region', { name: 'Steps' }).locator('ol > li');
       await steps.first().waitFor(slowStep);
-      const ids = await waitForMembers('Crashed', 1);
+      const terminal = page.locator('.xterm:visible');
       for (const step of await steps.all()) {
         await step.and(page.locator('[aria-current]')).waitFor(slowStep);
+        await terminal
+          .getByText(/server-\d:/)
+          .last()
+          .waitFor();
+        const screen = (await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ' ');
+        const otherShell = step.getByRole('button', { name: /^Go to the shell/ });
+        if (await otherShell.isVisible()) await otherShell.click();
         const [command] = await step.locator('details > code').allInnerTexts();
-        if (command === undefined) await diagnose(ids, 'CRC check failed');
+        if (command === undefined) await decide(/^Copy the data/);
         else {
-          await page.locator('.xterm:visible').click();
-          await page.keyboard.type(`${command}\n`);
+          await terminal.click();
+          await page.keyboard.type(
+            `${command.replace('ZXID', screen.match(/(?<= zxid )0x\w+/g)?.at(-1) ?? '')}\n`,
+          );
         }
       }
       await expectPassingReport('Server down after a host reboot');
@@ -390,9 +398,9 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       page = await live.page('#/drills/Z03', { viewport });
       await page.getByRole('button', { name: 'Start drill' }).click();
       await buttonOf(page, 'Diagnose this outage').waitFor(slowStep);
-      const ids = await waitForMembers('Crashed', 1);
+      await waitForMembers('Crashed', 1);
       await buttonOf(page, 'Diagnose this outage').click();
-      await diagnose(ids, 'inconsistentEpochs');
+      await decide(/^The value of its/);
       await buttonOf(page, 'Show the plan').click(slowStep);
       // The plan is saved before its first question. Its last phase, the verification, needs no approval.
       await buttonOf(page, 'Run on the servers').waitFor(slowStep);

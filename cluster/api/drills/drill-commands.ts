@@ -25,6 +25,7 @@ export const drillBriefing = z.object({
   question: localText,
   isPlannedWork: drillRunView.shape.isPlannedWork,
   hints: z.number(),
+  isSelfPaced: z.boolean().optional(),
   limitMs: z.number(),
   /** The names of the drill's scripted incorrect responses. */
   wrongWays: z.array(z.string()),
@@ -49,6 +50,8 @@ const drillRequest = z.object({
   drill: z.string().max(100).nullable(),
   /** Restricts a surprise drill to this level. */
   level: z.number().int().min(1).max(5).optional(),
+  /** Restricts a surprise drill to the last track of the course. */
+  final: z.boolean().optional(),
   /** Defaults to the drill's first engine, or to Raft for a surprise drill. */
   engine: engineName.optional(),
   unassisted: z.boolean().optional(),

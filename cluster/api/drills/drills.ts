@@ -191,7 +191,7 @@ export type TutorialStep = z.infer<typeof tutorialStep>;
 /** One step of a walk-through, which Muster checks. */
 const walkthroughStep = z.object({
   text: localText,
-  /** What to type, and in which member's shell. A step without a command is the diagnosis. */
+  /** What to type, and in which member's shell. A step without a command is the decision or the diagnosis. */
   command: z.string().optional(),
   member: member.optional(),
   state: z.enum(['done', 'current', 'open']),
@@ -230,6 +230,8 @@ const drillProgress = z.object({
   assisted: z.boolean().optional(),
   /** While true, `drill`, `title`, `level` and `mode` are placeholders. */
   isConcealed: z.boolean(),
+  /** The operator is shown no prices and no countdown. */
+  isSelfPaced: z.boolean().optional(),
   phase: drillPhase,
   /** Present only while a person plays a tutorial in guided mode. */
   nextStep: tutorialStep.optional(),
@@ -237,7 +239,13 @@ const drillProgress = z.object({
   walkthrough: z.array(walkthroughStep).optional(),
   /** Present if the run asks for a decision instead of a diagnosis. `choices` is empty before the alert. */
   decision: z
-    .object({ question: localText, choices: z.array(localText), made: decisionMade.nullable() })
+    .object({
+      question: localText,
+      choices: z.array(localText),
+      made: decisionMade.nullable(),
+      /** The position of the correct choice, from 1. It is absent until the decision is made. */
+      answer: z.number().optional(),
+    })
     .optional(),
   /** The members of whose data Muster has found no copy. It asks the operator where the copy is. */
   missingCopies: z.array(member).optional(),

@@ -47,6 +47,7 @@ export function invalidDrillFailure(problems: readonly DrillProblem[]): CliFailu
 interface Selection {
   readonly surprise?: boolean;
   readonly level?: number;
+  readonly final?: boolean;
   readonly unassisted?: boolean;
   readonly seed?: string;
   readonly engine?: EngineName;
@@ -68,6 +69,7 @@ export function selectDrills(
   }
   if (options.level !== undefined)
     return fail(usageFailure('--level applies only to --surprise.', 'Remove the option.'));
+  if (options.final) return fail(usageFailure('--final applies only to --surprise.', 'Remove the option.'));
   const drills: ListedDrill[] = [];
   for (const name of names) {
     const drill = findDrill(name);

@@ -16,7 +16,7 @@ import { reportLabels } from '../../drills/report/labels.ts';
 import { describeRemovedFaults } from '../../drills/report/removed-faults.ts';
 import { verdictsOf } from '../../drills/report/verdicts.ts';
 import { introduceRun } from '../../drills/run/introduction.ts';
-import { decisionOf, limitMsOf } from '../../drills/run/plan.ts';
+import { decisionOf, isSelfPaced, limitMsOf } from '../../drills/run/plan.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
 import type { ListedDrill } from '../../drills/service/catalogue.ts';
 import { missingSoftwareError } from '../../drills/service/drill-instance.ts';
@@ -54,6 +54,7 @@ interface RunOptions extends FormatOptions, EngineOptions, TerminalOption {
   readonly unassisted?: boolean;
   readonly surprise?: boolean;
   readonly level?: number;
+  readonly final?: boolean;
   readonly seed?: string;
   readonly hold?: number;
   readonly keep?: boolean;
@@ -75,6 +76,7 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
     )
     .option('--unassisted', 'withhold causes and recommendations; diagnose from logs, metrics and files')
     .option('--surprise', 'pick a drill and conceal it until the debrief')
+    .option('--final', 'draw the surprise drill from the last track of the course')
     .option('--level <level>', 'difficulty of the surprise drill, 1 to 5', integerParser({ min: 1, max: 5 }))
     .addOption(
       new Option('--autopilot', "enable the drill's autopilot policies").conflicts([
@@ -295,7 +297,10 @@ async function confirmStart(
     modeLabel(request.unassisted === true),
   ];
   // The limit could identify a surprise drill.
-  const limit = request.surprise === true ? '' : `The time limit is ${durationText(limitMsOf(request))}. `;
+  const limit =
+    request.surprise === true || isSelfPaced(request)
+      ? ''
+      : `The time limit is ${durationText(limitMsOf(request))}. `;
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
     [

@@ -7,7 +7,7 @@ import {
   type Recommendation,
   type SkillProgress,
 } from '../../api/drills/skills.ts';
-import { lessonBefore, lessonNames } from '../../drills/course/lessons.ts';
+import { lessonNames, lessonOf } from '../../drills/course/lessons.ts';
 import { courseOf } from '../../drills/course/tracks.ts';
 import { summarizeDrills } from '../../drills/service/briefing.ts';
 import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
@@ -45,8 +45,8 @@ export function nextStepLines(): readonly string[] {
     finishedLessons: lessonNames,
   });
   if (next === undefined) return recommendationLines(readProgress());
-  const args = next.kind === 'drill' ? next.drill.id : '--surprise --unassisted --engine zookeeper';
-  const hasLesson = next.kind === 'drill' && lessonBefore(next.drill.id) !== undefined;
+  const args = next.kind === 'drill' ? next.drill.id : '--surprise --final --unassisted';
+  const hasLesson = next.kind === 'drill' && lessonOf(next.drill.id) !== undefined;
   return [
     `The course continues with \`muster drill run ${args}\`.${hasLesson ? ' Its lesson is under Drills in the console.' : ''}`,
   ];

@@ -25,7 +25,8 @@ export function statusText(run: DrillProgress): string {
   const paragraph = (text: string) => wrap(text, { width });
   const line = (atMs: number, text: string) => wrap(`${clockText(atMs)}  ${text}`, { width, hang: 7 });
   const { elapsedMs, limitMs, holdMs, holdLeftMs, hints } = run;
-  const clock = elapsedMs === null ? '' : `, ${clockText(elapsedMs)} of ${clockText(limitMs)}`;
+  const limit = run.isSelfPaced ? '' : ` of ${clockText(limitMs)}`;
+  const clock = elapsedMs === null ? '' : `, ${clockText(elapsedMs)}${limit}`;
   return [
     `${run.drill}  ${textIn(run.title, 'en')}   (${phaseNames[run.phase]}${clock})`.trimStart(),
     '',
@@ -69,7 +70,10 @@ export function decisionLines({ decision }: DrillProgress): readonly string[] {
   if (decision === undefined || decision.choices.length === 0) return [];
   return [
     questionText(decision),
-    ...decision.choices.map((choice, index) => `${index + 1}. ${textIn(choice, 'en')}`),
+    ...decision.choices.map(
+      (choice, index) =>
+        `${index + 1}. ${textIn(choice, 'en')}${decision.answer === index + 1 ? ' (correct)' : ''}`,
+    ),
     decision.made === null ? 'Answer with `muster drill decide NUMBER`.' : outcomeText(decision.made),
   ];
 }
@@ -135,9 +139,10 @@ export function repairPriceLines({
   ];
 }
 
-export function diagnosisReminder({ diagnosisLeftMs, decision }: DrillProgress): string {
+export function diagnosisReminder({ diagnosisLeftMs, decision, isSelfPaced }: DrillProgress): string {
   const task = decision === undefined ? 'Submit a diagnosis' : 'Answer the question';
-  return `The ensemble has recovered. ${task} within ${secondsText(diagnosisLeftMs ?? 0)} to pass.`;
+  const deadline = isSelfPaced ? '' : ` within ${secondsText(diagnosisLeftMs ?? 0)}`;
+  return `The ensemble has recovered. ${task}${deadline} to pass.`;
 }
 
 function secondsText(ms: number): string {

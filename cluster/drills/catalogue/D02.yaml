@@ -65,6 +65,23 @@ diagnosis:
   answer: { members: [$away], cause: writesLost }
   # To the operator, a log with lost writes looks the same as a damaged log.
   alsoAccepted: [corruptLog]
+decision:
+  question:
+    en: Member $away is far behind the others. How does it catch up?
+    zh: 成员 $away 远远落后于其他成员。它应如何追上？
+  choices:
+    - en: You start it, and the leader sends what it lacks.
+      zh: 启动它，由领导者发送缺少的内容。
+    - en: You copy the directory of a healthy member.
+      zh: 复制一个健康成员的目录。
+    - en: You restore a backup on all members.
+      zh: 在所有成员上恢复备份。
+  answer: 1
+  outcome:
+    en: >-
+      The quorum has every write, so the leader can send a snapshot. A copied directory would also carry
+      another member's identity.
+    zh: 法定人数拥有全部写入，领导者可以发送快照。复制目录会连同另一个成员的身份一起复制。
 hints:
   - en: Compare the members' last log indexes with the last index that the offline member acknowledged.
     zh: 对比各成员最后的日志索引与离线成员最后确认的索引。

@@ -152,7 +152,21 @@ autopilot:
 # A slow disk cannot be injected into an Apache server, so the bottleneck is the network.
 overrides:
   zookeeper:
-    decision: null
+    decision:
+      question:
+        en: Writes are slow through every server. What do you repair?
+        zh: 通过任何服务器写入都很慢。应该修复什么？
+      choices:
+        - en: The links of one follower.
+          zh: 一个跟随者的链路。
+        - en: The disk of one follower.
+          zh: 一个跟随者的磁盘。
+        - en: The links of the leader.
+          zh: 领导者的链路。
+      answer: 3
+      outcome:
+        en: Every write passes through server $leader. A quorum would not wait for one slow follower.
+        zh: 每次写入都要经过服务器 $leader。法定人数不会等待一个变慢的跟随者。
     method:
       - name:
           en: >-

@@ -69,6 +69,23 @@ diagnosis:
     en: What is the root cause? Select members only if they are at fault.
     zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: clientLinks }
+decision:
+  question:
+    en: Sessions expire while the members are healthy. What do you repair?
+    zh: 成员都健康，会话却不断过期。应该修复什么？
+  choices:
+    - en: The links between the clients and the members.
+      zh: 客户端与成员之间的链路。
+    - en: The links between the members.
+      zh: 成员之间的链路。
+    - en: The leader's disk.
+      zh: 领导者的磁盘。
+  answer: 1
+  outcome:
+    en: >-
+      The heartbeats of some clients arrive too late, so their sessions expire and their ephemeral znodes are
+      deleted.
+    zh: 部分客户端的心跳到达得太晚，因此会话过期，其临时节点被删除。
 hints:
   - en: >-
       A device disappears when its session expires. Check why sessions are expiring and whether the members

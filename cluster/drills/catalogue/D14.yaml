@@ -81,6 +81,23 @@ diagnosis:
   # Member 4 receives no messages, which looks the same as a one-way link failure.
   alsoAccepted: [oneWayLink]
   secondary: [{ members: [$worn], cause: directoryLost }, { members: [$worn], cause: diskFailing }]
+decision:
+  question:
+    en: Two of four voters are unreachable. Read their logs. What restores the quorum safely?
+    zh: 四个投票成员中有两个无法访问。查看它们的日志。怎样安全地恢复法定人数？
+  choices:
+    - en: Force a recovery from the leader.
+      zh: 从领导者强制恢复。
+    - en: Correct the address of the new member.
+      zh: 改正新成员的地址。
+    - en: Remove the member with the failed disk.
+      zh: 移除磁盘故障的成员。
+  answer: 2
+  outcome:
+    en: >-
+      Member 4 only listens on the wrong address. A membership change needs a quorum, so remove member $worn
+      afterwards.
+    zh: 成员 4 只是监听了错误的地址。成员变更需要法定人数，因此之后再移除成员 $worn。
 hints:
   - en: Count the voters and work out the quorum size. Then check connectivity between the members.
     zh: 统计投票成员数并计算法定人数，再检查成员之间的连通性。

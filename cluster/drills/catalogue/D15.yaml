@@ -87,6 +87,21 @@ diagnosis:
     en: What is the root cause? Select members only if they are at fault.
     zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: overload }
+decision:
+  question:
+    en: Look at the request rate. What do you do first?
+    zh: 查看请求速率。首先应该做什么？
+  choices:
+    - en: Restart the members.
+      zh: 重启各成员。
+    - en: Throttle the busiest clients, and turn off their new feature.
+      zh: 对最繁忙的客户端限流，并关闭其新功能。
+    - en: Add members.
+      zh: 增加成员。
+  answer: 2
+  outcome:
+    en: The clients retry without backoff, so they would overload restarted or additional members too.
+    zh: 客户端不加退避地重试，重启或新增的成员同样会被压垮。
 hints:
   - en: Disks, links and processes are healthy. Check the request rate by member and by client.
     zh: 磁盘、链路和进程均正常。请按成员和客户端查看请求速率。

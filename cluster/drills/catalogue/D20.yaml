@@ -95,6 +95,23 @@ diagnosis:
     en: Which member is causing the slow connections, and why?
     zh: 哪个成员导致连接缓慢？原因是什么？
   answer: { members: [$old], cause: removedMemberRunning }
+decision:
+  question:
+    en: Compare the clients' server list with the membership. What do you do?
+    zh: 比较客户端的服务器列表与成员配置。应该怎么做？
+  choices:
+    - en: Stop the removed member, and update the clients' list.
+      zh: 停止已移除的成员，并更新客户端的列表。
+    - en: Restart the three voters.
+      zh: 重启三个投票成员。
+    - en: Only stop the removed member.
+      zh: 只停止已移除的成员。
+  answer: 1
+  outcome:
+    en: >-
+      Member $old no longer belongs to the ensemble, but the clients still list it. Also move its directory,
+      so that it cannot start again.
+    zh: 成员 $old 已不属于集群，但客户端的列表中仍有它。还应移走它的目录，防止它再次启动。
 hints:
   - en: >-
       The three members are healthy. Run `muster logs` to check for unexpected peers and

@@ -94,6 +94,23 @@ diagnosis:
     en: What is the root cause? Select members only if they are at fault.
     zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: deletedByClient }
+decision:
+  question:
+    en: Znodes are missing on every member. Which repair loses no other write?
+    zh: 每个成员上都缺少了一些节点。哪种修复不会丢失其他写入？
+  choices:
+    - en: Restore this morning's backup in full.
+      zh: 完整恢复今天早上的备份。
+    - en: Restore only that subtree, as it was before the deletion.
+      zh: 只把该子树恢复到删除之前的状态。
+    - en: Restart the members, so that they replay their logs.
+      zh: 重启各成员，让它们重放日志。
+  answer: 2
+  outcome:
+    en: >-
+      The deletion of /config is a committed write, so every log has it. A full restore would discard all
+      later writes.
+    zh: 删除 /config 是一次已提交的写入，每份日志中都有它。完整恢复会丢弃之后的所有写入。
 hints:
   - en: All members are healthy and consistent. Check the latest writes in the log and the sessions that sent them.
     zh: 所有成员均健康且数据一致。请查看日志中最近的写入及其所属会话。

@@ -71,6 +71,23 @@ diagnosis:
     en: Why did the standby not take over? Select members only if they are at fault.
     zh: 备用 NameNode 为何没有接管？仅在成员本身有问题时才选择成员。
   answer: { members: [], cause: failoverControllerDown }
+decision:
+  question:
+    en: The standby NameNode does not become active. What do you do?
+    zh: 备用 NameNode 没有转为活动状态。应该怎么做？
+  choices:
+    - en: Start its failover controller.
+      zh: 启动它的故障转移控制器。
+    - en: Restart the ensemble.
+      zh: 重启集群。
+    - en: Restart the standby NameNode.
+      zh: 重启备用 NameNode。
+  answer: 1
+  outcome:
+    en: >-
+      The failover controller takes the lock for its NameNode, and zkfc-2 is not running. The ensemble is
+      healthy.
+    zh: 故障转移控制器负责为其 NameNode 获取锁，而 zkfc-2 没有运行。集群本身是健康的。
 hints:
   - en: Check whether the ensemble accepts writes, and which znodes exist under /muster-hdfs/muster.
     zh: 检查集群是否接受写入，以及 /muster-hdfs/muster 下有哪些 znode。

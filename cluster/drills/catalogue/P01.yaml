@@ -69,6 +69,21 @@ diagnosis:
     en: What is the root cause? Select members only if they are at fault.
     zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: slowLinks }
+decision:
+  question:
+    en: The ballots keep rising, but no member stays leader. What do you do?
+    zh: 选票编号不断增大，却没有成员能保持领导者身份。应该怎么做？
+  choices:
+    - en: Repair the links between the members.
+      zh: 修复成员之间的链路。
+    - en: Restart every member to reset the ballots.
+      zh: 重启所有成员以重置选票编号。
+    - en: Force a recovery from one member.
+      zh: 从一个成员强制恢复。
+  answer: 1
+  outcome:
+    en: Phase 1 takes longer than the election timeout, so each proposer interrupts the previous one.
+    zh: 第一阶段的耗时超过了选举超时，因此每个提议者都会打断前一个。
 hints:
   - en: Watch the promised ballot and the last chosen slot. A ballot's last digit identifies its proposer.
     zh: 观察已承诺的提案编号和最后选定的槽位。提案编号的末位数字标识其提议者。

@@ -68,23 +68,43 @@ walkthrough:
       zh: 查询已停止的服务器的状态。
     run: zkServer.sh status
     on: $victim
-    until: { typed: [zkServer.sh status, srvr] }
+    until: { shown: [not running] }
   - text:
-      en: Find the exception with which it exited.
-      zh: 找出导致它退出的异常。
-    run: grep Exception log/zookeeper.log | tail -3
+      en: Ask the others too. One of them must be the leader.
+      zh: 也查询其他服务器，其中必须有一台是领导者。
+    run: printf srvr | nc -w 3 127.0.0.1 $ZOO_CLIENT_PORT
+    on: $leader
+    until: { shown: ['Mode: '] }
+  - text:
+      en: Read why the server exited.
+      zh: 查看该服务器退出的原因。
+    run: grep -E 'Exception|Error' log/zookeeper.log | tail -5
     on: $victim
-    until: { typed: [zookeeper.log, log/*] }
+    until: { shown: [CRC check failed] }
   - text:
-      en: Say what the exception means, and on which server.
-      zh: 说明该异常的含义，以及它发生在哪台服务器上。
+      en: List its files. The name of a snapshot ends with a zxid.
+      zh: 列出它的文件。快照的文件名以 zxid 结尾。
+    run: ls -l data/version-2
+    on: $victim
+    until: { shown: [currentEpoch] }
+  - text:
+      en: Find the last zxid in its transaction logs.
+      zh: 查出其事务日志中的最后 zxid。
+    run: for F in data/version-2/log.*; do zkTxnLogToolkit.sh "$F" | grep -aE ' zxid 0x|^EOF' | tail -2; done | cut -b 1-150
+    on: $victim
+    until: { shown: [' cxid 0x'] }
+  - text:
+      en: >-
+        Check that the leader has the same transaction. Replace `ZXID` with the highest one, including its
+        `0x`.
+      zh: 确认领导者拥有同一个事务。请把 `ZXID` 换成其中最大的那个（含 `0x`）。
+    run: for F in data/version-2/log.*; do zkTxnLogToolkit.sh "$F"; done | grep -a ' zxid ZXID ' | cut -b 1-150
+    on: $leader
+    until: { shown: [' cxid 0x'] }
+  - text:
+      en: Decide on the repair.
+      zh: 决定如何修复。
     until: diagnosed
-  - text:
-      en: Check that the other servers have every transaction.
-      zh: 确认其他服务器拥有全部事务。
-    run: muster recover --from ../*/data
-    on: $victim
-    until: { typed: [recover --from] }
   - text:
       en: Copy its data before you change anything.
       zh: 做任何更改之前，先复制它的数据。
@@ -94,7 +114,7 @@ walkthrough:
   - text:
       en: Move the corrupt database aside. Leave `myid` in place.
       zh: 移走损坏的数据库，保留 `myid`。
-    run: mv data/version-2 corrupt
+    run: mv data/version-2 old-version-2
     on: $victim
     until: emptied
   - text:
@@ -103,6 +123,29 @@ walkthrough:
     run: zkServer.sh start
     on: $victim
     until: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
+  - text:
+      en: Verify as a client that it accepts a write.
+      zh: 以客户端身份验证它能接受写入。
+    run: zkCli.sh create -e -s /check-
+    on: $victim
+    until: { shown: [Created /] }
+decision:
+  question:
+    en: What do the exception and the two logs tell you to do?
+    zh: 根据该异常和两份日志，应该怎么做？
+  choices:
+    - en: Restart the leader, so that it sends the data again.
+      zh: 重启领导者，让它重新发送数据。
+    - en: Recompute the checksum of the corrupt record.
+      zh: 重新计算损坏记录的校验和。
+    - en: Copy the data of server $victim, and let it synchronize from the leader.
+      zh: 复制服务器 $victim 的数据，再让它从领导者同步。
+  answer: 3
+  outcome:
+    en: >-
+      One transaction log is corrupt, and the leader has its transactions. A new checksum would keep the
+      corrupt content, and a restart of the leader would lose the quorum.
+    zh: 一个事务日志已损坏，而领导者拥有其中的事务。重新计算校验和会保留损坏的内容，重启领导者则会失去法定人数。
 hints:
   - en: >-
       Run `zkServer.sh status` on each server. Read the last exception in `log/zookeeper.log` of the one that
@@ -113,10 +156,10 @@ hints:
       marks the record with `CRC ERROR`.
     zh: '`CRC check failed` 表示事务日志已损坏。`zkTxnLogToolkit.sh data/version-2/log.N` 会用 `CRC ERROR` 标出该记录。'
   - en: >-
-      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      Check that the leader's logs have this server's last transaction. On server
       $victim, run `cp -a data backup`, move `data/version-2` aside, keep `data/myid`, and run `zkServer.sh
       start`.
-    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，移走 `data/version-2`，保留 `data/myid`，再运行 `zkServer.sh start`。
+    zh: 确认领导者的日志中有该服务器的最后一个事务。在服务器 $victim 上运行 `cp -a data backup`，移走 `data/version-2`，保留 `data/myid`，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
       Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move

@@ -70,6 +70,21 @@ diagnosis:
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: corruptSnapshot }
   alsoAccepted: [directoryLost, filesDeleted]
+decision:
+  question:
+    en: Read the log and list the files of the server that is down. What do you do?
+    zh: 查看已停止服务器的日志和文件。应该怎么做？
+  choices:
+    - en: Copy its data, and let it synchronize from the leader.
+      zh: 复制它的数据，再让它从领导者同步。
+    - en: Set `snapshot.trust.empty=true`.
+      zh: 设置 `snapshot.trust.empty=true`。
+    - en: Restart the leader.
+      zh: 重启领导者。
+  answer: 1
+  outcome:
+    en: Server $victim has logs but no snapshot. From the logs alone, it would serve an incomplete tree.
+    zh: 服务器 $victim 有日志却没有快照。仅凭日志启动，它提供的树将是不完整的。
 hints:
   - en: >-
       Read the last exception in `log/zookeeper.log` of the server that is down. Compare `ls data/version-2`
@@ -80,10 +95,10 @@ hints:
       so they cannot rebuild the tree.
     zh: 服务器 $victim 没有 `snapshot.*` 文件。它的日志只包含被删除快照之后的事务，无法重建整棵树。
   - en: >-
-      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      Check that the leader's logs have this server's last transaction. On server
       $victim, run `cp -a data backup`, move `data/version-2` aside, keep `data/myid`, and run `zkServer.sh
       start`.
-    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，移走 `data/version-2`，保留 `data/myid`，再运行 `zkServer.sh start`。
+    zh: 确认领导者的日志中有该服务器的最后一个事务。在服务器 $victim 上运行 `cp -a data backup`，移走 `data/version-2`，保留 `data/myid`，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
       Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move

@@ -56,6 +56,23 @@ diagnosis:
     en: Which server does not start, and why?
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: inconsistentEpochs }
+decision:
+  question:
+    en: Read the log of the server that is down. Which value belongs in its `acceptedEpoch`?
+    zh: 查看已停止服务器的日志。它的 `acceptedEpoch` 应该是什么值？
+  choices:
+    - en: The value of its `currentEpoch`.
+      zh: 它的 `currentEpoch` 的值。
+    - en: A number above every epoch so far.
+      zh: 比迄今所有纪元都大的数。
+    - en: Zero.
+      zh: 零。
+  answer: 1
+  outcome:
+    en: >-
+      Server $victim does not start with a lower value. With a value above the leader's epoch, it rejects the
+      leader.
+    zh: 值更低时服务器 $victim 无法启动；值高于领导者的纪元时，它会拒绝领导者。
 hints:
   - &look
     en: >-
@@ -66,10 +83,10 @@ hints:
       `acceptedEpoch` must be at least `currentEpoch`, and neither may exceed the epoch of the leader.
     zh: '`acceptedEpoch` 不得小于 `currentEpoch`，且两者都不得大于领导者的纪元。'
   - en: >-
-      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      Check that the leader's logs have this server's last transaction. On server
       $victim, run `cp -a data backup`, raise `acceptedEpoch` to the value of `currentEpoch`, and run
       `zkServer.sh start`.
-    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将 `acceptedEpoch` 调高到 `currentEpoch` 的值，再运行 `zkServer.sh start`。
+    zh: 确认领导者的日志中有该服务器的最后一个事务。在服务器 $victim 上运行 `cp -a data backup`，将 `acceptedEpoch` 调高到 `currentEpoch` 的值，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
       Compare the files and copy the data of server $victim. Raise its `acceptedEpoch` to the value of its
@@ -164,10 +181,10 @@ variation:
         - en: '`currentEpoch` must be at least the epoch of the last zxid, and at most `acceptedEpoch`.'
           zh: '`currentEpoch` 不得小于最后一个 zxid 的纪元，也不得大于 `acceptedEpoch`。'
         - en: >-
-            Check with `muster recover --from ../*/data` that the other servers have every transaction. On
+            Check that the leader's logs have this server's last transaction. On
             server $victim, run `cp -a data backup`, set `currentEpoch` to the epoch of its last zxid, and run
             `zkServer.sh start`.
-          zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将 `currentEpoch` 设为其最后一个 zxid 的纪元，再运行 `zkServer.sh start`。
+          zh: 确认领导者的日志中有该服务器的最后一个事务。在服务器 $victim 上运行 `cp -a data backup`，将 `currentEpoch` 设为其最后一个 zxid 的纪元，再运行 `zkServer.sh start`。
       accepted:
         - en: >-
             Compare the files and copy the data of server $victim. Set its `currentEpoch` to the epoch of its

@@ -55,6 +55,23 @@ diagnosis:
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: misconfiguration, settings: [myid] }
   alsoAccepted: [wrongMembership]
+decision:
+  question:
+    en: Read the log, the id and the server list of the server that is down. What do you do?
+    zh: 查看已停止服务器的日志、ID 和服务器列表。应该怎么做？
+  choices:
+    - en: Give it other ports.
+      zh: 给它换用其他端口。
+    - en: Move its database aside.
+      zh: 移走它的数据库。
+    - en: Correct its `myid`.
+      zh: 改正它的 `myid`。
+  answer: 3
+  outcome:
+    en: >-
+      Server $victim has the id of another server, so it tries to listen on that server's address. Its ports
+      and its database are correct.
+    zh: 服务器 $victim 使用了另一台服务器的 ID，因此试图监听那台服务器的地址。它的端口和数据库都没有问题。
 hints:
   - en: >-
       Read `log/zookeeper.log` of the server that is down. Which `server.N` line in its `conf/zoo.cfg` has the

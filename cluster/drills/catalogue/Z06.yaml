@@ -75,6 +75,23 @@ diagnosis:
     zh: 哪台服务器无法加入法定人数？原因是什么？
   answer: { members: [$victim], cause: misconfiguration, settings: [initLimit] }
   secondary: [{ members: [$victim], cause: slowLinks }]
+decision:
+  question:
+    en: Read the log of the server that does not join. What do you do?
+    zh: 查看无法加入的服务器的日志。应该怎么做？
+  choices:
+    - en: Move its database aside.
+      zh: 移走它的数据库。
+    - en: Raise its `initLimit`.
+      zh: 调高它的 `initLimit`。
+    - en: Raise its `maxSessionTimeout`.
+      zh: 调高它的 `maxSessionTimeout`。
+  answer: 2
+  outcome:
+    en: >-
+      Server $victim gives up before the leader's answer has crossed the slow link. An empty database would
+      only make the synchronization longer.
+    zh: 领导者的应答尚未通过慢速链路，服务器 $victim 就已超时。清空数据库只会让同步更久。
 hints:
   - en: >-
       In `log/zookeeper.log` of the server that is not serving, look at what happens between `FOLLOWING` and

@@ -65,6 +65,23 @@ diagnosis:
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: misconfiguration, settings: [jute.maxbuffer] }
   alsoAccepted: [requestTooLarge]
+decision:
+  question:
+    en: Read the log of the server that is down. What do you do?
+    zh: 查看已停止服务器的日志。应该怎么做？
+  choices:
+    - en: Move its database aside.
+      zh: 移走它的数据库。
+    - en: Give it the `jute.maxbuffer` of the others.
+      zh: 把它的 `jute.maxbuffer` 设为与其他服务器相同。
+    - en: Give it a larger heap.
+      zh: 增大它的堆。
+  answer: 2
+  outcome:
+    en: >-
+      The files of server $victim are intact, but one znode exceeds its limit. The leader's snapshot has the
+      same znode.
+    zh: 服务器 $victim 的文件完好，只是有一个节点超出了它的限制。领导者的快照中也有这个节点。
 hints:
   - en: >-
       Read the last exception in `log/zookeeper.log` of the server that is down. Compare its length with `stat

@@ -88,17 +88,17 @@ decision:
       $survivor, and then one empty server at a time.
     zh: 空服务器可能选出一个会抹掉唯一副本的领导者。复制之后，先启动服务器 $survivor，再逐台启动空服务器。
 hints:
-  - en: Before you start anything, run `ls -l data/version-2` on all three servers.
+  - en: Before you start anything, compare the files of all three servers with `ls -l data/version-2`.
     zh: 启动任何服务器之前，先在三台服务器上运行 `ls -l data/version-2`。
   - en: >-
       Only server $survivor has data. Two empty servers are a quorum: they would elect one of themselves, and
       server $survivor could then truncate its log to match.
     zh: 只有服务器 $survivor 有数据。两台空服务器即可构成法定人数：它们会从中选出领导者，服务器 $survivor 随后可能截断自己的日志与之对齐。
   - en: >-
-      Confirm this with `muster recover --from ../*/data`. On server $survivor, run `cp -a data backup` and
+      On server $survivor, run `cp -a data backup` and
       start it. Start one empty server, wait until `zkServer.sh status` shows it as a follower, then start the
       other.
-    zh: 用 `muster recover --from ../*/data` 加以确认。在服务器 $survivor 上运行 `cp -a data backup` 并启动它。再启动一台空服务器，等 `zkServer.sh status` 显示其为跟随者后，再启动另一台。
+    zh: 在服务器 $survivor 上运行 `cp -a data backup` 并启动它。再启动一台空服务器，等 `zkServer.sh status` 显示其为跟随者后，再启动另一台。
 accepted:
   - en: >-
       Compare the files and copy the data.

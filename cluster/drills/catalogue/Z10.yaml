@@ -105,6 +105,23 @@ diagnosis:
     en: Which servers refuse the clients, and why?
     zh: 哪些服务器拒绝了客户端？原因是什么？
   answer: { members: [$one, $two, $three], cause: zxidBehindClients }
+decision:
+  question:
+    en: Read why the servers refuse the clients. What lets the running clients connect?
+    zh: 查看服务器拒绝客户端的原因。怎样才能让运行中的客户端连上？
+  choices:
+    - en: An epoch above the one that they have seen.
+      zh: 使用高于它们所见的纪元。
+    - en: One restart of the leader.
+      zh: 重启一次领导者。
+    - en: A higher `maxClientCnxns`.
+      zh: 调高 `maxClientCnxns`。
+  answer: 1
+  outcome:
+    en: >-
+      The restored servers are many epochs behind the clients, and an election adds only one. Raise
+      `acceptedEpoch` only once you know that no newer data exists.
+    zh: 恢复后的服务器比客户端落后许多纪元，而一次选举只增加一个。只有确认不存在更新的数据后，才能调高 `acceptedEpoch`。
 hints:
   - en: >-
       `srvr` shows a healthy ensemble. Look for `Refusing session request` in `log/zookeeper.log`, and compare
@@ -115,9 +132,9 @@ hints:
       0x29 would be 41. A new leader uses the highest `acceptedEpoch` of its quorum plus one.
     zh: 客户端见过的 zxid 大于服务器的 zxid 时会被拒绝。zxid 的高 32 位是纪元：例如 0x29 即 41。新领导者的纪元是其法定人数中最大的 `acceptedEpoch` 加一。
   - en: >-
-      Stop all three servers, and check with `muster recover --from ../*/data` that they have the same
+      Stop all three servers, and check by their last transactions that they have the same
       history. On each, run `cp -a data backup` and raise `acceptedEpoch` to 100. Then start all three.
-    zh: 停止全部三台服务器，用 `muster recover --from ../*/data` 确认它们的历史相同。在每台上运行 `cp -a data backup`，并将 `acceptedEpoch` 调高到 100，然后全部启动。
+    zh: 停止全部三台服务器，根据各自的最后一个事务确认它们的历史相同。在每台上运行 `cp -a data backup`，并将 `acceptedEpoch` 调高到 100，然后全部启动。
 accepted:
   - en: >-
       Stop the servers, compare the files and copy the data. Raise `acceptedEpoch` above the epoch that the

@@ -66,6 +66,21 @@ diagnosis:
     en: Which server does not join the quorum, and why?
     zh: 哪台服务器没有加入法定人数？原因是什么？
   answer: { members: [$victim], cause: unresolvableHost }
+decision:
+  question:
+    en: Read the log of the server that does not join. What do you correct?
+    zh: 查看无法加入的服务器的日志。应该改正什么？
+  choices:
+    - en: The network links.
+      zh: 网络链路。
+    - en: The host names of its peers.
+      zh: 其对等服务器的主机名。
+    - en: The ports of its peers.
+      zh: 其对等服务器的端口。
+  answer: 2
+  outcome:
+    en: Server $victim cannot resolve the names in its `zoo.cfg`, so it never opens a connection.
+    zh: 服务器 $victim 无法解析其 `zoo.cfg` 中的名称，因此根本没有发起连接。
 hints:
   - en: >-
       Read `log/zookeeper.log` of the server that does not serve. Which exception follows each failed
@@ -76,9 +91,9 @@ hints:
       `conf/zoo.cfg` with those in `conf/hosts`.
     zh: '`UnknownHostException` 表示根本没有发出数据包。请对比 `conf/zoo.cfg` 的 `server.N` 配置行与 `conf/hosts` 中的名称。'
   - en: >-
-      On server $victim, run `sed -i s/$subdomain/prod/ conf/zoo.cfg`, then `zkServer.sh restart`. Keep the
+      On server $victim, run `sed -i.bak s/$subdomain/prod/ conf/zoo.cfg`, then `zkServer.sh restart`. Keep the
       ports.
-    zh: 在服务器 $victim 上运行 `sed -i s/$subdomain/prod/ conf/zoo.cfg`，再运行 `zkServer.sh restart`。请保留端口不变。
+    zh: 在服务器 $victim 上运行 `sed -i.bak s/$subdomain/prod/ conf/zoo.cfg`，再运行 `zkServer.sh restart`。请保留端口不变。
 accepted:
   - en: >-
       Replace the peers' names in `zoo.cfg` of server $victim with names that resolve or with `127.0.0.1`, and
@@ -91,12 +106,12 @@ accepted:
 
 zookeeper:
   en: |
-    Check a name with `getent hosts NAME` on the affected host. The JVM caches a failed lookup for 10 seconds.
+    Check a name with `ping -c 1 NAME` on the affected host. The JVM caches a failed lookup for 10 seconds.
 
     On Kubernetes, the name of a pod that is not ready resolves only if its headless service sets
     `publishNotReadyAddresses`. A few such exceptions while a peer restarts are normal.
   zh: |
-    可在受影响的主机上用 `getent hosts NAME` 检查名称。JVM 会将解析失败的结果缓存 10 秒。
+    可在受影响的主机上用 `ping -c 1 NAME` 检查名称。JVM 会将解析失败的结果缓存 10 秒。
 
     在 Kubernetes 上，只有 Headless Service 设置了 `publishNotReadyAddresses`，未就绪 Pod 的名称才能解析。对端重启期间出现少量此类异常是正常的。
 

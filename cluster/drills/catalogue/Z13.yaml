@@ -65,6 +65,23 @@ diagnosis:
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: corruptLog }
   alsoAccepted: [diskFull]
+decision:
+  question:
+    en: Read the log and list the files of the server that is down. What is the smallest repair?
+    zh: 查看已停止服务器的日志和文件。最小的修复是什么？
+  choices:
+    - en: Start it, because the disk has space again.
+      zh: 直接启动，因为磁盘已有空间。
+    - en: Move its newest snapshot aside.
+      zh: 移走它最新的快照。
+    - en: Move its newest transaction log aside.
+      zh: 移走它最新的事务日志。
+  answer: 3
+  outcome:
+    en: >-
+      The newest log of server $victim is shorter than a header. It holds no transaction, but it prevents the
+      start.
+    zh: 服务器 $victim 最新的日志比文件头还短。它不含任何事务，却会阻止启动。
 hints:
   - en: >-
       Read the stack trace under `Unable to load database on disk` in `log/zookeeper.log` of the server that is
@@ -75,10 +92,10 @@ hints:
       shorter than its 16-byte header holds no transaction.
     zh: 异常中没有文件名。请运行 `ls -l data/version-2`。日志是预分配的，比 16 字节的文件头还短的日志不含任何事务。
   - en: >-
-      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      Check that the leader's logs have this server's last transaction. On server
       $victim, run `cp -a data backup`, move that one log out of `data/version-2`, and run `zkServer.sh
       start`.
-    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将这一个日志移出 `data/version-2`，再运行 `zkServer.sh start`。
+    zh: 确认领导者的日志中有该服务器的最后一个事务。在服务器 $victim 上运行 `cp -a data backup`，将这一个日志移出 `data/version-2`，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
       Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move

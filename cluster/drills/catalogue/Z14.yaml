@@ -82,6 +82,21 @@ diagnosis:
     en: Why does the service lose its connections? Select members only if they are at fault.
     zh: 该服务为什么会丢失连接？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: requestTooLarge }
+decision:
+  question:
+    en: Read why the servers close the service's connections. What restores the service?
+    zh: 查看服务器关闭该服务连接的原因。怎样才能恢复服务？
+  choices:
+    - en: Turn off the feature that made the request larger.
+      zh: 关闭使请求变大的功能。
+    - en: Raise `jute.maxbuffer` on the leader only.
+      zh: 只调高领导者的 `jute.maxbuffer`。
+    - en: Raise the session timeout.
+      zh: 调高会话超时。
+  answer: 1
+  outcome:
+    en: The routing table exceeds `jute.maxbuffer`. A higher limit works only if every server has it.
+    zh: 路由表超出了 `jute.maxbuffer`。只有每台服务器都调高限制才有效。
 hints:
   - en: A client learns only that its connection was closed. Search any server's `log/zookeeper.log` for `WARN`.
     zh: 客户端只知道连接被关闭了。请在任意一台服务器的 `log/zookeeper.log` 中搜索 `WARN`。

@@ -31,6 +31,7 @@ handover:
     A batch job has started to keep its results under `/results`. Nobody needs them, and you may set its flag
     under `/features` to `off`. Every host has 1 GB of memory for ZooKeeper.
   zh: 一个批处理作业开始把结果保存在 `/results` 下。没有人需要这些结果，你可以将它在 `/features` 下的开关设为 `off`。每台主机有 1 GB 内存可供 ZooKeeper 使用。
+hostMemoryMiB: 1024
 
 workload: { profile: mixed, clients: 4, operationsPerSecond: 40 }
 roles: { victim: follower, leader: leader }
@@ -89,6 +90,23 @@ diagnosis:
   answer: { members: [$victim], cause: outOfMemory }
   alsoAccepted: [misconfiguration]
   secondary: [{ members: [], cause: overload }]
+decision:
+  question:
+    en: Find out why the server exits. What is a complete repair?
+    zh: 查明服务器退出的原因。怎样才算完整的修复？
+  choices:
+    - en: Give every server a heap of 8 GB.
+      zh: 把每台服务器的堆都设为 8 GB。
+    - en: Move its database aside, and start it.
+      zh: 移走它的数据库并启动它。
+    - en: Turn off the job's flag, and give the server the heap that the others have.
+      zh: 关闭作业的开关，并把该服务器的堆设为与其他服务器相同。
+  answer: 3
+  outcome:
+    en: >-
+      The tree has outgrown the heap of server $victim, and the leader would send it the same tree. A growing
+      tree fills any heap, and a host has only 1 GB.
+    zh: 树已超出服务器 $victim 的堆，而领导者发来的仍是同一棵树。不断增长的树会填满任何堆，而每台主机只有 1 GB 内存。
 hints:
   - en: >-
       The last lines of `log/zookeeper.log` may describe a normal exit. Search the log of the server that is

@@ -61,6 +61,21 @@ diagnosis:
     en: Which server does not start, and why?
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: permissionDenied }
+decision:
+  question:
+    en: Read the log of the server that is down. What do you do?
+    zh: 查看已停止服务器的日志。应该怎么做？
+  choices:
+    - en: Make `data` writable.
+      zh: 让 `data` 可写。
+    - en: Delete old snapshots to free space.
+      zh: 删除旧快照以释放空间。
+    - en: Make `data/version-2` writable.
+      zh: 让 `data/version-2` 可写。
+  answer: 3
+  outcome:
+    en: The error of server $victim names the folder that it cannot write to. Its files need no change.
+    zh: 服务器 $victim 的错误信息指出了它无法写入的目录。其中的文件无需更改。
 hints:
   - en: Read the last exception in `log/zookeeper.log` of the server that is down. Which directory does it name?
     zh: 查看已停止的服务器的 `log/zookeeper.log` 中最后一个异常。它提到了哪个目录？

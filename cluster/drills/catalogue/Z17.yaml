@@ -94,13 +94,30 @@ diagnosis:
   alsoAcceptedMembers: [[$shared, $four, $five], []]
   secondary:
     - { members: [$one, $two], cause: wrongMembership }
+decision:
+  question:
+    en: Ask all five servers for their mode. How do you keep every write?
+    zh: 查询全部五台服务器的角色。怎样才能保留所有写入？
+  choices:
+    - en: Stop the smaller side, and repeat its writes on the larger side.
+      zh: 停止较小的一侧，并在较大的一侧重做其写入。
+    - en: Restore the server lists, and let ZooKeeper merge the data.
+      zh: 恢复服务器列表，让 ZooKeeper 合并数据。
+    - en: Finish the scale-down.
+      zh: 完成缩容。
+  answer: 1
+  outcome:
+    en: >-
+      There are two leaders, and ZooKeeper cannot merge their histories. Servers $one and $two must get their
+      full lists back and synchronize from the others.
+    zh: 现在有两个领导者，而 ZooKeeper 无法合并它们的历史。服务器 $one 和 $two 必须恢复完整的列表，并从其他服务器同步。
 hints:
   - en: Run `zkServer.sh status` on all five servers, and compare their `server.N` lines.
     zh: 在全部五台服务器上运行 `zkServer.sh status`，并对比它们的 `server.N` 配置行。
   - en: >-
-      Two of three and three of five are both majorities, so there are two leaders. `muster recover --from
-      ../*/data` lists the writes that each side alone has.
-    zh: 三台中的两台和五台中的三台都是多数，因此出现了两个领导者。`muster recover --from ../*/data` 会列出每一侧独有的写入。
+      Two of three and three of five are both majorities, so there are two leaders. Compare the files:
+      `zkTxnLogToolkit.sh` shows the writes in the epoch of the smaller side.
+    zh: 三台中的两台和五台中的三台都是多数，因此出现了两个领导者。请比较各服务器的文件：`zkTxnLogToolkit.sh` 可显示较小一侧的纪元中的写入。
   - en: >-
       Read /billing-checkpoint with `zkCli.sh` on server $one, and create it on server $five. Stop servers
       $one and $two. On both, run `cp -a data backup`, move `data/version-2` aside and restore `conf/zoo.cfg`

@@ -85,9 +85,26 @@ diagnosis:
   secondary:
     - { members: [$full], cause: corruptLog }
     - { members: [$empty], cause: directoryLost }
+decision:
+  question:
+    en: Search the leader's logs for the last transaction of the failed server. What do you do?
+    zh: 在领导者的日志中查找故障服务器的最后一个事务。应该怎么做？
+  choices:
+    - en: Move the failed server's database aside, and start it.
+      zh: 移走故障服务器的数据库并启动它。
+    - en: Restart the applications, so that they reconnect.
+      zh: 重启应用，让它们重新连接。
+    - en: Stop the quorum, and continue from the failed server's data.
+      zh: 停止法定人数，从故障服务器的数据继续。
+  answer: 3
+  outcome:
+    en: >-
+      The quorum was started from stale data, and only server $full has the recent writes. Copy its data. It
+      starts once its log without a header is moved aside.
+    zh: 该法定人数是从过时的数据启动的，只有服务器 $full 拥有最近的写入。请复制它的数据。移走没有文件头的日志后，它就能启动。
 hints:
-  - en: A leader does not prove that the quorum has your data. Run `muster recover --from ../*/data`.
-    zh: 有领导者并不能证明多数派拥有您的数据。请运行 `muster recover --from ../*/data`。
+  - en: A leader does not prove that the quorum has your data. Search it for the failed server's last zxid.
+    zh: 有领导者并不能证明多数派拥有您的数据。请在其日志中查找故障服务器的最后 zxid。
   - en: >-
       Only server $full has the recent writes. Its newest log is shorter than a header and holds no
       transaction.

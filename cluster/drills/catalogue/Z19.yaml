@@ -76,10 +76,27 @@ diagnosis:
   answer: { members: [$stale], cause: inconsistentEpochs }
   secondary:
     - { members: [$lost], cause: directoryLost }
+decision:
+  question:
+    en: Read the log of server $stale. Which value belongs in its `currentEpoch`?
+    zh: 查看服务器 $stale 的日志。它的 `currentEpoch` 应该是什么值？
+  choices:
+    - en: The value of its `acceptedEpoch`.
+      zh: 它的 `acceptedEpoch` 的值。
+    - en: The epoch of its own last zxid.
+      zh: 它自己最后一个 zxid 的纪元。
+    - en: One more than the highest epoch of any server.
+      zh: 所有服务器中最高的纪元加一。
+  answer: 2
+  outcome:
+    en: >-
+      With a higher epoch than server $full, it would win the election with stale data. Copy the data of both
+      servers before you change the file.
+    zh: 如果纪元高于服务器 $full，它就会带着过时的数据赢得选举。修改文件之前，请先复制这两台服务器的数据。
 hints:
   - en: >-
-      Read the last exception of the server that fails to start. Then run `muster recover --from ../*/data`.
-    zh: 查看启动失败的服务器的最后一个异常，再运行 `muster recover --from ../*/data`。
+      Read the last exception of the server that fails to start. Then find the last zxid on each disk.
+    zh: 查看启动失败的服务器的最后一个异常，再查出每块磁盘上的最后 zxid。
   - en: >-
       An election compares `currentEpoch` before the zxid. With the value of its `acceptedEpoch`, server
       $stale would win, and server $full would discard its newer writes.

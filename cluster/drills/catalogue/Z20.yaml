@@ -58,13 +58,29 @@ diagnosis:
     en: Which servers are damaged, and how?
     zh: 哪些服务器已损坏？是怎样的损坏？
   answer: { members: [$one, $two, $three], cause: corruptLog }
+decision:
+  question:
+    en: Find the corrupt record on each server. Which repair loses no write?
+    zh: 找出每台服务器上损坏的记录。哪种修复不会丢失写入？
+  choices:
+    - en: Combine the intact records of all three logs.
+      zh: 合并三份日志中完好的记录。
+    - en: Remove the corrupt log on each server.
+      zh: 移除每台服务器上损坏的日志。
+    - en: Recompute the checksums on one server.
+      zh: 在一台服务器上重新计算校验和。
+  answer: 1
+  outcome:
+    en: >-
+      Each corrupt record is intact on another server. ZooKeeper has no tool that combines logs, so copy the
+      data and use `muster recover --survivor $one`.
+    zh: 每条损坏的记录在其他服务器上都是完好的。ZooKeeper 没有合并日志的工具，因此请先复制数据，再使用 `muster recover --survivor $one`。
 hints:
   - en: Run `zkTxnLogToolkit.sh` on the newest log of each server, and compare the zxids at `CRC ERROR`.
     zh: 对每台服务器最新的日志运行 `zkTxnLogToolkit.sh`，并对比 `CRC ERROR` 处的 zxid。
   - en: >-
-      Each corrupt record is intact on another server. `muster recover --from ../*/data` shows that no
-      transaction is missing from the three logs together.
-    zh: 每条损坏的记录在另一台服务器上都是完好的。`muster recover --from ../*/data` 会显示三份日志合起来不缺少任何事务。
+      Each corrupt record is intact on another server. No transaction is missing from the three logs together.
+    zh: 每条损坏的记录在另一台服务器上都是完好的。三份日志合起来不缺少任何事务。
   - en: >-
       Run `cp -a data backup` on each server. Then run `muster recover --survivor $one` and confirm its plan,
       which combines the logs and installs the result on every server.

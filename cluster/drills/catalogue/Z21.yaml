@@ -2,8 +2,8 @@
 id: Z21
 title: { en: Backup much smaller than usual, zh: 备份比平时小得多 }
 lesson:
-  en: Running servers still hold the tree in memory. Export it before any restart.
-  zh: 运行中的服务器在内存中仍保有整棵树。重启之前先导出。
+  en: Running servers still hold the tree in memory. Save it before any restart.
+  zh: 运行中的服务器在内存中仍保有整棵树。重启之前先保存。
 level: 4
 mode: manual
 engines: [zookeeper]
@@ -69,6 +69,23 @@ diagnosis:
     zh: 是什么让数据面临风险？涉及哪些服务器？
   answer: { members: [$one, $two, $leader], cause: filesDeleted }
   alsoAccepted: [directoryLost]
+decision:
+  question:
+    en: Compare each server's zxid in memory with its files. What do you do first?
+    zh: 比较每台服务器内存中的 zxid 与其文件。首先应该做什么？
+  choices:
+    - en: Save the data from a running server.
+      zh: 从运行中的服务器保存数据。
+    - en: Stop all servers, so that the files can be copied safely.
+      zh: 停止所有服务器，以便安全地复制文件。
+    - en: Restart the leader, so that it writes a snapshot.
+      zh: 重启领导者，让它写出快照。
+  answer: 1
+  outcome:
+    en: >-
+      The logs were deleted, so only the running processes have the recent writes. Copy an open log together
+      with `data`, or export the tree. Then restart one server at a time.
+    zh: 日志已被删除，最近的写入只存在于运行中的进程里。请把仍打开的日志连同 `data` 一起复制，或导出整棵树，然后逐台重启。
 hints:
   - en: Run `ls -l data/version-2` on each server, and compare the file names with the zxid in `srvr`.
     zh: 在每台服务器上运行 `ls -l data/version-2`，并将文件名与 `srvr` 中的 zxid 对比。
@@ -78,17 +95,18 @@ hints:
     zh: 服务器正在写入已删除的日志。服务器一旦停止，就会丢失上次快照之后的所有写入，只能从仍在运行的服务器取回。
   - &procedure
     en: >-
-      Save the tree with `muster export / FILE`, or export `/` in the console. Restart one follower, and wait
-      until it has rejoined and has a log again. Do the same with the other follower, and with the leader last.
-    zh: 先用 `muster export / FILE` 保存数据树，或在控制台中导出 `/`。重启一个跟随者，等它重新加入并再次生成日志。再对另一个跟随者执行同样的操作，最后是领导者。
+      Copy `data`, and add the deleted log from `/proc`. Without `/proc`, run `muster export / FILE`. Restart
+      one follower, and wait until it has rejoined and has a log again. Do the same with the other follower,
+      and with the leader last.
+    zh: 复制 `data`，并从 `/proc` 补上已删除的日志；没有 `/proc` 时运行 `muster export / FILE`。重启一个跟随者，等它重新加入并再次生成日志。再对另一个跟随者执行同样的操作，最后是领导者。
 accepted: [*procedure]
 
 zookeeper:
   en: >-
     No server logs an error. On Linux, `ls -l /proc/PID/fd` shows the open log as `(deleted)`, which is also
-    why its space is not freed. A copy of the files lacks the recent writes, so only an export saves
-    them. Leave the removal of old files to `autopurge.purgeInterval`.
-  zh: 服务器不会记录任何错误。在 Linux 上，`ls -l /proc/PID/fd` 会将打开的日志显示为 `(deleted)`，这也是空间未被释放的原因。文件副本缺少最近的写入，只有导出才能保存它们。旧文件应交由 `autopurge.purgeInterval` 清理。
+    why its space is not freed. A copy of the folder lacks the recent writes until you add that log. Leave the
+    removal of old files to `autopurge.purgeInterval`.
+  zh: 服务器不会记录任何错误。在 Linux 上，`ls -l /proc/PID/fd` 会将打开的日志显示为 `(deleted)`，这也是空间未被释放的原因。目录的副本要补上该日志，才包含最近的写入。旧文件应交由 `autopurge.purgeInterval` 清理。
 
 success:
   - { probe: health, tolerance: healthy }

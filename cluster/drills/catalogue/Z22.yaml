@@ -74,6 +74,23 @@ diagnosis:
     en: Why do the servers not start?
     zh: 服务器为什么无法启动？
   answer: { members: ['1', '2', '3'], cause: misconfiguration, settings: [dataDir, dataLogDir] }
+decision:
+  question:
+    en: Read a server's log, and list both of its data folders. What do you do?
+    zh: 查看一台服务器的日志和它的两个数据目录。应该怎么做？
+  choices:
+    - en: Correct `dataDir` and `dataLogDir`.
+      zh: 改正 `dataDir` 和 `dataLogDir`。
+    - en: Remove the files that the error names.
+      zh: 移除错误信息提到的文件。
+    - en: Remove `dataLogDir` from `zoo.cfg`.
+      zh: 从 `zoo.cfg` 中删除 `dataLogDir`。
+  answer: 1
+  outcome:
+    en: >-
+      The two settings are swapped, and the files are intact. A server needs both its snapshots and its
+      transaction logs.
+    zh: 这两项配置被对调了，文件本身完好。服务器同时需要快照和事务日志。
 hints:
   - en: Read the last exception of a server. Then run `grep Dir conf/zoo.cfg` and `ls data*/version-2`.
     zh: 查看某台服务器的最后一个异常，再运行 `grep Dir conf/zoo.cfg` 和 `ls data*/version-2`。

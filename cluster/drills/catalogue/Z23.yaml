@@ -78,9 +78,26 @@ diagnosis:
   alsoAccepted: [staleQuorum, writesLost]
   secondary:
     - { members: [$one, $two], cause: directoryLost }
+decision:
+  question:
+    en: Find the last zxid on each disk. Which servers do you start first?
+    zh: 查出每块磁盘上的最后 zxid。应该先启动哪些服务器？
+  choices:
+    - en: The two that the platform team has checked.
+      zh: 平台团队检查过的两台。
+    - en: All three at once.
+      zh: 同时启动三台。
+    - en: The one that the platform team did not mention, and then one other.
+      zh: 平台团队没有提到的那台，然后再启动一台。
+  answer: 3
+  outcome:
+    en: >-
+      Only server $current has the recent writes, so copy its data before you start it. The other two are a
+      quorum, and can elect a leader without it.
+    zh: 只有服务器 $current 拥有最近的写入，启动前请先复制它的数据。另外两台构成法定人数，没有它也能选出领导者。
 hints:
-  - en: Intact files need not be current. Before you start anything, run `muster recover --from ../*/data`.
-    zh: 文件完好并不代表是最新的。启动任何服务器之前，先运行 `muster recover --from ../*/data`。
+  - en: Intact files need not be current. Before you start anything, find the last zxid on each disk.
+    zh: 文件完好并不代表是最新的。启动任何服务器之前，先查出每块磁盘上的最后 zxid。
   - en: >-
       Only server $current has the recent writes. The other two are a quorum. If they elect a leader, server
       $current discards those writes when it joins.

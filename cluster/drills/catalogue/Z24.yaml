@@ -2,8 +2,8 @@
 id: Z24
 title: { en: Failed server has transactions that the others lack, zh: 故障服务器拥有其他服务器缺少的事务 }
 lesson:
-  en: Transactions that only a failed leader logged were never committed. Keep a copy, but do not replay them.
-  zh: 只有故障领导者记录的事务从未提交。应保留副本，但不要重放。
+  en: If the others kept their disks, what only a failed leader logged was never committed. Do not replay it.
+  zh: 如果其他服务器的磁盘未变，仅由故障领导者记录的事务就从未提交，不要重放。
 level: 4
 mode: manual
 engines: [zookeeper]
@@ -92,12 +92,12 @@ decision:
   answer: 1
   outcome:
     en: >-
-      They were never committed, so the new leader makes the server drop them. Copy its data if you want to
-      review them, and leave the tree as it is.
-    zh: 它们从未提交，因此新领导者会让该服务器丢弃它们。如需审查，请先复制其数据，但不要改动树。
+      The others have kept running, so these transactions were never committed, and the new leader makes the
+      server drop them. Copy its data if you want to review them, and leave the tree as it is.
+    zh: 其他服务器一直在运行，所以这些事务从未提交，新领导者会让该服务器丢弃它们。如需审查，请先复制其数据，但不要改动树。
 hints:
-  - en: Run `muster recover --from ../*/data`, and note the epoch of the transactions that only one server has.
-    zh: 运行 `muster recover --from ../*/data`，留意只有一台服务器拥有的事务属于哪个纪元。
+  - en: Search the others for the failed server's last transaction, and check when they last started.
+    zh: 在其他服务器上查找故障服务器的最后一个事务，并查看它们上次启动的时间。
   - en: >-
       A leader logs a proposal before it is committed. Both followers kept their disks and lack these
       proposals, so no client was told that they succeeded.

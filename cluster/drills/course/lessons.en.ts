@@ -1,5 +1,6 @@
 /** The English text of the course's lessons. */
 import type { LessonTexts } from './lessons.ts';
+import type { TaughtCommand } from './routine.ts';
 
 export const englishLessons: LessonTexts = {
   election: {
@@ -15,23 +16,23 @@ export const englishLessons: LessonTexts = {
       'They continue without a pause.',
     ],
     outcome:
-      'Two of three members are a quorum, so they elect a new leader by themselves. One more failure would stop all writes, so the crashed member must still be started.',
+      'Writes pause until the other two members, which are a quorum, have elected a new leader. They need no help if they can reach each other. One more failure would stop all writes, so the crashed member must still be started.',
   },
   'rolling-restart': {
     title: 'Restarting without an outage',
     paragraphs: [
       'Members read some settings only when they start. A rolling restart applies such a change to one member at a time. Wait until each member has rejoined before you restart the next, so that a quorum always remains.',
-      'Restarting the leader causes an election. You can transfer leadership to another member first, which keeps the pause short.',
+      "Restarting the leader causes an election. On Muster's embedded engines, you can transfer leadership to another member first, which keeps the pause short. Apache ZooKeeper has no command for that: its leader is simply restarted, and every client reconnects.",
     ],
     question: 'In which order do you restart three members, to change the leader only once?',
     choices: ['The leader first.', 'The order makes no difference.', 'The leader last.'],
     outcome:
-      'If the leader goes first, its successor must be restarted too, which causes a second election. Restart the followers, transfer leadership to one of them, and restart the former leader.',
+      'If the leader goes first, its successor must be restarted too, which causes a second election. Restart the followers first. Begin only if every member is healthy, and stop if one does not return.',
   },
   'quorum-loss': {
     title: 'When the quorum is lost',
     paragraphs: [
-      'Five members need three for a quorum. With fewer, there is no leader and writes fail. Every committed write is still in the data directory of at least three members.',
+      'Five members need three for a quorum. With fewer, there is no leader and writes fail. Every committed write is still in the data directory of at least three members, unless a disk was lost or restored from a backup.',
       "The Recovery screen lets you inspect those directories. It can also force a recovery, which continues from one member's data and discards whatever only the others have.",
     ],
     question:
@@ -39,6 +40,23 @@ export const englishLessons: LessonTexts = {
     choices: ['One.', 'Two.', 'All three.'],
     outcome:
       'One more member makes three, which is a quorum. Any two quorums share a member, so the new leader has every committed write. A forced recovery is only for data that is lost for good.',
+  },
+  sessions: {
+    title: 'Znodes and sessions',
+    paragraphs: [
+      'A znode has a path, such as `/config/db`, a small value and possibly children. A persistent znode stays until it is deleted. An ephemeral znode belongs to the session that created it, and is deleted when that session ends.',
+      'A client keeps its session alive with heartbeats. The session survives a lost connection if the client reaches any member of the quorum within the session timeout. Otherwise the leader expires it. No session expires while there is no leader.',
+      'Applications build locks from these parts. Each client creates a numbered ephemeral znode, and the lowest number holds the lock. The next client sets a watch, which notifies it when that znode is deleted.',
+    ],
+    question:
+      'Client A holds the lock, and cannot reach the quorum for longer than its session timeout. What happens?',
+    choices: [
+      'A keeps the lock until it releases it.',
+      'The ensemble tells A, and then gives the lock to B.',
+      'B gets the lock, while A may still be working.',
+    ],
+    outcome:
+      'The leader expires the session and deletes its znode, but cannot tell A. A must therefore stop its work as soon as it is disconnected. An outage can take away locks and registrations even if no write is lost.',
   },
   partition: {
     title: 'A network partition',
@@ -49,25 +67,37 @@ export const englishLessons: LessonTexts = {
     question: 'The link between these two sites fails. Which site can commit writes?',
     choices: ['Site A, because it has the leader.', 'Site B, because it has a majority.', 'Both sites.'],
     outcome:
-      'Site B elects a new leader. The old leader cannot reach a quorum, so its latest entries stay uncommitted. It discards them when the links return, and no client was told that they had succeeded.',
+      'Site B elects a new leader. The old leader cannot reach a quorum, so it acknowledges no further write. When the links return, it discards the entries that the new leader lacks. A write that had already reached site B can still be committed, although its client saw an error.',
   },
   'slow-member': {
     title: 'One slow disk',
     paragraphs: [
       'Before a member confirms a write, it flushes its log to disk with fsync. The Metrics screen shows how long that takes on each member.',
-      'A write waits for the fastest quorum, and every write passes through the leader. You can transfer leadership at once, and repair a disk on the Recovery screen afterwards.',
+      "A write waits for the fastest quorum, and every write passes through the leader. On Muster's embedded engines, you can transfer leadership at once, and repair a disk on the Recovery screen afterwards. Apache ZooKeeper cannot transfer leadership. There you stop a slow leader, provided that the others are a quorum.",
     ],
     question:
       'One follower of three members has a slow disk. What happens to the latency of writes through the leader?',
     choices: ['It hardly changes.', 'It rises to that of the slow disk.'],
     outcome:
-      'The leader and the other follower are a quorum, so they do not wait. A slow leader is different, because it can delay every write while it still passes its health checks.',
+      'While the leader and the other follower are healthy, they are a quorum and do not wait. A slow leader is different, because it can delay every write while it still passes its health checks.',
+  },
+  'four-letter-words': {
+    title: 'Asking a server',
+    paragraphs: [
+      'A ZooKeeper server answers short commands, the four-letter words, on its client port. Since release 3.5.3, only `srvr` is allowed by default. The others must be listed in `4lw.commands.whitelist`.',
+      'In a drill, each server has its own shell, as if you had logged in with SSH. There, `$ZOO_CLIENT_PORT` holds the `clientPort` of its `zoo.cfg`. On a real host, type that port, which is usually 2181. Send the word with `printf`, because the answer can get lost after the newline of `echo`.',
+    ],
+    question: 'A server gives these two answers. What is its state?',
+    choices: ['It is healthy.', 'Its process has exited.', 'It is running, but is not part of a quorum.'],
+    outcome:
+      '`imok` shows only that the process answers. A server that serves clients reports a `Mode`. No answer means that it is stopped, frozen or refusing connections. Ask every server: exactly one must be the leader.',
+    shortcut: '`muster status` asks all servers at once.',
   },
   'data-directory': {
     title: "ZooKeeper's data directory",
     paragraphs: [
-      "Each write is a transaction with a number, its zxid. A ZooKeeper server appends it to a transaction log, and sometimes saves the whole tree in a snapshot. Both are in its database, `data/version-2`. The file `data/myid` holds the server's id.",
-      '`zkServer.sh start` loads the newest snapshot and replays the log. If that fails, `log/zookeeper.log` says why. Before you change anything, compare the servers with `muster recover --from ../*/data`, and copy the data with `cp -a data backup`.',
+      'Each write is a transaction with a number, its zxid. A ZooKeeper server appends it to a transaction log, and sometimes saves the whole tree in a snapshot. At a start, it loads the newest valid snapshot and replays the logs.',
+      "These files are its database, which is the folder `version-2` in its `dataDir`: here `data/version-2`. The file `data/myid` holds the server's id. If `zoo.cfg` sets `dataLogDir`, the transaction logs are in a second `version-2` there. They are data, unlike `zookeeper.log`. Always read, copy and move both folders together.",
     ],
     question:
       'Two servers are a working quorum. You move `data/version-2` of the third aside with `mv`, and start it. What happens?',
@@ -77,13 +107,27 @@ export const englishLessons: LessonTexts = {
       'The other servers lose their data too.',
     ],
     outcome:
-      'It logs `Getting a snapshot from leader` and rejoins. This is safe only because a working quorum has every transaction. Keep `myid`, without which the server does not start.',
+      'It logs `Getting a snapshot from leader` and rejoins. This is safe only if the quorum has every transaction of that server, which the next lesson checks. Keep `myid`, without which the server does not start.',
+  },
+  routine: {
+    title: 'One routine for every outage',
+    paragraphs: [
+      'Follow the same six steps in every outage. The first three only read: do them on every server before you start or change anything.',
+      "The last zxid on disk is the highest one at the end of a log or in the name of a snapshot. Zxids are hexadecimal, so a longer one is higher. `CRC check failed` in the server's log means that a transaction log is corrupt. Such a log may hold more than the tool can print.",
+      "A higher zxid does not prove that a server has the transactions of another. Search its logs for the other's last logged transaction: the session and the cxid must match too. Also search for the zxid of a newer snapshot, unless it ends in eight zeros. If one is missing, keep the other server stopped until you know why.",
+    ],
+    question: 'This server has crashed. What is its last zxid on disk?',
+    choices: ['`0x100000090`', '`0x100000320`', '`0x100000400`'],
+    outcome:
+      'A snapshot from a leader can be newer than every log. The line `Snapshot loaded` describes the data at an earlier start, so never compare servers by it. The name of a log gives its first zxid, and not its last.',
+    shortcut:
+      '`muster recover --from` compares copies of all data directories, and says whether one has writes that the others lack.',
   },
   'server-list': {
     title: 'How a server finds its place',
     paragraphs: [
       '`conf/zoo.cfg` has one `server.N` line for each server, with its address, its quorum port and its election port. A server takes the line that matches its `myid` as its own, and listens on those ports.',
-      'In a drill, the ports differ between the files, because each link passes through a proxy. Edit a file in the shell, or under Files.',
+      'Each server counts the majority from its own list, so all lists must name the same servers. If `dynamicConfigFile` is set, the list is in that file. In a drill, the ports differ between the files, because each link passes through a proxy. Edit a file in the shell, or under Files.',
     ],
     question: 'You change this `myid` to 1 and restart the server, while server 1 is running. What happens?',
     choices: [
@@ -92,36 +136,37 @@ export const englishLessons: LessonTexts = {
       'It tries to listen on the address of server 1.',
     ],
     outcome:
-      'The database does not record an id. The server uses the line `server.1` and exits with a `BindException`. If no line matches, it logs `My id 2 not in the peer list`. Neither mistake damages its data.',
+      'The database does not record an id. The server uses the line `server.1` and exits with a `BindException`, unless `quorumListenOnAllIPs` lets it run with the duplicate id. If no line matches, it logs `My id 2 not in the peer list`. Correct the file, and leave the database as it is.',
   },
   settings: {
     title: 'The settings in use',
     paragraphs: [
-      'A server reads `zoo.cfg` and `myid` only when it starts, and each server has its own files. They can therefore differ from the settings in use, and from those of the other servers. The four-letter word `conf` shows the settings in use.',
+      'A server reads `zoo.cfg` and `myid` only when it starts, and each server has its own files. They can therefore differ from the settings in use, and from those of the other servers. While a server is serving, the four-letter word `conf` shows its main settings and its `serverId`.',
       'One of them, `maxClientCnxns`, limits the connections from each client address. After a drill, Muster restarts every server, so a mistake in any file shows.',
     ],
     question:
       'You raise `maxClientCnxns` in the `zoo.cfg` of this running server. When does it accept more connections?',
     choices: ['At once.', 'After its next start.', 'After the next election.'],
     outcome:
-      'An edit has no effect until that server restarts. The same holds for a mistake, which can stay unnoticed for months. Compare the files of the servers with `diff` before you restart one.',
+      'An edit has no effect until that server restarts. The same holds for a mistake, which can stay unnoticed for months. Before you restart a server, compare its `zoo.cfg` and `myid` with its answer to `conf`.',
   },
   heap: {
     title: 'The tree is in memory',
     paragraphs: [
-      'Every server holds the whole tree in its Java heap. `-Xmx` in `conf/java.env` sets the size of that heap. A server that needs more logs `OutOfMemoryError` and exits.',
+      "Every server holds the whole tree in its Java heap. `-Xmx` in `conf/java.env` sets the size of that heap. A server that needs more fails with an `OutOfMemoryError`, which may appear only in the file with the JVM's output.",
       "Applications decide how large the tree grows. `zkCli.sh` is ZooKeeper's client: `ls` lists znodes, `get` reads one and `set` changes it.",
     ],
-    question: 'A server ran out of heap. You start it again without any change. What happens?',
+    question:
+      'The tree has outgrown the heap of a server. You start it again without any change. What happens?',
     choices: ['It runs out of heap again.', 'It starts, because its memory is now empty.'],
     outcome:
-      'It must load the same tree again. Give it a larger heap, and stop whatever makes the tree grow. Type the size carefully, because Java does not start with an option such as `-Xmx512mb`.',
+      "It must load the same tree again. Stop whatever makes the tree grow, and give the server a larger heap that still fits into its host's memory. Type the size carefully, because Java does not start with an option such as `-Xmx512mb`.",
   },
   'empty-majority': {
     title: 'Why an empty majority is dangerous',
     paragraphs: [
-      'A server with an empty database starts without complaint, and votes like any other. In an election, the servers that are running choose the one with the newest data among them. They do not wait for the rest.',
-      'A server that joins later must synchronize with that leader, whatever its own files hold.',
+      'A server with an empty database starts without complaint and votes like any other, unless `zookeeper.db.autocreate` is `false`. As soon as a majority is running, it elects one of its own servers. It does not wait for the rest.',
+      "A server that joins later must synchronize with that leader, and discards what the leader lacks. It stays out only while its file `acceptedEpoch` is higher than the leader's epoch, a number that rises with each election.",
     ],
     question: 'All three servers are down. You start servers 2 and 3 first. What happens?',
     choices: [
@@ -136,29 +181,36 @@ export const englishLessons: LessonTexts = {
     title: 'Zxids and epochs',
     paragraphs: [
       'Each new leader begins a new epoch. A zxid has the epoch in its upper 32 bits, and counts the transactions of that epoch in the lower 32. `0x100000320` is transaction 0x320 of epoch 1.',
-      'Intact files can still be stale, for example after a restore from a disk image. Only the last zxid shows that.',
+      'Intact files can still be stale, for example after a restore from a disk image. Restored or emptied servers can begin a new epoch from old data, and can even use an epoch a second time. The same zxid then names two different transactions.',
+      'The server with the highest zxid therefore has all the data only if its logs contain the last transaction of each other server. If they do, and no other server has a higher `currentEpoch`, copy its data and start it first. Add a bare majority, and wait for a leader before you start the rest.',
     ],
-    question: 'Which server has the newest data?',
-    choices: ['Server 1.', 'Server 2.', 'Server 3.'],
+    question:
+      'Servers 2 and 3 were restored from old images, and then ran for a moment. Do they have every write?',
+    choices: [
+      'Yes, because epoch 2 follows epoch 1.',
+      'No, only server 1 has the rest of epoch 1.',
+      'Yes, because they are a majority.',
+    ],
     outcome:
-      'Epoch 2 follows everything in epoch 1, although its counter is lower. Servers 1 and 3 could form a quorum without those transactions, so copy the data of server 2 and start it first.',
+      'Their zxid is higher, but a search of their logs for `0x100000320` finds nothing. Server 1 would discard its writes if it joined them. A later epoch contains every committed write only if the server lists agree, and no server has lost its disk or was restored.',
+    shortcut: '`muster recover --from` makes this comparison for every transaction.',
   },
   proposals: {
     title: 'Logged is not committed',
     paragraphs: [
       'A leader sends each transaction to the followers as a proposal, and writes it to its own log at the same time. It commits the proposal and answers the client only when a quorum has logged it.',
-      'The log of a failed leader can therefore end with proposals that nobody else has. `zkTxnLogToolkit.sh` prints the transactions of a log.',
+      'The log of a failed leader can therefore end with proposals that nobody else has. The logs look the same if the other servers once had those transactions, and were then emptied or restored.',
     ],
     question: 'Was a client told that transaction `0x100000321` succeeded?',
     choices: ['No.', 'Yes.', 'The logs cannot tell.'],
     outcome:
-      'Only one of three servers logged it, so it was never committed. Clients have since relied on the history of epoch 2. Keep a copy for review, but do not write such proposals into the tree.',
+      'If all three have the same server list, and servers 2 and 3 kept their disks, it was never committed: copy the data of server 1, start it, and do not repeat the write. They kept their disks if both have been running since before that transaction. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
   },
   'deleted-logs': {
     title: 'Data that is only in memory',
     paragraphs: [
-      'A running server answers from memory, and keeps writing to its open log even if that file has been deleted. It reports no error.',
-      'A copy of the files then lacks the recent writes. `muster export / FILE` reads the tree through a client connection instead. A follower that restarts gets what it lacks from the leader, and begins a new log.',
+      'A running server answers from memory, and keeps writing to its open log even if that file has been deleted. It reports no error. Until its next snapshot, its last zxid on disk stays far below the one in `srvr`.',
+      "A copy of the folder then lacks the recent writes. On Linux, add the open log from `/proc`. That completes the copy if the log begins no later than just after the newest snapshot. macOS has no `/proc`, and ZooKeeper's scripts cannot export a tree, so there you need a tool such as `muster export / FILE`.",
     ],
     question:
       'The logs of all three running servers were deleted. What does a restart of all three at once do?',
@@ -167,40 +219,79 @@ export const englishLessons: LessonTexts = {
       'It loses every write since the last snapshot.',
     ],
     outcome:
-      'ZooKeeper writes no snapshot when it stops. Export the tree first. Then restart one server at a time, so that a running leader always has the data.',
+      'ZooKeeper writes no snapshot when it stops. Save the data first. Then restart one server at a time, the leader last, and wait until each has a `Mode`. It gets what it lacks from the running leader, and begins a new log.',
   },
   'election-winner': {
     title: 'Who wins an election',
     paragraphs: [
-      'Each vote carries an epoch, a last zxid and a server id. ZooKeeper compares them in that order, and the highest wins.',
+      'Each vote carries an epoch, a last zxid and a server id. ZooKeeper compares them in that order, and the highest among the voting servers wins. A server that starts while a quorum has a leader follows that leader.',
       'The epoch comes from the file `data/version-2/currentEpoch`, and not from the log. A server does not start if that file is lower than the epoch of its last zxid, or higher than `acceptedEpoch`.',
     ],
     question:
       'Someone wrote 9 into the epoch files of server 2 to make it start. Which server becomes leader?',
     choices: ['Server 1, which has the newest transactions.', 'Server 2, which has stale data.'],
     outcome:
-      "The epoch decides before the zxid is compared, and server 1 must then discard its newer transactions. Set `currentEpoch` to the epoch of that server's own last zxid, here 1, and never higher.",
+      "The epoch decides before the zxid is compared, and server 1 must then discard its newer transactions. Set `currentEpoch` to the epoch of that server's own last zxid, here 1, and never higher. The file is decimal, while a zxid is hexadecimal. If a stale server would still win, move its database aside.",
   },
   'corrupt-logs': {
     title: 'When every log is corrupt',
     paragraphs: [
-      'Each record of a transaction log has a checksum, and a server does not start if one is wrong. Without a working quorum, no leader can send it a snapshot.',
-      'The same zxid is the same transaction on every server. `muster recover --survivor 1` uses that to plan a recovery from the files of all servers, and shows what it would lose before it changes anything.',
+      'Each record of a transaction log has a checksum. A server does not start if one is wrong in a log that it must replay. Without a working quorum, no leader can send it a snapshot.',
+      'This repair needs a tool that ZooKeeper lacks. `zkTxnLogToolkit.sh` reads one log at a time: `--chop` drops the later transactions, and `--recover` gives the corrupt content a valid checksum. `muster recover --survivor 1` combines the intact records of all servers, and shows what it would lose before it changes anything.',
     ],
-    question: 'These logs all end at `0x100000320`. Up to which zxid can the data be recovered?',
+    question:
+      'These logs all end with the same transaction, `0x100000320`. Up to which zxid can the data be recovered?',
     choices: ['Up to the first corrupt record.', 'Up to the corrupt record of server 3.', 'Up to the end.'],
     outcome:
-      'Each corrupt record is intact on two other servers, so the logs can be combined without loss. Copy the data of every server first, and delete nothing.',
+      'Each corrupt record is intact on two other servers, so the logs can be combined without loss. This holds only for logs of one history, in which no epoch was used twice. Copy the data of every server first, and delete nothing.',
   },
   'two-histories': {
     title: 'A quorum with the wrong history',
     paragraphs: [
       'A quorum that serves clients does not always have the right data. Stale or empty servers can form one, and so can servers whose `zoo.cfg` lists too few servers.',
-      'Stop such a quorum with `zkServer.sh stop` before another server joins it. Then compare and copy the files. A write that only the abandoned side has must be repeated on the other, for example with `create` in `zkCli.sh`.',
+      'Stop such a quorum before another server joins it, and copy the data of every server. List the transactions of the epochs that only the abandoned side has. Its writes to persistent znodes must be repeated on the other side, for example with `create`, if the application still needs them.',
+      'The server with the right data may itself fail to start. After a crash or a full disk, its newest log can be shorter than the header of 16 bytes, which causes an `EOFException`. Such a log holds no transaction. Move only that file aside, and never the database of the last good copy.',
     ],
-    question: 'Every server of a working quorum logs this line. What does it show?',
+    question:
+      'Every server of a working quorum keeps logging this line, for a client that has used no other ensemble. What does it show?',
     choices: ['The quorum lacks writes that were acknowledged.', 'The client is faulty and needs a restart.'],
     outcome:
-      'The client has seen a transaction that these servers do not have. Find the server that has it, and start that one first. Move the stale databases aside, so that their servers synchronize from it.',
+      'The client has seen a transaction that these servers lack. Find the server that has it, and start that one first. Move the stale databases aside, so that their servers synchronize from it. The absence of this line proves nothing, because a stale quorum with a higher epoch accepts the client.',
+    shortcut: '`muster recover --from` lists the writes that each side alone has.',
   },
+};
+
+export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
+  status: 'Show whether it is the leader or a follower',
+  srvr: 'Show its mode, and the zxid in its memory',
+  mntr: "Show its metrics, such as the leader's `zk_synced_followers`",
+  conf: 'Show the settings in use',
+  errors: 'Show the last errors, which may be older than the outage',
+  dataFolders: 'Find its data folders',
+  dataFiles: 'List its snapshots and transaction logs',
+  lastTransactions: 'Show the last transaction of each log',
+  findTransaction: 'On another server, search for that `ZXID`, including its `0x`',
+  copy: 'Copy its data',
+  moveDatabase: 'Move the database of a stopped server aside',
+  stop: 'Stop it',
+  start: 'Remove the cause, and start the server with the newest data first',
+  restart: 'Apply a changed file to a running server',
+  readRoot: "Check that the application's znodes are there",
+  write: 'Write a znode that disappears with its session',
+  myid: 'Show its id',
+  serverList: 'Show its server list',
+  heap: 'Show the size of its heap',
+  heapErrors: 'List the files that report a full heap',
+  list: 'On a working server, list the children of `ZNODE`',
+  get: 'Read a znode',
+  set: 'Change a znode, for example to turn a feature flag `off`',
+  create: 'Create a znode',
+  lastStart: 'Show when it last started',
+  deletedFiles: 'Find the number and the name of the deleted log',
+  copyDeletedLog: 'Add that log to the copy',
+  epochs: 'Show its epoch files',
+  setEpoch: 'Set `currentEpoch` from its own last `ZXID`',
+  corruptRecords: 'List the corrupt records; the tool fails at one that it cannot decode',
+  transactionsOfEpoch: 'List the transactions of a hexadecimal `EPOCH`',
+  moveLog: 'Move one log out of the database',
 };

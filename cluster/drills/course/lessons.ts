@@ -1,7 +1,12 @@
 /** The lessons of the course. Each prepares one drill, and asks for a prediction before it shows the outcome. */
+import { routine, type TaughtCommand } from './routine.ts';
 
 interface Lesson {
   readonly drill: string;
+  /** Later drills that have no lesson of their own, and start from this one. */
+  readonly laterDrills?: readonly string[];
+  /** The commands that the lesson shows. */
+  readonly commands?: readonly TaughtCommand[];
   /** The position of the correct choice, from 1. */
   readonly answer: number;
   /** The files or log lines that the question is about, which are the same in every language. */
@@ -17,31 +22,53 @@ const table = {
   },
   'rolling-restart': { drill: 'D03', answer: 3 },
   'quorum-loss': { drill: 'D05', answer: 1 },
+  sessions: {
+    drill: 'D04',
+    answer: 3,
+    excerpt: [
+      '/locks/billing/lock-0000000007  ephemeral, session of A',
+      '/locks/billing/lock-0000000008  ephemeral, session of B',
+    ].join('\n'),
+  },
   partition: {
     drill: 'D04',
     answer: 2,
     excerpt: ['site A: members 1 (leader), 2', 'site B: members 3, 4, 5'].join('\n'),
   },
   'slow-member': { drill: 'D08', answer: 1 },
+  'four-letter-words': {
+    drill: 'Z01',
+    commands: ['status', 'srvr', 'mntr'],
+    answer: 3,
+    excerpt: ['ruok: imok', 'srvr: This ZooKeeper instance is not currently serving requests'].join('\n'),
+  },
   'data-directory': {
     drill: 'Z01',
+    commands: ['dataFolders', 'dataFiles', 'stop', 'moveDatabase'],
     answer: 2,
     excerpt: [
-      '$ ls data data/version-2',
-      'data:',
-      'myid  version-2',
-      '',
-      'data/version-2:',
-      'acceptedEpoch  currentEpoch  log.10000015e  snapshot.10000015d',
+      'data:            myid  version-2',
+      'data/version-2:  acceptedEpoch  currentEpoch  log.10000015e  snapshot.10000015d',
+    ].join('\n'),
+  },
+  routine: {
+    drill: 'Z01',
+    commands: routine.flatMap(({ commands }) => commands),
+    answer: 3,
+    excerpt: [
+      'zookeeper.log:   Snapshot loaded in 21 ms, highest zxid is 0x100000090',
+      'data/version-2:  log.100000091  snapshot.100000090  snapshot.100000400',
+      'log.100000091:   … session 0x1000a2b0000 cxid 0x51 zxid 0x100000320 setData /jobs/7',
+      '                 EOF reached after 656 txns.',
     ].join('\n'),
   },
   'server-list': {
     drill: 'Z12',
+    laterDrills: ['Z04', 'Z05'],
+    commands: ['myid', 'serverList'],
     answer: 3,
     excerpt: [
-      '$ cat data/myid',
-      '2',
-      '$ grep ^server conf/zoo.cfg',
+      'myid: 2',
       'server.1=zk-1:2888:3888',
       'server.2=zk-2:2888:3888',
       'server.3=zk-3:2888:3888',
@@ -49,21 +76,21 @@ const table = {
   },
   settings: {
     drill: 'Z08',
+    laterDrills: ['Z25'],
+    commands: ['conf', 'restart'],
     answer: 2,
     excerpt:
       'WARN  [NIOServerCxnFactory.AcceptThread] - Error accepting new connection: Too many connections from /10.0.0.7 - max is 10',
   },
   heap: {
     drill: 'Z15',
+    commands: ['heapErrors', 'heap', 'list', 'get', 'set'],
     answer: 1,
-    excerpt: [
-      '$ grep Xmx conf/java.env',
-      'SERVER_JVMFLAGS="-Xms32m -Xmx512m"',
-      '$ zkCli.sh set /features/new-index off',
-    ].join('\n'),
+    excerpt: 'SERVER_JVMFLAGS="-Xms32m -Xmx512m"',
   },
   'empty-majority': {
     drill: 'Z09',
+    commands: ['dataFiles', 'epochs'],
     answer: 3,
     excerpt: ['server 1: log.100000001  snapshot.100000320', 'server 2: (empty)', 'server 3: (empty)'].join(
       '\n',
@@ -71,16 +98,18 @@ const table = {
   },
   zxids: {
     drill: 'Z23',
+    commands: ['dataFiles', 'lastTransactions', 'findTransaction'],
     answer: 2,
     excerpt: [
-      'server 1: Snapshot loaded in 21 ms, highest zxid is 0x100000320',
-      'server 2: Snapshot loaded in 18 ms, highest zxid is 0x200000015',
-      'server 3: Snapshot loaded in 19 ms, highest zxid is 0x100000090',
+      'server 1: log ends at 0x100000320',
+      'server 2: log ends at 0x200000015, and goes from 0x100000090 to 0x200000001',
+      'server 3: log ends at 0x200000015, and goes from 0x100000090 to 0x200000001',
     ].join('\n'),
   },
   proposals: {
     drill: 'Z24',
-    answer: 1,
+    commands: ['findTransaction', 'lastStart', 'serverList'],
+    answer: 3,
     excerpt: [
       'server 1 (down):   … 0x100000320  0x100000321  0x100000322',
       'servers 2 and 3:   … 0x100000320  0x200000001  0x200000002',
@@ -88,14 +117,13 @@ const table = {
   },
   'deleted-logs': {
     drill: 'Z21',
+    commands: ['copy', 'deletedFiles', 'copyDeletedLog'],
     answer: 2,
-    excerpt: [
-      '$ ls -l /proc/4711/fd | grep log',
-      'l-wx------ 1 zk zk 64 Jan  1 12:00 57 -> data/version-2/log.100000001 (deleted)',
-    ].join('\n'),
+    excerpt: 'l-wx------ 1 zk zk 64 Jan  1 12:00 57 -> data/version-2/log.100000001 (deleted)',
   },
   'election-winner': {
     drill: 'Z19',
+    commands: ['epochs', 'setEpoch'],
     answer: 2,
     excerpt: [
       'Notification: my state:LOOKING; n.sid:1, n.leader:1, n.peerEpoch:0x3, n.zxid:0x300000410',
@@ -104,6 +132,7 @@ const table = {
   },
   'corrupt-logs': {
     drill: 'Z20',
+    commands: ['corruptRecords'],
     answer: 3,
     excerpt: [
       'server 1: CRC ERROR at zxid 0x100000040',
@@ -113,11 +142,13 @@ const table = {
   },
   'two-histories': {
     drill: 'Z18',
+    laterDrills: ['Z17'],
+    commands: ['stop', 'transactionsOfEpoch', 'moveLog', 'moveDatabase', 'create'],
     answer: 1,
     excerpt:
       'Refusing session request for client /10.0.0.7:51234 as it has seen zxid 0x20000004f our last zxid is 0x100000031 client must try another server',
   },
-};
+} satisfies Record<string, Lesson>;
 
 export type LessonName = keyof typeof table;
 export const lessons: Readonly<Record<LessonName, Lesson>> = table;
@@ -129,9 +160,18 @@ export interface LessonText {
   readonly question: string;
   readonly choices: readonly string[];
   readonly outcome: string;
+  /** How Muster does the same, which the lesson shows last. */
+  readonly shortcut?: string;
 }
 export type LessonTexts = Readonly<Record<LessonName, LessonText>>;
 
-export function lessonBefore(drill: string): LessonName | undefined {
-  return lessonNames.find((name) => lessons[name].drill === drill);
+export function lessonsBefore(drill: string): readonly LessonName[] {
+  return lessonNames.filter((name) => lessons[name].drill === drill);
+}
+
+/** The lesson on whose page the drill starts; undefined if the drill is not in the course. */
+export function lessonOf(drill: string): LessonName | undefined {
+  return (
+    lessonsBefore(drill).at(-1) ?? lessonNames.find((name) => lessons[name].laterDrills?.includes(drill))
+  );
 }

@@ -1,14 +1,24 @@
 /** The tracks of the course, the user's progress in them and the next step. */
 import { headlineOf, isPracticeRun, type PastRun } from '../../api/drills/drill-report.ts';
 import type { DrillSummary } from '../../api/drills/drills.ts';
-import { type LessonName, lessonBefore } from './lessons.ts';
+import { type LessonName, lessonsBefore } from './lessons.ts';
 
-/** Each drill runs on its default engine. The last track ends with an unassisted surprise on Apache ZooKeeper. */
+/** Each drill runs on its default engine. The last track ends with an unassisted surprise among its drills. */
 export const tracks = [
   { name: 'basics', drills: ['D01', 'D03', 'D05', 'D04', 'D08'] },
   { name: 'onCall', drills: ['Z01', 'Z12', 'Z04', 'Z08', 'Z25', 'Z05', 'Z15'] },
   { name: 'data', drills: ['Z09', 'Z23', 'Z24', 'Z21', 'Z19', 'Z20', 'Z18', 'Z17'] },
 ] as const;
+
+export function isInLastTrack(drill: string): boolean {
+  return tracks.at(-1)?.drills.some((id) => id === drill) === true;
+}
+
+/** All lessons that precede a drill; none if the drill is not in the course. */
+export function lessonsUpTo(drill: string): readonly LessonName[] {
+  const drills: readonly string[] = tracks.flatMap((track) => track.drills);
+  return drills.slice(0, drills.indexOf(drill) + 1).flatMap(lessonsBefore);
+}
 
 export type CourseStep = { readonly isDone: boolean } & (
   | { readonly kind: 'lesson'; readonly lesson: LessonName }
@@ -47,10 +57,11 @@ export function courseOf(drills: readonly DrillSummary[], { runs, finishedLesson
     const drill = drills.find((candidate) => candidate.id === id);
     if (drill === undefined || drill.unavailable !== undefined) return [];
     const step = { kind: 'drill', drill, ...resultsOf(practice.filter((run) => run.drill === id)) } as const;
-    const lesson = lessonBefore(id);
-    return lesson === undefined
-      ? [step]
-      : [{ kind: 'lesson', lesson, isDone: step.isDone || finishedLessons.includes(lesson) }, step];
+    const preparation = lessonsBefore(id).map(
+      (lesson) =>
+        ({ kind: 'lesson', lesson, isDone: step.isDone || finishedLessons.includes(lesson) }) as const,
+    );
+    return [...preparation, step];
   };
   const surprises = practice.filter(
     ({ run, unassisted, engine }) => run.startsWith('surprise-') && unassisted && engine === 'zookeeper',

@@ -52,10 +52,21 @@ export function decisionOf(request: Presentation): Drill['decision'] {
   return isTaught(request) ? request.drill.decision : undefined;
 }
 
+/** Whether the run shows no prices and no countdown. A drill file that asks for a diagnosis keeps both. */
+export function isSelfPaced(request: Presentation): boolean {
+  const { decision, tutorial, walkthrough, diagnosis } = request.drill;
+  return (
+    isTaught(request) &&
+    (decision !== undefined || tutorial || walkthrough.length > 0 || isPlannedWork(diagnosis.answer))
+  );
+}
+
 export function limitMsOf(request: Presentation): number {
-  const { limit, tutorial, walkthrough } = request.drill;
-  const hasSteps = isTaught(request) && (tutorial || walkthrough.length > 0);
-  return Math.max(durationMs(limit), request.surprise ? surpriseLimitMs : 0, hasSteps ? stepsLimitMs : 0);
+  return Math.max(
+    durationMs(request.drill.limit),
+    request.surprise ? surpriseLimitMs : 0,
+    isSelfPaced(request) ? selfPacedLimitMs : 0,
+  );
 }
 
 /** A scheduled method step whose variables are still unresolved. */
@@ -92,8 +103,8 @@ const wrongScriptGraceMs = 10_000;
 /** Neither the timing nor the time limit may identify a surprise drill. */
 const surpriseDelayMs = { min: 0, max: 20_000 };
 const surpriseLimitMs = 15 * 60_000;
-/** A beginner who reads every step must not run out of time. */
-const stepsLimitMs = 30 * 60_000;
+/** This limit only ends a run that its operator has abandoned. */
+const selfPacedLimitMs = 120 * 60_000;
 
 /** Fails if the drill lacks the requested operator or autopilot variant. */
 export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {

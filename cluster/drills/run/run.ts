@@ -25,7 +25,7 @@ import { IncidentUpdates } from './incident-updates.ts';
 import { Injection } from './injection.ts';
 import type { RunEffect, RunInput, Sender } from './messages.ts';
 import { OperatorState } from './operator-state.ts';
-import type { RunPlan } from './plan.ts';
+import { isSelfPaced, type RunPlan } from './plan.ts';
 import { Script, type ScriptAction } from './script.ts';
 import { firstFailedCheck, SuccessTracker } from './success-tracker.ts';
 import { Walkthrough } from './walkthrough.ts';
@@ -34,7 +34,7 @@ import { Walkthrough } from './walkthrough.ts';
 const steadyMs = 1_000;
 const steadyTimeoutMs = 90_000;
 const beginTimeoutMs = 15 * 60_000;
-/** How long a recovered run waits for a missing diagnosis, or for the location of a copy. */
+/** How long a recovered run waits for a missing diagnosis, the location of a copy or the last step of a walk-through. */
 const diagnosisGraceMs = 120_000;
 /** How long it waits for a running incident, and how long it continues after that incident has ended. */
 const incidentGraceMs = 110_000;
@@ -117,7 +117,10 @@ export class DrillRun {
     const { heldSinceMs } = this.success;
     if (heldSinceMs === null || this.#script !== null) return null;
     if (!this.operator.needsDiagnosis || this.failure !== null) return null;
-    return Math.max(0, heldSinceMs + this.plan.holdMs + diagnosisGraceMs - nowMs);
+    const limitAtMs = isSelfPaced(this.plan.request)
+      ? (this.injection.injectedAtMs ?? 0) + this.plan.limitMs
+      : 0;
+    return Math.max(0, Math.max(limitAtMs, heldSinceMs + this.plan.holdMs + diagnosisGraceMs) - nowMs);
   }
 
   step(input: RunInput): readonly RunEffect[] {
@@ -256,11 +259,14 @@ export class DrillRun {
     this.#phase = this.success.heldSinceMs === null ? 'running' : 'holding';
     const isScriptRunning = this.#script !== null && this.#scriptFinishedAtMs === null;
     const isAwaitingDiagnosis = (this.diagnosisLeftMs(observation.nowMs) ?? 0) > 0;
-    const isAwaitingCopy =
-      this.missingCopies.length > 0 &&
+    const isAwaitingOperator =
+      (this.missingCopies.length > 0 || this.walkthrough.isAwaitingLastStep) &&
       observation.nowMs < (this.success.heldSinceMs ?? 0) + this.plan.holdMs + diagnosisGraceMs;
     const isWaiting =
-      isScriptRunning || isAwaitingDiagnosis || isAwaitingCopy || this.#isAwaitingIncident(observation.nowMs);
+      isScriptRunning ||
+      isAwaitingDiagnosis ||
+      isAwaitingOperator ||
+      this.#isAwaitingIncident(observation.nowMs);
     return held && !isWaiting ? { kind: 'recovered' } : null;
   }
 

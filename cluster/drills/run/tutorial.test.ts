@@ -75,3 +75,35 @@ it('waits with the debrief while it asks for a copy', () => {
   harness.changes = {};
   expect(harness.observe('healthy')).toEqual([{ kind: 'debrief', ending: { kind: 'recovered' } }]);
 });
+
+it('ticks a step only when its result was printed in the shell of its server', () => {
+  const harness = new RunHarness(
+    { walkthrough: [{ text: 'Ask.', on: '$leader', until: { shown: ['Mode: '] } }] },
+    'person',
+  );
+  harness.observe('healthy', 2_000);
+  harness.observe('degraded', 6_000);
+  const stateAfter = (member: number, line: string) => {
+    harness.run.walkthrough.recordOutput(member, line);
+    return harness.view().walkthrough?.[0]?.state;
+  };
+  expect([
+    stateAfter(2, 'command not found'),
+    stateAfter(1, 'Mode: follower'),
+    stateAfter(2, 'Mode: leader'),
+  ]).toEqual(['current', 'current', 'done']);
+});
+
+it('waits for a decision without a countdown, and reveals the correct choice only after it', () => {
+  const harness = new RunHarness({ decision }, 'person');
+  harness.observe('healthy', 2_000);
+  harness.observe('degraded', 6_000);
+  harness.observe('healthy', 200_000);
+  expect(harness.view()).toMatchObject({
+    phase: 'holding',
+    isSelfPaced: true,
+    decision: { answer: undefined },
+  });
+  harness.run.step({ kind: 'decided', nowMs: harness.nowMs, choice: 1 });
+  expect(harness.view().decision?.answer).toBe(2);
+});

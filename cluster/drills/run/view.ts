@@ -14,7 +14,7 @@ import { sinceInjection, unsafeProblems } from '../scoring/evaluate-run.ts';
 import { computeMilestones, type MilestoneInput } from '../scoring/milestones.ts';
 import { resolveLocal } from '../variables.ts';
 import { introduceRun } from './introduction.ts';
-import { decisionOf } from './plan.ts';
+import { decisionOf, isSelfPaced } from './plan.ts';
 import type { DrillRun } from './run.ts';
 import { nextTutorialStep } from './tutorial.ts';
 
@@ -48,6 +48,7 @@ export function runView(
     unassisted,
     assisted: operator.assistedAtMs !== null,
     isConcealed,
+    isSelfPaced: isSelfPaced(run.plan.request),
     phase: run.phase,
     nextStep: nextTutorialStep(run),
     walkthrough: isReported ? run.walkthrough.view() : undefined,
@@ -55,6 +56,7 @@ export function runView(
       question: isReported ? resolveCast(asked.question) : question,
       choices: isReported ? asked.choices.map(resolveCast) : [],
       made: operator.decision ?? null,
+      answer: operator.decision && asked.answer,
     },
     missingCopies: [...run.missingCopies],
     observedSymptoms: [...updates.observedSymptoms],

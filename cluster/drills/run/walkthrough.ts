@@ -9,6 +9,8 @@ import { isTaught, type RunRequest } from './plan.ts';
 
 type Step = Drill['walkthrough'][number];
 
+const onlyReads = ({ until }: Step) => typeof until === 'object' && !('probe' in until);
+
 export class Walkthrough {
   readonly #steps: readonly Step[];
   readonly #operator: OperatorState;
@@ -28,13 +30,26 @@ export class Walkthrough {
       if (!this.#done.has(step) && this.#isDone(step, observation)) this.#done.add(step);
   }
 
+  /** Takes each line that a command has printed in the shell of a member since the alert. */
+  recordOutput(member: number, line: string): void {
+    for (const step of this.#steps) {
+      const texts = typeof step.until === 'object' && 'shown' in step.until ? step.until.shown : [];
+      if ((this.#memberOf(step) ?? member) === member && texts.some((text) => line.includes(text)))
+        this.#done.add(step);
+    }
+  }
+
+  /** Whether the operator has followed every step except the last one, which verifies the repair. */
+  get isAwaitingLastStep(): boolean {
+    const firstOpen = this.#steps.find((step) => !this.#done.has(step));
+    return firstOpen !== undefined && firstOpen === this.#steps.at(-1) && onlyReads(firstOpen);
+  }
+
   /** Muster cannot see what is typed in another terminal, so a step that only reads does not hold up a later one. */
   view(): WalkthroughStep[] | undefined {
     const lastDone = this.#steps.findLastIndex((step) => this.#done.has(step));
     const current = this.#steps.find(
-      (step, index) =>
-        !this.#done.has(step) &&
-        (index > lastDone || !(typeof step.until === 'object' && 'typed' in step.until)),
+      (step, index) => !this.#done.has(step) && (index > lastDone || !onlyReads(step)),
     );
     const steps = this.#steps.map(
       (step): WalkthroughStep => ({
@@ -54,10 +69,11 @@ export class Walkthrough {
   #isDone(step: Step, observation: Observation): boolean {
     const { until } = step;
     const member = this.#memberOf(step);
-    if (until === 'diagnosed') return this.#operator.hasDiagnosed;
+    if (until === 'diagnosed') return this.#operator.hasDiagnosed || this.#operator.decision !== undefined;
     if (until === 'copied') return member !== undefined && observation.hasCopy?.(member) === true;
     if (until === 'emptied') return member !== undefined && observation.logCounts?.get(member) === 0;
     if ('probe' in until) return evaluateCheck(until, observation, this.#variables).holds;
+    if ('shown' in until) return false;
     return this.#operator.commands.some(
       (typed) =>
         (member ?? typed.member) === typed.member && until.typed.some((text) => typed.text.includes(text)),

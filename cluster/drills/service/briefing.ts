@@ -17,10 +17,10 @@ import type { Drill } from '../drill-file.ts';
 import { durationMs } from '../duration.ts';
 import { drillOnEngine } from '../engines.ts';
 import { practiceStatsOf } from '../history/past-run.ts';
-import { unavailableReason } from '../platform.ts';
+import { unavailableReason, withTypableSteps } from '../platform.ts';
 import { describeMethodStep } from '../report/step-text.ts';
 import { introduceRun } from '../run/introduction.ts';
-import { limitMsOf } from '../run/plan.ts';
+import { isSelfPaced, limitMsOf } from '../run/plan.ts';
 import { applyVariant, standardIncident } from '../variation.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
@@ -83,6 +83,7 @@ export function buildDrillBriefing(
     question,
     isPlannedWork,
     hints: drill.hints.length,
+    isSelfPaced: isSelfPaced({ drill, unassisted }),
     limitMs: limitMsOf({ drill, unassisted }),
     wrongWays: drill.operators.wrong.map(({ name }) => name),
     acceptedWays: drill.operators.accepted.map(({ name }) => name),
@@ -105,7 +106,7 @@ export function runnableDrill(listed: Drill, engine?: EngineName): Result<Drill,
   const drill = drillOnEngine(listed, engine);
   const reason = unavailableReason(drill, process.platform);
   return reason === null
-    ? ok(withRunnableVariants(drill))
+    ? ok(withTypableSteps(withRunnableVariants(drill), process.platform))
     : fail(refused(concatText`${drill.id}: ${reason}`, drillsMessages.listDrills));
 }
 

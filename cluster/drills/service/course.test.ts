@@ -1,13 +1,17 @@
 // Checks the course against the built-in drills.
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { textIn } from '../../api/drills/drills.ts';
-import { englishLessons } from '../course/lessons.en.ts';
-import { lessonBefore, lessonNames, lessons } from '../course/lessons.ts';
+import { englishCaptions, englishLessons } from '../course/lessons.en.ts';
+import { lessonNames, lessonOf, lessons, lessonsBefore } from '../course/lessons.ts';
 import { chineseLessons } from '../course/lessons.zh.ts';
+import { routine, taughtCommands } from '../course/routine.ts';
 import { tracks } from '../course/tracks.ts';
 import type { Drill } from '../drill-file.ts';
 import { asCommand } from '../drill-steps.ts';
+import { withTypableSteps } from '../platform.ts';
+import { isSelfPaced } from '../run/plan.ts';
 import { readDrill } from '../validation/read-drill.ts';
 
 const courseDrills = tracks
@@ -27,10 +31,10 @@ const termsByCommand: Readonly<Record<string, readonly [embedded: string | null,
     'action.run': ['transfer leadership', null],
     'site.repair': ['repair', null],
     'recovery.survey': ['inspect', null],
-    'recovery.compare': [null, 'muster recover --from'],
+    'recovery.compare': [null, 'zkTxnLogToolkit.sh'],
     'recovery.planServers': [null, 'muster recover --survivor'],
     'recovery.runServers': [null, 'muster recover --survivor'],
-    'serverFile.list': [null, 'ls data'],
+    'serverFile.list': [null, 'ls -l data'],
     'serverFile.copyAside': [null, 'cp -a'],
     'serverFile.moveAside': [null, '`mv`'],
     'serverFile.write': [null, 'edit a file'],
@@ -65,9 +69,15 @@ function termsOf({ operators, accepted, engines }: Drill): readonly string[] {
 function unexplainedTerms(drills: readonly Drill[]): readonly string[] {
   let taught = '';
   return drills.flatMap((drill) => {
-    const lesson = lessonBefore(drill.id);
-    if (lesson !== undefined)
-      taught += JSON.stringify([englishLessons[lesson], lessons[lesson].excerpt]).toLowerCase();
+    for (const name of lessonsBefore(drill.id)) {
+      const { excerpt, commands = [] } = lessons[name];
+      const text = { ...englishLessons[name], shortcut: '' };
+      taught += JSON.stringify([
+        text,
+        excerpt,
+        commands.map((command) => [englishCaptions[command], taughtCommands[command]]),
+      ]).toLowerCase();
+    }
     return termsOf(drill).flatMap((term) =>
       taught.includes(term.toLowerCase()) ? [] : `${drill.id}: ${term}`,
     );
@@ -93,3 +103,33 @@ it.each(lessonNames)('has the same code and choices in both languages in the les
   expect(englishLessons[name].choices[lessons[name].answer - 1]).toBeDefined();
   expect(courseDrills.map(({ id }) => id)).toContain(lessons[name].drill);
 });
+
+it.each(courseDrills)(
+  'starts $id from a lesson, and needs no other folder than that of a server',
+  (drill) => {
+    expect(lessonOf(drill.id)).toBeDefined();
+    expect(isSelfPaced({ drill })).toBe(true);
+    expect(isSelfPaced({ drill, unassisted: true })).toBe(false);
+    expect(JSON.stringify([drill.hints, drill.walkthrough])).not.toContain('../');
+    expect(Object.values(taughtCommands)).toEqual(
+      expect.arrayContaining(drill.walkthrough.flatMap(({ run }) => run ?? [])),
+    );
+  },
+);
+
+it.each(courseDrills)('shows no command of a POSIX shell in $id on Windows', (drill) => {
+  const { hints, walkthrough, variation } = withTypableSteps(drill, 'win32');
+  const shown = [hints, walkthrough, variation?.variants.map((variant) => variant.hints)];
+  expect(JSON.stringify(shown)).not.toMatch(/\.sh\b|`(?:cp|mv|ls|cat|grep|echo) /);
+  expect(hints.length).toBeGreaterThan(1);
+  expect(withTypableSteps(drill, 'darwin')).toBe(drill);
+});
+
+it.each(['../../features/runbook', '../../../renderer/i18n/runbook'])(
+  'has every command of the routine in %s',
+  (folder) => {
+    const page = readFileSync(new URL(`${folder}/zookeeper-routine.md`, import.meta.url), 'utf8');
+    for (const name of routine.flatMap(({ commands }) => commands))
+      expect(page.replace(/\s+/g, ' ')).toContain(taughtCommands[name]);
+  },
+);

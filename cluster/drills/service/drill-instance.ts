@@ -15,6 +15,7 @@ interface RunEnvironment {
   readonly dataFolder: string;
   readonly interceptor: CommandInterceptor;
   readonly onTyped: (member: number, command: string) => void;
+  readonly onOutput: (member: number, line: string) => void;
 }
 
 /** Why the engine cannot run on this machine, such as a missing Java; null if it can. */
@@ -34,7 +35,7 @@ export async function missingApplicationError({ workload: { profile } }: Drill):
 
 export async function startDrillInstance(
   { instanceContext, plan, drills }: RunningDrillOptions,
-  { dataFolder, interceptor, onTyped }: RunEnvironment,
+  { dataFolder, interceptor, onTyped, onOutput }: RunEnvironment,
 ): Promise<Result<RunningInstance, InstanceFailure>> {
   const { drill, run, unassisted = false, surprise = false } = plan.request;
   const missing = await missingApplicationError(drill);
@@ -49,7 +50,7 @@ export async function startDrillInstance(
     timing: null,
     settings: drill.ensemble.settings,
     drill: { safeguards: drill.ensemble.safeguards, withholdsCauses: unassisted || surprise },
-    run: { name: run, interceptor, unassisted, onTyped },
+    run: { name: run, interceptor, unassisted, onTyped, onOutput },
     drills,
     consolePort: 0,
   });

@@ -174,6 +174,9 @@ export class RunningDrill {
       dataFolder: this.#folder.dataFolder,
       interceptor: this.#actionRecorder,
       onTyped: (member, text) => this.recordTyped(member, text),
+      onOutput: (member, line) => {
+        if (this.#run.updates.reportedAtMs !== null) this.#run.walkthrough.recordOutput(member, line);
+      },
     });
     if (started.ok) this.#instance = started.value;
     else this.#folder.remove();
@@ -305,6 +308,7 @@ export class RunningDrill {
     while (this.#ending === null) {
       if (await this.#incidents.isRepairing()) this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
       if (this.#run.phase === 'steady') await endStateCheck.saveBaseline();
+      if (this.#run.phase !== 'holding') endStateCheck.saveRequestCounts();
       const observation = await observer.poll();
       this.#actionRecorder.observe(observation);
       this.#newestData.observe(observation);

@@ -8,19 +8,21 @@ import { isApplication } from '../../api/workload/applications.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { drillsErrors } from '../../i18n/messages/drills.en.ts';
+import { isInLastTrack } from '../course/tracks.ts';
 import { pickSurprise, pinnedSeed, unpinnedSeed } from '../history/surprise.ts';
 import { runnableDrill } from './briefing.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
 import type { DrillHistory } from './history.ts';
 
-/** The engine defaults to Raft, which needs no Java. The returned drill has only that engine. */
+/** Except for the final surprise, the engine defaults to Raft, which needs no Java. The returned drill has only that engine. */
 export function selectSurprise(
   {
     level,
     seed,
     unassisted = false,
-    engine = 'raft',
-  }: Pick<CommandInput<'drill.start'>, 'level' | 'seed' | 'unassisted' | 'engine'>,
+    final = false,
+    engine = final ? 'zookeeper' : 'raft',
+  }: Pick<CommandInput<'drill.start'>, 'level' | 'final' | 'seed' | 'unassisted' | 'engine'>,
   { catalogue, history }: { readonly catalogue: Catalogue; readonly history: DrillHistory },
 ): Result<ListedDrill, ApiError> {
   const runnables = catalogue.read().drills.flatMap(({ drill, origin }) => {
@@ -35,7 +37,8 @@ export function selectSurprise(
   }
   // The alert of a drill without a shared symptom identifies it. Users' own drills are offered regardless.
   const candidates = runnables.filter(
-    ({ drill, origin }) => origin !== 'built-in' || drill.presentsAs.length > 0,
+    ({ drill, origin }) =>
+      (origin !== 'built-in' || drill.presentsAs.length > 0) && (!final || isInLastTrack(drill.id)),
   );
   const picked = pickSurprise(
     candidates.map(({ drill }) => drill),

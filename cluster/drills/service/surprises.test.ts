@@ -1,9 +1,11 @@
 /** Properties of the built-in catalogue as a whole: its surprises, and the scripts of its solutions. */
+
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { textIn } from '../../api/drills/drills.ts';
 import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
+import { isInLastTrack } from '../course/tracks.ts';
 import type { Drill } from '../drill-file.ts';
 import { drillOnEngine } from '../engines.ts';
 import { planOpening } from '../run/opening.ts';
@@ -175,4 +177,10 @@ it('never crashes the faulty server of Z05 as a distraction, nor any server unde
     expect([...run.cast.values(), ...(plan.opening.distraction?.members ?? [])].sort()).toEqual([1, 2, 3]);
     expect(plan.preparation).toEqual([]);
   }
+});
+
+it('draws the final surprise from the last track of the course', () => {
+  const sources = { catalogue, history: new DrillHistory(missing) };
+  const drawn = seeds.map((seed) => selectSurprise({ seed, final: true }, sources));
+  expect(drawn.every((picked) => picked.ok && isInLastTrack(picked.value.drill.id))).toBe(true);
 });

@@ -35,6 +35,7 @@ interface TerminalOptions {
   readonly memberIds: () => readonly number[];
   /** Without it, the typed commands are not looked at. */
   readonly onTyped?: ((member: number, command: string) => void) | undefined;
+  readonly onOutput?: ((member: number, line: string) => void) | undefined;
 }
 
 type Target = Pick<CommandInput<'terminal.open'>, 'key' | 'member'>;
@@ -121,8 +122,14 @@ export class TerminalService {
         env: this.#environment(access.value),
       };
       const pty = library.value.spawn(existsSync(serverShell) ? serverShell : userShell, [], options);
-      const { onTyped } = this.#options;
-      const commands = onTyped && new TypedCommands(columns, (command) => onTyped(member, command));
+      const { onTyped, onOutput } = this.#options;
+      const commands =
+        onTyped &&
+        new TypedCommands(
+          columns,
+          (command) => onTyped(member, command),
+          (line) => onOutput?.(member, line),
+        );
       this.#current.set(member, new ShellSession(pty, commands));
     } catch (failure) {
       return fail(terminalErrors.notStarted({ problem: errorText(failure) }));

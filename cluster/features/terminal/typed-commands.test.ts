@@ -30,3 +30,15 @@ it.each<[string, string[], string[]]>([
 it('joins the rows of a wrapped line', () => {
   expect(commandsIn(['cat da\t\r', '<cat da \rta/myid\r\n'], 10)).toEqual(['cat data/myid']);
 });
+
+it('reports the output of a command, but not its echo', () => {
+  const lines: string[] = [];
+  const commands = new TypedCommands(
+    80,
+    () => undefined,
+    (line) => lines.push(line),
+  );
+  commands.input('grep CRC missing\r');
+  commands.output('$ grep CRC missing\r\n\x1b[31mNo such file\x1b[m\r\n$ ');
+  expect(lines).toEqual(['No such file']);
+});

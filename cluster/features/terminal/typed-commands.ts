@@ -23,6 +23,7 @@ const usualPrompt = /^.*?(?:[$#%>]|\d\]) /;
 export class TypedCommands {
   columns: number;
   readonly #report: (command: string) => void;
+  readonly #reportOutput: ((line: string) => void) | undefined;
   #typed: EnteredLine | null = null;
   #entered: EnteredLine[] = [];
   /** The current line of the screen, which may wrap over several rows. */
@@ -31,7 +32,9 @@ export class TypedCommands {
   #unfinished = '';
   #isFullScreen = false;
 
-  constructor(columns: number, report: (command: string) => void) {
+  /** `reportOutput` receives every line of the screen that is not a command. */
+  constructor(columns: number, report: (command: string) => void, reportOutput?: (line: string) => void) {
+    this.#reportOutput = reportOutput;
     this.columns = columns;
     this.#report = report;
   }
@@ -104,13 +107,16 @@ export class TypedCommands {
     }
     const shown = this.#line.join('');
     [this.#line, this.#cursor] = [[], 0];
-    if (this.#isFullScreen || this.#entered.length === 0) return;
+    if (this.#isFullScreen) return;
     const withoutSpaces = (text: string) => text.replaceAll(' ', '');
     const index = this.#entered.findIndex(
       ({ text }) => text === null || withoutSpaces(shown).endsWith(withoutSpaces(text)),
     );
     const line = this.#entered[index];
-    if (line === undefined) return;
+    if (line === undefined) {
+      this.#reportOutput?.(shown);
+      return;
+    }
     // The earlier lines were not echoed.
     this.#entered = this.#entered.slice(index + 1);
     const hasPrompt = line.prompt !== '' && shown.startsWith(line.prompt);

@@ -49,6 +49,8 @@ export const drillMessages = defineMessages('drill', {
     'Invalid target "{target}". Use member ids (1,3), leader, follower, followers, minority, majority, all, random or random:N.',
 
   // Run failures
+  hintWithoutShell:
+    "Read each server's log under Process logs. The Recovery screen compares the servers' data, and lets you copy, move and edit their files.",
   unsupportedPlatform: 'Not available on {system}: the "{fault}" fault is not supported.',
   noAutopilotVariant: '{id} has no autopilot variant.',
   noReferenceScript: '{id} has no reference solution.',

@@ -45,6 +45,8 @@ export const drill: Translation<typeof drillMessages> = {
   invalidTarget:
     '目标“{target}”无效。请使用成员编号（1,3）、leader、follower、followers、minority、majority、all、random 或 random:N。',
 
+  hintWithoutShell:
+    '在“进程日志”中查看每台服务器的日志。在“恢复”页面可以比较各服务器的数据，并复制、移动和编辑其文件。',
   unsupportedPlatform: '在 {system} 上不可用：不支持“{fault}”故障。',
   noAutopilotVariant: '{id} 没有自动恢复版本。',
   noReferenceScript: '{id} 没有参考方案。',

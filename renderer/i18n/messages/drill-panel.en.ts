@@ -75,6 +75,7 @@ export const en = {
 
   'hints.title': 'Hints',
   'hints.take': { one: 'Show hint (costs {count} point)', other: 'Show hint (costs {count} points)' },
+  'hints.show': 'Show hint',
   'hints.left': '{left} left',
   'hints.none': 'No hints left.',
   'doctor.run': 'Run doctor (costs {points} points)',

@@ -76,6 +76,7 @@ export const zh = {
 
   'hints.title': '提示',
   'hints.take': { one: '查看提示（扣 {count} 分）', other: '查看提示（扣 {count} 分）' },
+  'hints.show': '查看提示',
   'hints.left': '还剩 {left} 条',
   'hints.none': '没有更多提示了。',
   'doctor.run': '运行 doctor（扣 {points} 分）',

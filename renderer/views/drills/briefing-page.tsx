@@ -5,7 +5,7 @@ import { causeLabels } from '../../../cluster/api/drills/cause-labels.ts';
 import type { DrillBriefing } from '../../../cluster/api/drills/drill-commands.ts';
 import type { LocalText } from '../../../cluster/api/drills/drills.ts';
 import type { EngineName } from '../../../cluster/api/engine/engines.ts';
-import { lessonBefore } from '../../../cluster/drills/course/lessons.ts';
+import { lessonOf } from '../../../cluster/drills/course/lessons.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
@@ -100,7 +100,7 @@ function Briefing({
         <ul className="mt-5 flex flex-wrap gap-x-6 gap-y-1 text-ink-2">
           {/* In unassisted mode, the seed chooses the size. */}
           {!unassisted && <li>{t('briefing.members', { count: members })}</li>}
-          <li>{t('briefing.limit', { time: elapsed(limitMs) })}</li>
+          {!briefing.isSelfPaced && <li>{t('briefing.limit', { time: elapsed(limitMs) })}</li>}
           <li>{t('briefing.hints', { count: hints })}</li>
         </ul>
         <LessonFirst drill={summary.id} />
@@ -120,7 +120,7 @@ function LessonFirst({ drill }: { readonly drill: string }) {
   const t = useCourseTranslate();
   const { finishedLessons } = useSelect(selectPreferences);
   const texts = useLessonTexts();
-  const lesson = lessonBefore(drill);
+  const lesson = lessonOf(drill);
   if (lesson === undefined || finishedLessons.includes(lesson)) return null;
   return (
     <p className="mt-4 rounded-md bg-accent-soft px-3 py-2">

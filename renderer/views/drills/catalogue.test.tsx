@@ -5,6 +5,7 @@ import { currentFormula } from '../../../cluster/api/drills/drill-report.ts';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { tracks } from '../../../cluster/drills/course/tracks.ts';
 import { noon } from '../../store/testing/samples.ts';
+import { HostContext } from '../host-context.tsx';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 import '../lab/lab-screen.tsx';
@@ -93,17 +94,26 @@ describe('course', () => {
     expect(nextStep()).toContain('A majority elects the leader');
     await click('button', 'Open lesson');
     await screen.findByText(/What happens to writes/);
-    expect(screen.queryByText(/elect a new leader by themselves/)).toBeNull();
+    expect(screen.queryByText(/^Writes pause until/)).toBeNull();
+    const texts = { briefing: '', question: '', wrongWays: [], acceptedWays: [], spoilers: null };
+    scripted.server.responses.set('drill.show', {
+      ...texts,
+      summary: crash,
+      members: 3,
+      hints: 3,
+      limitMs: 1,
+      hasAutopilot: false,
+    });
     await click('button', 'They stop until you start it again.');
-    expect(screen.getByText(/elect a new leader by themselves/).parentElement?.textContent).toMatch(
-      /^Incorrect/,
+    expect(screen.getByText(/^Writes pause until/).parentElement?.textContent).toMatch(
+      /^Your answer is incorrectThey stop.*The correct answerThey pause briefly.*without a pause/,
     );
-    await click('button', 'Go to the drill');
-    expect(location.hash).toBe('#/drills/D01');
+    await click('button', 'Start drill');
+    expect(lastInput('drill.start')).toMatchObject({ drill: 'D01' });
     expect(scripted.preferences.stored.settings['finishedLessons']).toEqual(['election']);
     location.hash = '#/drills';
     await scripted.advance(0);
-    expect(nextStep()).toMatch(/Drill D01.*step 2 of 10 · 2–8 min/);
+    expect(nextStep()).toMatch(/Drill D01.*step 2 of 11 · 2–8 min/);
   });
 
   it('counts only safe passes by a person, and continues the track that was practised last', async () => {
@@ -120,7 +130,7 @@ describe('course', () => {
     );
     expect(nextStep()).toContain('How a server finds its place');
     const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
-    expect(track.textContent).toMatch(/2 of 11 done.*Z01.*Copy first\..*Z12.*recovered unsafely/);
+    expect(track.textContent).toMatch(/4 of 13 done.*Z01.*Copy first\..*Z12.*recovered unsafely/);
   });
 
   it('ends with an unassisted surprise on Apache ZooKeeper', async () => {
@@ -129,10 +139,30 @@ describe('course', () => {
       drills.map(({ id }) => run(90, { drill: id })),
     );
     await open('#/drills', drills);
-    await click('button', 'View briefing');
+    await click('button', 'Go to the drill');
     fireEvent.click(await screen.findByRole('button', { name: 'Start drill' }));
     await scripted.advance(0);
-    expect(lastInput('drill.start')).toMatchObject({ drill: null, unassisted: true, engine: 'zookeeper' });
+    expect(lastInput('drill.start')).toMatchObject({
+      drill: null,
+      unassisted: true,
+      engine: 'zookeeper',
+      final: true,
+    });
+  });
+
+  it.each([
+    ['linux', 'zkServer.sh status', 'WSL'],
+    ['win32', 'WSL', 'zkServer.sh'],
+  ])('shows a lesson on %s with %s, and without %s', async (platform, shown, hidden) => {
+    render(
+      <HostContext value={{ command: 'muster', platform }}>
+        {scripted.open('#/lab/routine/course')}
+      </HostContext>,
+    );
+    await scripted.advance(0);
+    const { textContent } = await screen.findByRole('article');
+    expect(textContent).toContain(shown);
+    expect(textContent).not.toContain(hidden);
   });
 });
 

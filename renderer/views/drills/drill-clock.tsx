@@ -44,9 +44,14 @@ function TimerButton({ run }: { readonly run: DrillRunView }) {
     >
       <Icon size="0.9375rem" aria-hidden />
       <span className="text-md font-semibold">{time}</span>
-      <span className="hidden text-xs min-[60rem]:inline" title={t('drillPanel.limitHelp', { time: limit })}>
-        {t('drillPanel.limit', { time: limit })}
-      </span>
+      {!run.isSelfPaced && (
+        <span
+          className="hidden text-xs min-[60rem]:inline"
+          title={t('drillPanel.limitHelp', { time: limit })}
+        >
+          {t('drillPanel.limit', { time: limit })}
+        </span>
+      )}
       <span className="hidden text-xs font-medium min-[72rem]:inline">{phase}</span>
     </button>
   );

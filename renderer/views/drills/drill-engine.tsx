@@ -22,10 +22,7 @@ export function EnginePicker(props: {
     <Segmented
       label={t('drills.engine')}
       value={props.engine}
-      choices={engineChoices.map((choice) => ({
-        ...choice,
-        disabled: props.available?.includes(choice.value) === false,
-      }))}
+      choices={engineChoices.filter(({ value }) => props.available?.includes(value) ?? true)}
       onChoose={props.onChoose}
     />
   );

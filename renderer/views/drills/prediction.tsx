@@ -1,4 +1,4 @@
-/** A question with a button for each choice. After the answer, it shows the outcome instead. */
+/** A question with a button for each choice. After the answer, it marks the correct choice and shows the outcome. */
 import { Check, X } from 'lucide-react';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
@@ -8,17 +8,16 @@ import { CodeText } from '../code-text.tsx';
 export function Prediction(props: {
   readonly question: string;
   readonly choices: readonly string[];
-  readonly answer: { readonly choice: string; readonly right: boolean; readonly outcome: string } | null;
+  /** The positions count from 1. */
+  readonly answer: { readonly chosen: number; readonly correct: number; readonly outcome: string } | null;
   readonly isDisabled?: boolean;
   /** The answer is sent to the ensemble's console, which read-only mode prevents. */
   readonly changes?: boolean;
   /** Receives the position of the choice, from 1. */
   readonly onChoose: (position: number) => void;
 }) {
-  const t = useCourseTranslate();
   const { answer } = props;
   const blockedReason = useBlocked(props.changes === true);
-  const Icon = answer?.right ? Check : X;
   return (
     <fieldset className="flex min-w-0 flex-col gap-1.5">
       <legend className="mb-1.5 font-semibold">
@@ -40,27 +39,58 @@ export function Prediction(props: {
       <div role="status" className="empty:hidden">
         {answer !== null && (
           <>
-            <p className="flex gap-2">
-              <Icon
-                size="1rem"
-                aria-hidden
-                className={classNames('mt-0.5 shrink-0', answer.right ? 'text-ok' : 'text-bad')}
-              />
-              <span>
-                <strong className="mr-2 font-semibold">
-                  {t(answer.right ? 'diagnosis.correct' : 'diagnosis.incorrect')}
-                </strong>
-                <span className="text-ink-2">
-                  <CodeText text={answer.choice} />
-                </span>
-              </span>
-            </p>
-            <p className="mt-1">
+            <ul className="flex flex-col gap-1.5">
+              {props.choices.map((choice, index) => (
+                <MarkedChoice
+                  key={choice}
+                  text={choice}
+                  isChosen={index + 1 === answer.chosen}
+                  isCorrect={index + 1 === answer.correct}
+                />
+              ))}
+            </ul>
+            <p className="mt-2">
               <CodeText text={answer.outcome} />
             </p>
           </>
         )}
       </div>
     </fieldset>
+  );
+}
+
+function MarkedChoice({
+  text,
+  isChosen,
+  isCorrect,
+}: {
+  readonly text: string;
+  readonly isChosen: boolean;
+  readonly isCorrect: boolean;
+}) {
+  const t = useCourseTranslate();
+  const Icon = isCorrect ? Check : X;
+  const wrongStyle = isChosen ? 'border-bad bg-bad-soft' : 'border-line text-ink-2';
+  const correctLabel = isChosen ? 'diagnosis.correct' : 'prediction.correct';
+  return (
+    <li
+      className={classNames(
+        'rounded-md border px-2.5 py-1.5',
+        isCorrect ? 'border-ok bg-ok-soft' : wrongStyle,
+      )}
+    >
+      {(isChosen || isCorrect) && (
+        <strong
+          className={classNames(
+            'flex items-center gap-1 text-xs font-semibold',
+            isCorrect ? 'text-ok' : 'text-bad',
+          )}
+        >
+          <Icon size="0.875rem" aria-hidden />
+          {t(isCorrect ? correctLabel : 'prediction.wrong')}
+        </strong>
+      )}
+      <CodeText text={text} />
+    </li>
   );
 }

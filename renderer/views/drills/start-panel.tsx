@@ -40,26 +40,40 @@ interface StartProps {
 
 export function StartPanel(props: StartProps & { readonly onSetUp: () => void }) {
   const t = useCourseTranslate();
-  const { unavailable, isInstallable } = props.briefing.summary;
+  const { summary } = props.briefing;
   return (
     <Panel title={t('start.title')}>
       <EngineChoice {...props} />
-      {unavailable === undefined ? (
+      {summary.unavailable === undefined ? (
         <StartForm {...props} />
       ) : (
-        <div className="flex flex-col items-start gap-2 px-3 pb-3">
-          <p className="text-warn">
-            <DrillText text={unavailable} />
-          </p>
-          {isInstallable && (
-            <CommandButton name="drill.installZooKeeper" input={{}} tone="primary" onDone={props.onSetUp}>
-              {t('start.download')}
-            </CommandButton>
-          )}
-          {isInstallable !== undefined && <Button onClick={props.onSetUp}>{t('start.checkAgain')}</Button>}
+        <div className="px-3 pb-3">
+          <Unavailable summary={summary} onSetUp={props.onSetUp} />
         </div>
       )}
     </Panel>
+  );
+}
+
+/** Says why a drill cannot run, and offers to install what it needs. */
+export function Unavailable({
+  summary,
+  onSetUp,
+}: Pick<DrillBriefing, 'summary'> & { readonly onSetUp: () => void }) {
+  const t = useCourseTranslate();
+  const { unavailable = '', isInstallable } = summary;
+  return (
+    <div className="flex flex-col items-start gap-2">
+      <p className="text-warn">
+        <DrillText text={unavailable} />
+      </p>
+      {isInstallable && (
+        <CommandButton name="drill.installZooKeeper" input={{}} tone="primary" onDone={onSetUp}>
+          {t('start.download')}
+        </CommandButton>
+      )}
+      {isInstallable !== undefined && <Button onClick={onSetUp}>{t('start.checkAgain')}</Button>}
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
 /** Lab screen: steps through the real Raft and Paxos cores, in a lesson or in free play. */
 import { useMemo, useState } from 'react';
-import { lessonNames as courseLessons } from '../../../cluster/drills/course/lessons.ts';
+import { lessonNames as courseLessons, lessonOf } from '../../../cluster/drills/course/lessons.ts';
 import { type LessonName, lessonNames, stepsOf } from '../../../cluster/features/lab/lessons.ts';
 import { commonText } from '../../../cluster/features/lab/messages/explanations.en.ts';
 import type { Action } from '../../../cluster/features/lab/model.ts';
@@ -59,6 +59,8 @@ export function LabScreen() {
   const page = useSelect(({ route }) => (route.screen === 'lab' && route.inCourse ? route.lesson : null));
   const lesson = courseLessons.find((name) => name === page);
   if (lesson !== undefined) return <LessonPage key={lesson} name={lesson} />;
+  const ofDrill = page === null ? undefined : lessonOf(page);
+  if (page !== null && ofDrill !== undefined) return <LessonPage key={page} name={ofDrill} drill={page} />;
   if (page === surprisePage) return <SurprisePage />;
   return (
     <div className="flex h-full flex-col">

@@ -45,7 +45,11 @@ export function useRunningDrillItems(): readonly PaletteItem[] {
       ? [item('diagnose root cause', t('diagnosis.submit'), () => requestAnimationFrame(focusForm))]
       : []),
     ...(run.hints.left > 0
-      ? [item('hint', t('hints.take', { count: run.hints.price }), () => operateDrill('hint'))]
+      ? [
+          item('hint', run.isSelfPaced ? t('hints.show') : t('hints.take', { count: run.hints.price }), () =>
+            operateDrill('hint'),
+          ),
+        ]
       : []),
   ];
 }

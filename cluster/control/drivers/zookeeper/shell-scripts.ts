@@ -53,7 +53,7 @@ PS1='server-${id}:%1d%# '
 
 /** Many Linux systems have no netcat. This script then sends a four-letter word to its last two arguments. */
 export const netcatFallback = `#!/usr/bin/env bash
-if [ $# -lt 2 ]; then echo 'Usage: echo WORD | nc HOST PORT' >&2; exit 2; fi
+if [ $# -lt 2 ]; then echo 'Usage: printf WORD | nc HOST PORT' >&2; exit 2; fi
 shift $(($# - 2))
 { exec 3<>"/dev/tcp/$1/$2"; } 2>/dev/null || { echo "nc: cannot connect to $1 port $2" >&2; exit 1; }
 head -n 1 >&3

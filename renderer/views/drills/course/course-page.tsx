@@ -1,4 +1,5 @@
 /** The page on which Drills opens: the next step, and the three tracks with their progress. */
+
 import { ArrowRight, BookOpen, Circle, CircleCheck } from 'lucide-react';
 import { headlineOf } from '../../../../cluster/api/drills/drill-report.ts';
 import type { CourseStep, TrackProgress } from '../../../../cluster/drills/course/tracks.ts';
@@ -14,6 +15,7 @@ import { NextDrill, NextStepCard } from '../next-drill.tsx';
 import { practiceModeLabel } from '../practice-mode.tsx';
 import { resultLabels, resultStyles } from '../run-labels.ts';
 import { stepRoute, useStepTitle } from './course-step.tsx';
+import { NoShellNotice } from './taught-commands.tsx';
 import { useCourse } from './use-course.ts';
 
 const trackLabels = {
@@ -31,6 +33,7 @@ export function CoursePage() {
     <DrillListPage tab="course">
       {(drills) => (
         <div className="@container mx-auto flex w-full max-w-[80rem] flex-col gap-4 px-5 py-4">
+          <NoShellNotice />
           {current !== undefined && next !== undefined && <NextStep progress={current} step={next} />}
           {course !== null && next === undefined && <NextDrill drills={drills} />}
           <div className="grid gap-4 @3xl:grid-cols-3">
@@ -64,7 +67,7 @@ function NextStep({
     <NextStepCard
       label={t('course.next')}
       title={titleOf(step)}
-      action={t(step.kind === 'lesson' ? 'course.openLesson' : 'drills.viewBriefing')}
+      action={t(step.kind === 'lesson' ? 'course.openLesson' : 'course.toDrill')}
       route={stepRoute(step)}
     >
       {t('course.position', {

@@ -6,14 +6,13 @@ import type { Route } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useLocalText } from '../../use-local-text.ts';
-import { briefingRoute } from '../catalogue-order.ts';
 import { useLessonTexts } from './use-lesson-texts.ts';
 
 /** The final surprise has a page among the lessons. */
 export const surprisePage = 'surprise';
 
 export function stepRoute(step: CourseStep): Route {
-  if (step.kind === 'drill') return briefingRoute(step.drill);
+  if (step.kind === 'drill') return { screen: 'lab', lesson: step.drill.id, inCourse: true };
   return { screen: 'lab', lesson: step.kind === 'lesson' ? step.lesson : surprisePage, inCourse: true };
 }
 
@@ -29,12 +28,18 @@ export function useStepTitle(): (step: CourseStep) => string {
         : t('course.surprise');
 }
 
-export function NextStepButton({ step }: { readonly step: CourseStep }) {
+export function NextStepButton({
+  step,
+  autoFocus = false,
+}: {
+  readonly step: CourseStep;
+  readonly autoFocus?: boolean;
+}) {
   const t = useCourseTranslate();
   const { navigate } = useOperations();
   const title = useStepTitle()(step);
   return (
-    <Button tone="primary" title={title} onClick={() => navigate(stepRoute(step))}>
+    <Button autoFocus={autoFocus} tone="primary" title={title} onClick={() => navigate(stepRoute(step))}>
       {step.kind === 'drill'
         ? t('drillReport.next', { drill: step.drill.id })
         : t(step.kind === 'lesson' ? 'course.nextLesson' : 'course.surprise')}

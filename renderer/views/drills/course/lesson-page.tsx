@@ -1,7 +1,8 @@
-/** The pages of the course that are not drills: a lesson with its prediction, and the final surprise. */
-import { ArrowRight } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import { type LessonName, lessons } from '../../../../cluster/drills/course/lessons.ts';
+/** The pages of the course: a lesson with its prediction and the start of its drill, and the final surprise. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { CommandInput } from '../../../../cluster/api/commands.ts';
+import { type LessonName, lessons, lessonsBefore } from '../../../../cluster/drills/course/lessons.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { routeHash } from '../../../store/route.ts';
 import { selectPreferences } from '../../../store/selectors.ts';
@@ -9,31 +10,49 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { CommandError } from '../../command-error.tsx';
+import { FailureText } from '../../failure-text.tsx';
 import { ServerShellCommands } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
+import { useLocalText } from '../../use-local-text.ts';
+import { useQuery } from '../../use-query.ts';
 import { DrillsHeader } from '../drills-header.tsx';
 import { Prediction } from '../prediction.tsx';
+import { Unavailable } from '../start-panel.tsx';
 import { useStartDrill } from '../use-start-drill.ts';
+import { NextStepButton } from './course-step.tsx';
+import { NoShellNotice, Routine, TaughtCommands } from './taught-commands.tsx';
 import { useLessonTexts } from './use-lesson-texts.ts';
 
-export function LessonPage({ name }: { readonly name: LessonName }) {
+/** With `drill`, the page is that drill's step of the course, and can start it without a prediction. */
+export function LessonPage({
+  name,
+  drill,
+}: {
+  readonly name: LessonName;
+  readonly drill?: string | undefined;
+}) {
   const t = useCourseTranslate();
-  const { navigate, setPreferences } = useOperations();
+  const { setPreferences } = useOperations();
   const { finishedLessons } = useSelect(selectPreferences);
   const [position, setPosition] = useState<number | null>(null);
-  const { title, paragraphs, question, choices, outcome } = useLessonTexts()[name];
-  const { drill, answer, excerpt } = lessons[name];
+  const { title, paragraphs, question, choices, outcome, shortcut } = useLessonTexts()[name];
+  const { answer, excerpt, commands = [] } = lessons[name];
+  const siblings = lessonsBefore(lessons[name].drill);
+  const following = siblings[siblings.indexOf(name) + 1];
   const predict = (chosen: number) => {
     setPosition(chosen);
     if (!finishedLessons.includes(name)) setPreferences({ finishedLessons: [...finishedLessons, name] });
   };
   return (
     <Page title={title}>
+      {commands.length > 0 && <NoShellNotice />}
+      {drill !== undefined && <StartDrill drill={drill} />}
       {paragraphs.map((text) => (
         <p key={text}>
           <CodeText text={text} />
         </p>
       ))}
+      {name === 'routine' ? <Routine isOpen /> : <TaughtCommands names={commands} />}
       {excerpt !== undefined && (
         <pre className="rounded-md border border-line bg-surface px-3 py-2 font-mono text-xs whitespace-pre-wrap wrap-anywhere">
           {excerpt}
@@ -42,24 +61,20 @@ export function LessonPage({ name }: { readonly name: LessonName }) {
       <Prediction
         question={question}
         choices={choices}
-        answer={
-          position === null
-            ? null
-            : { choice: choices[position - 1] ?? '', right: position === answer, outcome }
-        }
+        answer={position === null ? null : { chosen: position, correct: answer, outcome }}
         onChoose={predict}
       />
       {position !== null && (
-        <div className="flex flex-wrap items-center gap-4 text-sm">
-          <Button
-            autoFocus
-            tone="primary"
-            className="h-9 px-4"
-            onClick={() => navigate({ screen: 'drills', drill, run: null })}
-          >
-            {t('course.toDrill')}
-            <ArrowRight size="0.875rem" aria-hidden />
-          </Button>
+        <div className="flex flex-col items-start gap-3 text-sm">
+          {shortcut !== undefined && (
+            <p className="text-ink-2">
+              {t('course.shortcut')} <CodeText text={shortcut} />
+            </p>
+          )}
+          {following !== undefined && (
+            <NextStepButton autoFocus step={{ kind: 'lesson', lesson: following, isDone: false }} />
+          )}
+          {following === undefined && drill === undefined && <StartDrill drill={lessons[name].drill} />}
           {name === 'election' && (
             <a
               href={routeHash({ screen: 'lab', lesson: name })}
@@ -74,31 +89,70 @@ export function LessonPage({ name }: { readonly name: LessonName }) {
   );
 }
 
-export function SurprisePage() {
+function StartDrill({ drill }: { readonly drill: string }) {
+  const t = useCourseTranslate();
+  const localText = useLocalText();
+  const { query, refetch } = useQuery('drill.show', { drill, spoilers: false });
+  const summary = query.last?.value.summary;
+  if (summary === undefined)
+    return query.kind === 'failed' ? <FailureText failure={query.failure} /> : t('drills.loading');
+  return (
+    <section className="flex w-full flex-col gap-2 rounded-lg border border-line bg-surface px-4 py-3 text-sm">
+      <h3 className="text-md font-semibold">{t('course.drill', { title: localText(summary.title) })}</h3>
+      {summary.unavailable === undefined ? (
+        <StartButton request={{ drill }} />
+      ) : (
+        <Unavailable summary={summary} onSetUp={refetch} />
+      )}
+    </section>
+  );
+}
+
+function StartButton({ request }: { readonly request: Partial<CommandInput<'drill.start'>> }) {
   const t = useCourseTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
   return (
-    <Page title={t('course.surprise')}>
-      <p>{t('course.surprise.help')}</p>
+    <>
       <Button
         changes
+        autoFocus
         tone="primary"
         className="h-9 self-start px-4 text-sm"
         disabled={isStarting || isBusy}
-        onClick={() => void start({ engine: 'zookeeper', unassisted: true })}
+        onClick={() => void start(request)}
       >
         {t(isStarting ? 'start.creating' : 'start.start')}
       </Button>
+      {isBusy && !isStarting && <p className="text-xs text-ink-2">{t('start.busy')}</p>}
       <CommandError state={state} />
+    </>
+  );
+}
+
+export function SurprisePage() {
+  const t = useCourseTranslate();
+  return (
+    <Page title={t('course.surprise')}>
+      <NoShellNotice />
+      <p>{t('course.surprise.help')}</p>
+      <StartButton request={{ engine: 'zookeeper', unassisted: true, final: true }} />
     </Page>
   );
 }
 
 function Page({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const article = useRef<HTMLElement>(null);
+  // The next lesson opens from the end of the previous one.
+  useEffect(() => {
+    article.current?.scrollIntoView();
+  }, []);
   return (
     <>
       <DrillsHeader current="course" />
-      <article className="mx-auto flex max-w-[46rem] flex-col gap-3 px-5 py-5 text-md">
+      <article
+        ref={article}
+        className="mx-auto scroll-mt-48 flex max-w-[46rem] flex-col gap-3 px-5 py-5 text-md"
+      >
         <h2 className="text-2xl font-semibold">{title}</h2>
         <ServerShellCommands>{children}</ServerShellCommands>
       </article>

@@ -21,15 +21,20 @@ export function Decision({ run }: { readonly run: DrillRunView }) {
   const localText = useLocalText();
   const { state, send } = useCommand('drill.decide');
   if (run.decision === undefined) return null;
-  const { question, choices, made } = run.decision;
+  const { question, choices, made, answer = 0 } = run.decision;
+  const texts = choices.map((choice) => localText(choice));
   return (
     <>
       <Prediction
         changes
         question={localText(question)}
-        choices={choices.map((choice) => localText(choice))}
+        choices={texts}
         answer={
-          made && { choice: localText(made.choice), right: made.right, outcome: localText(made.outcome) }
+          made && {
+            chosen: texts.indexOf(localText(made.choice)) + 1,
+            correct: answer,
+            outcome: localText(made.outcome),
+          }
         }
         isDisabled={!isTimerRunning(run) || state.kind === 'running'}
         onChoose={(choice) => void send({ choice })}

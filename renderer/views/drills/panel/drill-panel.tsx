@@ -30,6 +30,7 @@ import { HintsSection } from './hints-section.tsx';
 import { IncidentSection } from './incident-section.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 import { OutcomeSection } from './outcome-section.tsx';
+import { RoutineSection } from './routine-section.tsx';
 import { Section } from './section.tsx';
 import { TutorialSteps } from './tutorial-steps.tsx';
 import { useDrillTerminal } from './use-drill-terminal.ts';
@@ -113,6 +114,7 @@ function Sections({ run }: { readonly run: DrillRunView }) {
           </details>
         </section>
       )}
+      <RoutineSection run={run} />
       {isManual && <Answer run={run} />}
       <ConditionsSection conditions={run.conditions} />
       {!showsCharts && <AvailabilityStrip />}
@@ -232,9 +234,11 @@ function RunNotice({ run }: { readonly run: DrillRunView }) {
   return (
     <Banner tone="warn">
       {t(run.decision === undefined ? 'drillPanel.diagnosisMissing' : 'decision.missing')}{' '}
-      <span role="timer" className="font-semibold">
-        {t('drillPanel.timeLeft', { time: stopwatch(run.diagnosisLeftMs) })}
-      </span>
+      {!run.isSelfPaced && (
+        <span role="timer" className="font-semibold">
+          {t('drillPanel.timeLeft', { time: stopwatch(run.diagnosisLeftMs) })}
+        </span>
+      )}
     </Banner>
   );
 }

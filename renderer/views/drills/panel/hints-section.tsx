@@ -39,7 +39,7 @@ export function HintsSection({ run }: { readonly run: DrillRunView }) {
           disabled={!isTimerRunning(run) || state.kind === 'running'}
           onClick={() => void send({})}
         >
-          {t('hints.take', { count: price })}
+          {run.isSelfPaced ? t('hints.show') : t('hints.take', { count: price })}
         </Button>
       )}
       <CommandError state={state} className="mt-1.5" />

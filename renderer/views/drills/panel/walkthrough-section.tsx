@@ -1,13 +1,16 @@
-/** The steps of a walk-through. The current one is open, and selects the shell in which its command is typed. */
+/** The steps of a walk-through. The current one is open, and offers the shell in which its command is typed. */
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, WalkthroughStep } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { CodeText } from '../../code-text.tsx';
 import { useLastTerminalTab, useOpenTerminal } from '../../terminal/use-open-terminal.ts';
 import { useLocalText } from '../../use-local-text.ts';
+import { ShellCommand } from '../course/taught-commands.tsx';
+import { Decision } from './decision-section.tsx';
 import { DiagnosisFields } from './diagnosis-section.tsx';
 import { Section } from './section.tsx';
 
@@ -21,13 +24,16 @@ export function WalkthroughSection({
   const t = useCourseTranslate();
   const localText = useLocalText();
   const openTerminal = useOpenTerminal();
-  const hasShells = typeof useLastTerminalTab() === 'number';
+  const tab = useLastTerminalTab();
   const current = useRef<HTMLLIElement>(null);
+  const Answer = run.decision === undefined ? DiagnosisFields : Decision;
   const position = steps.findIndex(({ state }) => state === 'current');
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new step takes the operator to another shell.
   useEffect(() => {
     const member = steps[position]?.member;
-    if (hasShells && member !== undefined) openTerminal(member);
+    // After a command, the shell stays the same, so that its output can be read.
+    if (typeof tab === 'number' && member !== undefined && steps[position - 1]?.command === undefined)
+      openTerminal(member);
     current.current?.scrollIntoView({ block: 'nearest' });
   }, [position]);
   return (
@@ -52,21 +58,17 @@ export function WalkthroughSection({
                 aria-label={t(state === 'done' ? 'course.done' : 'course.notDone')}
                 className={classNames('mt-0.5 shrink-0', state === 'done' && 'text-ok')}
               />
-              <details open={isCurrent} className="min-w-0 grow">
+              <details
+                open={isCurrent || (command === undefined && state === 'done')}
+                className="min-w-0 grow"
+              >
                 <summary className={classNames('block cursor-pointer', isCurrent && 'font-medium')}>
                   <CodeText text={localText(text)} />
                 </summary>
                 {command === undefined ? (
-                  <DiagnosisFields run={run} />
+                  <Answer run={run} />
                 ) : (
-                  <>
-                    {member !== undefined && (
-                      <p className="text-xs text-ink-2">{t('walkthrough.type', { member })}</p>
-                    )}
-                    <code className="mt-0.5 block rounded border border-line bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere select-all">
-                      {command}
-                    </code>
-                  </>
+                  <StepCommand command={command} member={member} />
                 )}
               </details>
             </li>
@@ -74,5 +76,24 @@ export function WalkthroughSection({
         })}
       </ol>
     </Section>
+  );
+}
+
+/** While the shell of another server is open, a button takes the place of the command. */
+function StepCommand({ command, member }: { readonly command: string; readonly member: number | undefined }) {
+  const t = useCourseTranslate();
+  const openTerminal = useOpenTerminal();
+  const tab = useLastTerminalTab();
+  if (member !== undefined && typeof tab === 'number' && tab !== member)
+    return (
+      <Button className="mt-1" onClick={() => openTerminal(member)}>
+        {t('walkthrough.openShell', { member })}
+      </Button>
+    );
+  return (
+    <>
+      {member !== undefined && <p className="text-xs text-ink-2">{t('walkthrough.type', { member })}</p>}
+      <ShellCommand text={command} />
+    </>
   );
 }

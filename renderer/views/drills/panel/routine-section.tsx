@@ -1,0 +1,30 @@
+/** The routine and the commands of the drill's lesson, beside the terminal of a guided drill on Apache ZooKeeper. */
+import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
+import { lessonOf, lessons } from '../../../../cluster/drills/course/lessons.ts';
+import { hasPosixShell } from '../../../../cluster/drills/course/routine.ts';
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { selectEngine } from '../../../store/selectors.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { useHost } from '../../host-context.tsx';
+import { NoShellNotice, Routine, TaughtCommands } from '../course/taught-commands.tsx';
+import { Section } from './section.tsx';
+
+export function RoutineSection({ run }: { readonly run: DrillRunView }) {
+  const t = useCourseTranslate();
+  const { platform } = useHost();
+  if (useSelect(selectEngine) !== 'zookeeper' || !run.isSelfPaced) return null;
+  if (!hasPosixShell(platform)) return <NoShellNotice />;
+  const lesson = lessonOf(run.drill);
+  const commands = lesson && lessons[lesson].commands;
+  return (
+    <Section title={t('routine.title')}>
+      <Routine />
+      {commands !== undefined && (
+        <details className="mt-1">
+          <summary className="cursor-pointer font-medium">{t('routine.ofLesson')}</summary>
+          <TaughtCommands names={commands} />
+        </details>
+      )}
+    </Section>
+  );
+}
