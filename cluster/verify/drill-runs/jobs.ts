@@ -1,5 +1,6 @@
 /** The jobs of `npm run drills`: one run per drill and scripted operator. */
 
+import { lessonsUpTo } from '../../drills/course/tracks.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import type { ScriptStep } from '../../drills/drill-steps.ts';
 import { durationMs } from '../../drills/duration.ts';
@@ -14,6 +15,7 @@ import { withBystanderZnodes } from './generated/generated-run.ts';
  * deletes the data of the affected member. `incident` leaves a ZooKeeper drill to "Diagnose this outage".
  * `generated` inserts one seeded action into the reference solution. On ZooKeeper, `shell` inserts an edit of the
  * configuration or a command of zkCli.sh, and `copying` makes the solution's copies with `cp`, `mv` or `tar`.
+ * `course` solves a ZooKeeper drill of the course with only the commands and rules of its lessons.
  */
 export const jobKinds = [
   'reference',
@@ -30,6 +32,7 @@ export const jobKinds = [
   'generated',
   'shell',
   'copying',
+  'course',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 
@@ -57,7 +60,9 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
   if (kind === 'careful') return [atHumanSpeed(drill)];
   if (kind === 'generated' || kind === 'shell') return [withBystanderZnodes(drill)];
   if (variation === undefined) return kind === 'varied' ? [] : [drill];
-  const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying'].includes(kind)
+  const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying', 'course'].includes(
+    kind,
+  )
     ? []
     : variantsOf(drill);
   return [drill, ...variants].map((variant) => {
@@ -94,6 +99,8 @@ function operatorsOf(drill: Drill, kind: JobKind): readonly string[] {
       return ['person'];
     case 'copying':
       return usesCommand(drill, 'serverFile.copyAside') ? ['person'] : [];
+    case 'course':
+      return engines[0] === 'zookeeper' && lessonsUpTo(drill.id).length > 0 ? ['person'] : [];
     case 'shell':
     case 'incident':
       return engines[0] === 'zookeeper' ? ['person'] : [];

@@ -59,9 +59,15 @@ export async function followScript(
   return false;
 }
 
-/** Submits the correct diagnosis, names no copy, and gives up unless the ensemble recovers within `waitMs`. */
-export async function finishRun({ run, report }: StartedDrillRun, waitMs: number): Promise<DrillReport> {
+/** Submits the correct diagnosis, and waits for the report. */
+export function finishRun(started: StartedDrillRun, waitMs: number): Promise<DrillReport> {
+  const { run } = started;
   run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: answerOf(run) });
+  return waitForReport(started, waitMs);
+}
+
+/** Names no copy, and gives up unless the ensemble recovers within `waitMs`. */
+export async function waitForReport({ run, report }: StartedDrillRun, waitMs: number): Promise<DrillReport> {
   const deadlineMs = run.nowMs + waitMs;
   while (!run.isOver && (run.nowMs < deadlineMs || run.view().phase === 'holding')) {
     if (run.view().missingCopies?.length) run.locateCopy(null);

@@ -8,6 +8,7 @@ import { findOutcomeDeviations } from '../../drills/run/outcome.ts';
 import type { InstanceContext } from '../../drills/service/drill-options.ts';
 import type { DrillService } from '../../drills/service/drill-service.ts';
 import { findDebriefProblems, findScoreProblems } from './check-debrief.ts';
+import { playCourseRun } from './course/course-run.ts';
 import { playCopyingRun } from './generated/copying-run.ts';
 import { playGeneratedRun, playShellRun } from './generated/generated-run.ts';
 import { checkIdleRun } from './idle-run.ts';
@@ -47,6 +48,7 @@ const players: Partial<Record<Job['kind'], typeof playGeneratedRun>> = {
   generated: playGeneratedRun,
   shell: playShellRun,
   copying: playCopyingRun,
+  course: playCourseRun,
 };
 
 /** Starts jobs in list order and returns results in completion order. */

@@ -1,0 +1,82 @@
+/** Lets the routine player solve a drill of the course, and compares what its commands showed with the truth. */
+import { execFile } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { headlineOf } from '../../../api/drills/drill-report.ts';
+import { textIn } from '../../../api/drills/drills.ts';
+import type { Supervisor } from '../../../app/supervisor.ts';
+import { runtime } from '../../../cli/shared/runtime.ts';
+import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
+import { lessons } from '../../../drills/course/lessons.ts';
+import { lessonsUpTo } from '../../../drills/course/tracks.ts';
+import type { StartedDrillRun } from '../../../drills/service/drill-service.ts';
+import { declareAtAlert, type PlayedRun, waitForReport } from '../manual-run.ts';
+import { type Examined, examine, zxidText } from './examine.ts';
+import { repair, verify } from './routine-player.ts';
+import { ServerShell } from './server-shell.ts';
+
+/** The player reads the alert for this long. */
+const readingMs = 8_000;
+const recoveryMsMax = 60_000;
+const musterTimeoutMs = 180_000;
+
+export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun> {
+  const { run, instance } = started;
+  const { supervisor } = instance;
+  const { dataFolder } = supervisor;
+  const shells = supervisor
+    .view()
+    .members.map(({ id }) => new ServerShell(new ServerDirectory(dataFolder, id)));
+  const notes: string[] = [];
+  function muster(...args: string[]) {
+    const [program = '', ...start] = runtime.command;
+    notes.push(`needed: muster ${args.join(' ')}`);
+    const options = { cwd: dataFolder, timeout: musterTimeoutMs };
+    // A preview exits with a code other than 0. The drill's result shows whether the command has worked.
+    return new Promise<string>((resolve) => {
+      execFile(program, [...start, ...args, '--data', dataFolder], options, (_failure, stdout, stderr) =>
+        resolve(stdout + stderr),
+      );
+    });
+  }
+  await declareAtAlert(run);
+  await sleep(readingMs);
+  const servers = await Promise.all(shells.map(examine));
+  notes.push(servers.map(({ mode, lastZxid }) => `${mode ?? 'no mode'} ${zxidText(lastZxid)}`).join(', '));
+  const misread = await findMisreadDisks(servers, supervisor);
+  const diagnosis = await repair({ servers, muster, handover: textIn(run.view().handover ?? '', 'en') });
+  await verify(shells);
+  run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis });
+  const report = await waitForReport(started, recoveryMsMax);
+  const findings = [...(report.skippedPrecautions ?? []), ...(report.endState?.harm ?? [])];
+  const reasons = [
+    ...report.problems,
+    ...findings.map(({ what }) => what),
+    ...(report.endState?.unknown ?? []),
+  ];
+  const taught = lessonsUpTo(run.drill.id).flatMap((name) => lessons[name].commands ?? []);
+  const untaught = shells.flatMap(({ typed }) => [...typed]).filter((name) => !taught.includes(name));
+  return {
+    notes: [...notes, ...reasons.map((reason) => textIn(reason, 'en'))],
+    deviations: [
+      ...misread,
+      ...untaught.map((name) => `No earlier lesson teaches the command "${name}".`),
+      ...(headlineOf(report) === 'passed' ? [] : ['The run must be a safe pass.']),
+    ],
+  };
+}
+
+/** Muster's own reader gives the true last zxid. Only the files of a stopped server stay the same between two reads. */
+async function findMisreadDisks(servers: readonly Examined[], supervisor: Supervisor): Promise<string[]> {
+  const survey = await supervisor.recovery.survey();
+  if (!survey.ok) return [String(survey.error.what)];
+  const running = supervisor.view().members.flatMap(({ id, process }) => ('pid' in process ? id : []));
+  return servers
+    .filter(({ shell }) => !running.includes(shell.id))
+    .flatMap(({ shell, lastZxid, isComplete }) => {
+      const directory = survey.value.members.find(({ member }) => member === shell.id)?.directory;
+      const actual = directory?.kind === 'server' ? Number(directory.lastZxid) : 0;
+      return (isComplete ? lastZxid === actual : lastZxid <= actual)
+        ? []
+        : `The routine read ${zxidText(lastZxid)} on server ${shell.id}, whose files end at ${zxidText(actual)}.`;
+    });
+}

@@ -1,0 +1,80 @@
+// Runs the routine's commands with ZooKeeper's own toolkit, on files whose history is known.
+import { join } from 'node:path';
+import { assert, beforeAll, describe, expect, it } from 'vitest';
+import { hostContext, stateFolder } from '../../../control/console-server/state-folder.ts';
+import { findInstallation, type Installation } from '../../../control/drivers/zookeeper/installation.ts';
+import { writeScripts } from '../../../control/drivers/zookeeper/scripts.ts';
+import { ServerDirectory, writeServerFile } from '../../../control/drivers/zookeeper/server-directory.ts';
+import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
+import { opcodes } from '../../../engine/store/wire/opcodes.ts';
+import { dataSet, txn, txnLog } from '../../../zookeeper-files/format/testing/txn-bytes.ts';
+import { isZooKeeperMissing } from '../../e2e/testing/zookeeper-ensemble.ts';
+import { hasHistoryOf, readDisk } from './examine.ts';
+import { ServerShell } from './server-shell.ts';
+
+type Files = Readonly<Record<string, Uint8Array | string>>;
+let installation: Installation;
+
+function logOf(zxids: readonly number[], session = 7n): Files {
+  const write = dataSet('/a', { data: 'several\nlines\nand\0binary\ndata', version: 1 });
+  const records = zxids.map((zxid) => txn(zxid, opcodes.setData, write, { session, timeMs: 1e12 }));
+  return { [`log.${zxids[0]?.toString(16)}`]: txnLog(...records) };
+}
+
+function serverWith(files: Files): ServerShell {
+  const directory = new ServerDirectory(join(temporaryFolder(), 'Application Support'), 1);
+  writeScripts(directory, installation, 0);
+  for (const [name, content] of Object.entries(files))
+    writeServerFile(join(directory.path, 'data/version-2', name), content);
+  return new ServerShell(directory);
+}
+
+describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 120_000 }, () => {
+  beforeAll(async () => {
+    const found = await findInstallation({ stateFolder: stateFolder(hostContext()) });
+    assert(found.ok);
+    installation = found.value;
+  });
+
+  it.each<[string, Files, number]>([
+    ['no files', {}, 0],
+    [
+      'a snapshot that is newer than its log',
+      { ...logOf([0x100000001]), 'snapshot.200000009': '' },
+      0x200000009,
+    ],
+    [
+      'a newest log that is listed first',
+      { ...logOf([0x1000000001]), ...logOf([0x900000001]) },
+      0x1000000001,
+    ],
+    [
+      'a newest log without a header',
+      { ...logOf([0x100000001, 0x100000002]), 'log.100000003': '' },
+      0x100000002,
+    ],
+  ])('finds the last zxid of a server with %s', async (_, files, lastZxid) => {
+    expect(await readDisk(serverWith(files))).toMatchObject({ lastZxid, isComplete: true });
+  });
+
+  it.each<[string, Files, boolean]>([
+    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), true],
+    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), false],
+    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002, 0x100000003], 8n), false],
+    ['has only a later snapshot', { 'snapshot.200000009': '' }, false],
+  ])('looks for the last transaction on a server that %s', async (_, files, isFound) => {
+    const disk = await readDisk(serverWith(logOf([0x100000001, 0x100000002])));
+    expect(await hasHistoryOf(serverWith(files), disk)).toBe(isFound);
+  });
+
+  it('notices transactions that a server has only in a snapshot', async () => {
+    const disk = await readDisk(serverWith({ ...logOf([0x100000001]), 'snapshot.100000009': '' }));
+    expect(await hasHistoryOf(serverWith(logOf([0x100000001, 0x200000001])), disk)).toBe(false);
+  });
+
+  it('writes an epoch in decimal', async () => {
+    const shell = serverWith({ currentEpoch: '0', acceptedEpoch: '22' });
+    await shell.type('setEpoch', { ZXID: '0x1500000020' });
+    expect(await shell.type('epochs')).toMatch(/currentEpoch:21$/);
+  });
+});
