@@ -205,6 +205,7 @@ export const layers = [
     [
       ...services,
       'engine/runtime/text-file.ts',
+      'control/drivers/zookeeper/hosts-file.ts',
       'control/drivers/zookeeper/server-directory.ts',
       'features',
       'app',
