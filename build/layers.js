@@ -216,6 +216,7 @@ export const layers = [
     [
       ...services,
       'engine/runtime/text-file.ts',
+      'control/drivers/zookeeper/hosts-file.ts',
       'control/drivers/zookeeper/server-directory.ts',
       'features',
       'app',
