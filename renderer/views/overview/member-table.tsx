@@ -87,12 +87,12 @@ function Actions({ member }: { readonly member: MemberView }) {
   );
 }
 
-/** The log position remains after a process has exited, and the gauges do not. */
+/** Only the term remains after a process has exited: its last reported zxid may be older than its log. */
 function figuresOf(engine: EngineName, { report, process }: MemberView): ServerRow['figures'] {
   const last = <Field extends keyof MemberReport>(field: Field) =>
     report && reportedValue(engine, report, field);
   const gauge: typeof last = (field) => ('pid' in process ? last(field) : null);
-  const zxid = last('zxid');
+  const zxid = gauge('zxid');
   return {
     term: last('term'),
     zxid: zxid && hexId(zxid),
