@@ -1,7 +1,9 @@
 /** A tree diff: counts by change type, the changed znodes, and the value diff of the selected znode. */
+
 import { Equal, type LucideIcon, Minus, Pencil, Plus, SkipForward } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { TreeDifference, TreeSource } from '../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Tag, type Tone } from '../../ui/tag.tsx';
@@ -98,12 +100,13 @@ const changeLabels = {
 
 function RowLabel({ row: { name, what } }: { readonly row: DifferenceRow }) {
   const t = useTranslate();
-  if (what === null) return <span className="truncate font-mono text-xs text-ink-3">{name}</span>;
+  if (what === null)
+    return <span className="truncate font-mono text-xs text-ink-3">{escapeControls(name)}</span>;
   const { icon: Icon, color } = styles[what];
   return (
     <span className="flex min-w-0 items-center gap-1.5">
       <Icon size="0.75rem" aria-label={t(changeLabels[what])} className={`shrink-0 ${color}`} />
-      <span className="truncate font-mono text-xs">{name}</span>
+      <span className="truncate font-mono text-xs">{escapeControls(name)}</span>
     </span>
   );
 }

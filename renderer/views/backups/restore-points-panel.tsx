@@ -4,6 +4,7 @@ import { Minus, Pencil, Plus, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { PastOperation } from '../../../cluster/api/history/past-operations.ts';
 import type { BackupList } from '../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RestoreRouteTarget } from '../../store/route.ts';
@@ -196,7 +197,7 @@ function PastChangeRow(props: {
       >
         <Icon size="0.875rem" aria-hidden className={`mt-0.5 shrink-0 ${color}`} />
         <span className="min-w-0 grow">
-          <span className="block font-mono text-xs break-all">{change.path}</span>
+          <span className="block font-mono text-xs break-all">{escapeControls(change.path)}</span>
           <span className="block text-xs text-ink-2">{t(label, { count: change.znodes })}</span>
           <span className="block text-xs text-ink-3">
             {clock(change.first.atMs)}

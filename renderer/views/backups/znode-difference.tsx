@@ -1,7 +1,9 @@
 /** Compares one znode's value and ACL across two trees. Binary values show only their sizes. */
+
 import { useMemo } from 'react';
 import type { PastZnode } from '../../../cluster/api/history/past-operations.ts';
 import type { TreeSource } from '../../../cluster/api/recovery/backups.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { lineDiff } from '../../format/line-diff.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { DiffView } from '../../ui/diff-view.tsx';
@@ -20,7 +22,7 @@ export function ZnodeDifference(props: {
   const znode = query.last?.value ?? null;
   return (
     <section aria-label={path} className="flex min-w-0 flex-col gap-1.5">
-      <h3 className="font-mono text-xs break-all">{path}</h3>
+      <h3 className="font-mono text-xs break-all">{escapeControls(path)}</h3>
       {query.kind === 'failed' && <FailureText failure={query.failure} />}
       {query.kind === 'waiting' && znode === null && (
         <p className="text-ink-3">{t('backups.readingZnode')}</p>

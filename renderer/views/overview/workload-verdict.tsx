@@ -1,7 +1,9 @@
 /** Result of the workload's consistency check: a summary, and a dialog with details and any counterexample. */
+
 import { CircleCheck, CircleHelp, OctagonX } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { isLossKnown, type WorkloadVerdict } from '../../../cluster/api/workload/workload.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -168,7 +170,7 @@ function LostWrites({ verdict }: { readonly verdict: WorkloadVerdict }) {
         <tbody className="font-mono">
           {shown.map(({ path, serial, zxid, acknowledgedAtMs }) => (
             <tr key={`${zxid} ${path}`} className="border-t border-line">
-              <td className="py-0.5 pr-3 break-all">{path}</td>
+              <td className="py-0.5 pr-3 break-all">{escapeControls(path)}</td>
               <td className="pr-3">{serial}</td>
               <td className="pr-3">0x{BigInt(zxid).toString(16)}</td>
               <td>{clock(acknowledgedAtMs)}</td>

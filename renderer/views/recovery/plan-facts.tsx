@@ -1,6 +1,8 @@
 /** Preview of a forced recovery: the entries that are kept, treated as committed, or lost. */
+
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import type { RecoveryPlan, RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { FactList } from '../../ui/fact-list.tsx';
@@ -131,7 +133,7 @@ function Entries(props: {
               >
                 <IndexLink index={entry.index} member={props.member} />
                 <span>{t(operationLabels[entry.operation])}</span>
-                <span className="truncate font-mono">{entry.path}</span>
+                <span className="truncate font-mono">{escapeControls(entry.path ?? '')}</span>
                 <span className="text-ink-3">{entry.timeMs === null ? '' : clock(entry.timeMs)}</span>
               </li>
             ))}

@@ -1,5 +1,7 @@
 /** Confirms expiring a session and lists the ephemeral znodes that will be deleted. */
+
 import type { SessionView } from '../../../cluster/api/tree/sessions.ts';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -44,7 +46,7 @@ export function ExpireDialog(props: {
         <ul className="mt-1 max-h-48 overflow-y-auto rounded-md bg-sunken px-3 py-2 font-mono text-xs">
           {listed.map((path) => (
             <li key={path} className="break-all">
-              {path}
+              {escapeControls(path)}
             </li>
           ))}
           {more > 0 && <li className="font-sans text-ink-3">{t('sessions.more', { count: more })}</li>}

@@ -1,4 +1,5 @@
 /** The most recent log entries of a session. */
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { emptyLogCriteria, toLogFilter } from '../../store/log-criteria.ts';
@@ -47,7 +48,8 @@ export function RecentEntries({ session }: { readonly session: string }) {
               href={routeHash({ screen: 'log', index: entry.index, member: null })}
               className="min-w-0 truncate underline-offset-2 hover:underline"
             >
-              {t(operationLabels[entry.operation])} <span className="font-mono text-ink-2">{entry.path}</span>
+              {t(operationLabels[entry.operation])}{' '}
+              <span className="font-mono text-ink-2">{escapeControls(entry.path ?? '')}</span>
             </a>
             <span className="ml-auto shrink-0">
               <ResultText entry={entry} />

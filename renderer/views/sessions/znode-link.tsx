@@ -1,5 +1,6 @@
 /** Link to a znode. Servers report absolute paths, so a path outside the connection's chroot is not a link. */
 
+import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { routeHash } from '../../store/route.ts';
 import { selectChroot } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -7,13 +8,13 @@ import { useSelect } from '../../store/store-context.tsx';
 export function ZnodeLink({ path }: { readonly path: string }) {
   const chroot = useSelect(selectChroot);
   if (!`${path}/`.startsWith(`${chroot}/`))
-    return <span className="font-mono text-xs break-all">{path}</span>;
+    return <span className="font-mono text-xs break-all">{escapeControls(path)}</span>;
   return (
     <a
       href={routeHash({ screen: 'znodes', path: path.slice(chroot.length) || '/' })}
       className="font-mono text-xs break-all underline underline-offset-2"
     >
-      {path}
+      {escapeControls(path)}
     </a>
   );
 }
