@@ -77,7 +77,7 @@ export const layers = [
   pureLayer('engine/consensus', [consensusPort]),
   pureLayer('engine/raft', [consensusPort, 'engine/consensus']),
   pureLayer('engine/paxos', [consensusPort, 'engine/consensus']),
-  pureLayer(observation, [consensusPort, ...algorithms]),
+  pureLayer(observation, [consensusPort, ...algorithms, 'engine/store']),
   pureLayer('engine/store', [], ['@noble/hashes']),
   pureLayer('engine/wal', ['engine/ports']),
   pureLayer('engine/replica', ['api', ...replica]),
@@ -97,7 +97,7 @@ export const layers = [
   // The control plane.
   nodeLayer(
     'control/supervisor',
-    [faultInjection, memberProtocol],
+    [faultInjection, memberProtocol, observation],
     ['@peculiar/x509', 'reflect-metadata', 'zod'],
   ),
   nodeLayer('control/console-server', ['control/supervisor'], ['ws', 'zod']),
@@ -110,6 +110,7 @@ export const layers = [
       ...inGroup('engine/runtime', ['clock.ts', 'random.ts']),
       faultInjection,
       memberProtocol,
+      observation,
       'client',
       'control/supervisor',
     ],

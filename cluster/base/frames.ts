@@ -7,6 +7,8 @@ const partialBytesMin = 256;
 const noBytes = new Uint8Array(0);
 
 export interface FrameSplitter {
+  /** The next byte starts a frame. */
+  readonly isBetweenFrames: boolean;
   /**
    * Returns the frames that `bytes` completes, without their prefixes. Frames may be views, so the caller
    * must not reuse `bytes`. An invalid length fails this and every later call; as with ZooKeeper's "Len
@@ -46,12 +48,16 @@ class Splitter implements FrameSplitter {
     this.#truncatedBytes = truncatedBytes ?? null;
   }
 
+  get isBetweenFrames(): boolean {
+    return this.#partialLength === 0 && this.#discardBytes === 0 && this.#error === null;
+  }
+
   push(bytes: Uint8Array): Result<readonly Uint8Array[], string> {
     if (this.#error !== null) return fail(this.#error);
     const frames: Uint8Array[] = [];
     let offset = this.#partialLength === 0 ? this.#discardBytes : this.#completePartial(bytes, frames);
     while (this.#error === null && bytes.length - offset >= lengthBytes) {
-      const length = lengthAt(bytes, offset);
+      const length = int32At(bytes, offset);
       if (!this.#checkLength(length)) break;
       const end = offset + lengthBytes + this.#keptBytes(length);
       if (end > bytes.length) break;
@@ -69,7 +75,7 @@ class Splitter implements FrameSplitter {
     let consumed = Math.max(0, Math.min(lengthBytes - this.#partialLength, bytes.length));
     this.#buffer(bytes.subarray(0, consumed));
     if (this.#partialLength < lengthBytes) return consumed;
-    const length = lengthAt(this.#partial, 0);
+    const length = int32At(this.#partial, 0);
     if (!this.#checkLength(length)) return consumed;
     const kept = this.#keptBytes(length);
     const missing = Math.min(lengthBytes + kept - this.#partialLength, bytes.length - consumed);
@@ -111,7 +117,7 @@ function toFrame(bytes: Uint8Array, declaredBytes: number): Uint8Array {
   return bytes.length === declaredBytes ? bytes : Object.assign(new TruncatedFrame(bytes), { declaredBytes });
 }
 
-function lengthAt(bytes: Uint8Array, offset: number): number {
+export function int32At(bytes: Uint8Array, offset: number): number {
   const high = ((bytes[offset] ?? 0) << 24) | ((bytes[offset + 1] ?? 0) << 16);
   return high | ((bytes[offset + 2] ?? 0) << 8) | (bytes[offset + 3] ?? 0);
 }

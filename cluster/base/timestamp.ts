@@ -21,3 +21,8 @@ export function parsePastTime(text: string, nowMs: number): number | null {
   const agoMs = parseDurationMs(text);
   return agoMs === null ? parseTimestamp(text) : nowMs - agoMs;
 }
+
+/** The local time of day, as in `05:57:11`. */
+export function clockTime(timeMs: number): string {
+  return new Date(timeMs).toTimeString().slice(0, 8);
+}

@@ -2,6 +2,7 @@
  * The member process. It is controlled over IPC and exits when the supervisor disconnects. It ignores
  * terminal signals: Ctrl-C reaches the whole process group, and the supervisor coordinates the shutdown.
  */
+
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { unreachable } from '../base/assert.ts';
@@ -24,6 +25,7 @@ import { ReconfigRequests } from '../engine/member/reconfig-requests.ts';
 import { type RunningMember, runMember } from '../engine/member/running-member.ts';
 import { batchSteps } from '../engine/member/step-batches.ts';
 import { watchTrace } from '../engine/member/timeline-trace.ts';
+import { TrafficObserver } from '../engine/observation/traffic-observer.ts';
 import type { Trace } from '../engine/ports/trace.ts';
 import type { LoadProgress } from '../engine/replica/snapshots/loading.ts';
 import { createClock } from '../engine/runtime/clock.ts';
@@ -147,13 +149,22 @@ class MemberProgram {
     const { disk, incarnation } = directory.value;
     const self = memberId(configuration.member);
     this.#context = new FaultContext(this.#configuration.faults, { self, disk });
+    const traffic = new TrafficObserver({
+      member: self,
+      nowMs: Date.now,
+      send: (report) => void this.#parent.send({ kind: 'traffic', report }),
+    });
     const running = await runMember(this.#configuration, {
       incarnation,
       context: this.#context,
       trace: this.#trace,
       onFatal: (refusal) => void this.exitWithError(refusal),
       onLoading: (progress) => this.#reportLoadProgress(progress),
-      onTick: (isIdle) => this.#reportIfDue(isIdle),
+      traffic,
+      onTick: (isIdle) => {
+        traffic.tick(isIdle ? idleReportPeriodMs : reportPeriodMs);
+        this.#reportIfDue(isIdle);
+      },
       onStep: batchSteps((steps) => void this.#parent.send({ kind: 'steps', steps })),
       reconfigure: this.#supervisorRequests.send,
     });

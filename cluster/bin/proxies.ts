@@ -1,7 +1,12 @@
 /** The process that runs the proxies of one ZooKeeper ensemble. It exits when the supervisor disconnects. */
+
 import { assert, unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
-import type { ProxyRequest, ProxyResponse } from '../control/drivers/zookeeper/network/proxy-messages.ts';
+import type {
+  ProxyMessage,
+  ProxyRequest,
+  ProxyResponse,
+} from '../control/drivers/zookeeper/network/proxy-messages.ts';
 import { ServerNetwork } from '../control/drivers/zookeeper/network/server-network.ts';
 import { ServerPorts } from '../control/drivers/zookeeper/server-ports.ts';
 import { noMemberFaults } from '../engine/fault-injection/member-faults.ts';
@@ -9,7 +14,7 @@ import { memberExitCodes } from '../engine/member/exit-codes.ts';
 import { connectParent } from '../engine/member/protocol/parent.ts';
 
 let network: ServerNetwork | null = null;
-const parent = connectParent<ProxyRequest, ProxyResponse>({
+const parent = connectParent<ProxyRequest, ProxyMessage>({
   // The supervisor has validated the ports and the faults.
   parse: (value) => ok(value as ProxyRequest),
   message: (message) => void execute(message).then((response): unknown => parent?.send(response)),
@@ -25,7 +30,9 @@ process.on('SIGHUP', () => undefined);
 async function execute(message: ProxyRequest): Promise<ProxyResponse> {
   const { request } = message;
   if (message.kind === 'configure') {
-    network = new ServerNetwork(message.members, new ServerPorts(message.ports));
+    network = new ServerNetwork(message.members, new ServerPorts(message.ports), (traffic): unknown =>
+      parent?.send({ traffic }),
+    );
     return { request };
   }
   assert(network !== null, 'the proxies are not configured', { kind: message.kind });

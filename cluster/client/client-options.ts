@@ -1,6 +1,8 @@
 /** Connection, authentication and timeout options of the client. */
+
 import { assert } from '../base/assert.ts';
 import { parseServers } from '../base/connect-string.ts';
+import type { ClientRole } from '../engine/store/wire/connect-client.ts';
 import type { SaslAccount } from './sasl-account.ts';
 import type { OutageOptions } from './session-options.ts';
 import type { ClientTls, PortProbe } from './socket.ts';
@@ -33,6 +35,8 @@ export interface ZkClientOptions {
   readonly outage?: OutageOptions;
   /** Sends `sync` first on every connection, so that a server that is behind the leader serves no reads. */
   readonly syncsOnConnect?: boolean;
+  /** Identifies one of Muster's own clients to a local ensemble. Do not set it for a remote cluster. */
+  readonly role?: ClientRole;
 }
 
 const defaultSessionTimeoutMs = 10_000;
@@ -61,5 +65,6 @@ export function resolveOptions(options: ZkClientOptions) {
     onExpiry,
     outage: options.outage ?? null,
     syncsOnConnect: options.syncsOnConnect ?? false,
+    role: options.role ?? 'application',
   };
 }

@@ -1,5 +1,7 @@
 /** The options of a session. */
+
 import type { ServerAddress } from '../base/connect-string.ts';
+import type { ClientRole } from '../engine/store/wire/connect-client.ts';
 import type { ConnectionSecurity } from './server-connection.ts';
 
 /**
@@ -30,4 +32,5 @@ export interface SessionOptions {
   readonly onExpiry: 'stop' | 'renew';
   readonly outage: OutageOptions | null;
   readonly syncsOnConnect: boolean;
+  readonly role: ClientRole;
 }

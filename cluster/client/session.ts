@@ -12,6 +12,7 @@ import type { Stop } from '../base/scope.ts';
 import {
   encodeConnectRequest,
   exactSessionIdOf,
+  newSessionFor,
   noSession,
   type ServerHello,
   type SessionCredentials,
@@ -179,7 +180,7 @@ export class Session {
       hello: encodeConnectRequest({
         lastZxidSeen: readOnly ? zxid(0) : this.#pipeline.lastZxid,
         timeoutMs: this.#options.sessionTimeoutMs,
-        session,
+        session: session === noSession ? newSessionFor(this.#options.role) : session,
         readOnly,
       }),
       connectTimeoutMs: this.#handshakeTimeout.currentMs,

@@ -1,9 +1,11 @@
 /** The interface between the supervisor and an engine. `api/engine/engine-capabilities.ts` declares what each can do. */
+
 import type { Outcome } from '../../api/errors.ts';
 import type { MisplacedDirectory } from '../../api/findings/health.ts';
 import type { Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '../../engine/member/protocol/member-messages.ts';
+import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import type { MemberFolders } from './data-folder.ts';
 import type { StartError } from './failures.ts';
 import type { ProcessListener, SpawnedProcess } from './spawn-port.ts';
@@ -31,6 +33,8 @@ export interface MemberDriver extends MemberLauncher {
   setFaults?(faultsOf: (id: number) => MemberFaults): Outcome<null>;
   /** Notifies repeatedly while a process that the operator started is waiting for `launch` to adopt it. */
   onExternalStart?(listener: (id: number) => void): void;
+  /** Reports the clients' traffic, if the members do not report it themselves. */
+  onTraffic?(listener: (report: TrafficReport) => void): void;
   /** Creates the directories of a new ensemble record, if the members do not create them. */
   createDirectories?(): Result<null, StartError>;
   /** Called after all members have stopped. */

@@ -14,6 +14,7 @@ import {
   type SupervisorMessage,
 } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
+import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import { supervisorErrors, supervisorMessages } from '../../i18n/messages/supervisor.en.ts';
 import type { MemberFolders } from './data-folder.ts';
 import { deferred } from './deferred.ts';
@@ -29,6 +30,7 @@ export interface MemberProcessListener {
   report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
   steps(steps: MemberSteps): void;
+  traffic(report: TrafficReport): void;
   /** A client sent a `reconfig` request. */
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
   /** Always the last callback. */
@@ -176,6 +178,9 @@ export class MemberProcess {
         break;
       case 'steps':
         this.#listener.steps(message.steps);
+        break;
+      case 'traffic':
+        this.#listener.traffic(message.report);
         break;
       case 'logPage':
       case 'queryResult':

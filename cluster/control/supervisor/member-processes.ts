@@ -1,4 +1,5 @@
 /** Manages the changing set of member processes in an ensemble. */
+
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { EnsembleSettings } from '../../api/ensemble/settings.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -6,6 +7,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { type MemberFaults, noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { MemberConfiguration, MemberSteps } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
+import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import type { ChangeKind } from './change-kind.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
 import { operationFailed, wrongState } from './failures.ts';
@@ -27,6 +29,7 @@ export interface MemberProcessesOptions {
   readonly event: (event: NewEvent) => void;
   /** Receives the consensus steps that a member has recorded. */
   readonly steps: (steps: MemberSteps) => void;
+  readonly traffic: (report: TrafficReport) => void;
   /** Handles a client's `reconfig` request. */
   readonly reconfigure: (plan: ReconfigPlan) => Promise<ReconfigOutcome>;
   /** In a drill, views hide the injected faults. */
@@ -51,6 +54,7 @@ export class MemberProcesses {
   constructor(options: MemberProcessesOptions) {
     this.#options = options;
     for (const { id } of options.ensembleStore.record.members) this.register(id);
+    options.driver.onTraffic?.(options.traffic);
     options.driver.onExternalStart?.((id) => {
       const member = this.get(id);
       if (member?.isDown && !this.#locked.has(id)) void member.start();
@@ -105,6 +109,7 @@ export class MemberProcesses {
       changed: this.#options.changed,
       event: this.#options.event,
       steps: this.#options.steps,
+      traffic: this.#options.traffic,
       reconfigure: this.#options.reconfigure,
     });
     this.#members.set(id, member);

@@ -31,6 +31,7 @@ function createMember(processFile: string, launch: (listener: ProcessListener) =
       created: () => undefined,
       changed: () => undefined,
       steps: () => undefined,
+      traffic: () => undefined,
       reconfigure: async () => ({ kind: 'done' }),
       event: (event) => void events.push(event),
     },

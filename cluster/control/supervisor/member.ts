@@ -20,6 +20,7 @@ import type {
   SupervisorMessage,
 } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
+import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import { errorText } from '../../i18n/error.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { saveBootRecord } from './boot-record.ts';
@@ -248,6 +249,7 @@ export class Member {
       },
       event: (event) => this.#emit(event),
       steps: (steps) => this.#host.steps(steps),
+      traffic: (report) => this.#host.traffic(report),
       reconfigure: (plan) => this.#host.reconfigure(plan),
       ended: (child, exit) => this.#handleExit(child, exit),
     };
@@ -312,5 +314,6 @@ interface MemberHost {
   changed(kind?: ChangeKind): void;
   event(event: NewEvent): void;
   steps(steps: MemberSteps): void;
+  traffic(report: TrafficReport): void;
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
 }

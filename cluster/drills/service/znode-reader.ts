@@ -67,6 +67,7 @@ export class ZnodeReader {
 
   #open(): ZkClient {
     this.#client ??= createZkClient({
+      role: 'console',
       servers: this.#connect(),
       sessionTimeoutMs,
       requestTimeoutMs: readTimeoutMs,

@@ -1,10 +1,13 @@
 /** Creates a member's consensus engine from the ensemble's timing and settings. */
+
 import { type Incarnation, memberId } from '../../base/ids.ts';
 import type { ObservedStep } from '../observation/observed-step.ts';
 import { StepRecorder } from '../observation/step-recorder.ts';
+import type { LogChange } from '../observation/traffic-report.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import { createConsensus } from '../replica/algorithms.ts';
 import { createRandom } from '../runtime/random.ts';
+import { withLogChanges } from './log-changes.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 
 /** All consensus and session timeouts are measured in ticks of this length. */
@@ -17,11 +20,12 @@ interface EngineParts {
   readonly restored: RestoredLog;
   /** Receives the steps of elections and recoveries. */
   readonly onStep: (step: ObservedStep) => void;
+  readonly onLogChange: (change: LogChange) => void;
 }
 
 export function createEngine(
   { engine, member, timing, settings }: MemberConfiguration,
-  { incarnation, restored, onStep }: EngineParts,
+  { incarnation, restored, onStep, onLogChange }: EngineParts,
 ): Consensus {
   const random = createRandom();
   const { preVote, checkQuorum, elections } = settings;
@@ -41,7 +45,7 @@ export function createEngine(
     // Without pre-vote, an early campaign would disrupt a healthy leader.
     firstCampaign: preVote === 'on' ? 'soon' : 'afterTimeout',
     restored,
-    runStep: new StepRecorder(onStep).step,
+    runStep: withLogChanges(new StepRecorder(onStep).step, onLogChange),
   });
 }
 

@@ -9,6 +9,7 @@ import { Scope } from '../../base/scope.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { ObservedStep } from '../observation/observed-step.ts';
+import type { TrafficObserver } from '../observation/traffic-observer.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { MemberAddress } from '../replica/maintenance/config-publisher.ts';
@@ -34,6 +35,7 @@ import type { FaultContext } from './fault-context.ts';
 import { retryWhileDiskFull } from './full-disk.ts';
 import { idleCollection } from './garbage-collection.ts';
 import { activityOf, createIdleMode, type IdleMode } from './idle-mode.ts';
+import { observeClients } from './observed-link.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type {
   IdentityRecord,
@@ -74,6 +76,7 @@ export interface MemberStartOptions {
   readonly onTick: (isIdle: boolean) => void;
   /** Receives the steps of elections and recoveries. */
   readonly onStep: (step: ObservedStep) => void;
+  readonly traffic: TrafficObserver;
   /** Forwards a client's `reconfig` to the supervisor. */
   readonly reconfigure: Reconfigure;
 }
@@ -103,7 +106,17 @@ async function tryStart(
 
 async function start(
   configuration: MemberConfiguration,
-  { incarnation, context, trace, onFatal, onLoading, onTick, onStep, reconfigure }: MemberStartOptions,
+  {
+    incarnation,
+    context,
+    trace,
+    onFatal,
+    onLoading,
+    onTick,
+    onStep,
+    traffic,
+    reconfigure,
+  }: MemberStartOptions,
   scope: Scope,
 ): Promise<Result<RunningMember, MemberFailure>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
@@ -132,7 +145,9 @@ async function start(
       trace,
       machine: createMachine(),
       createConsensus: (restored) =>
-        ports.consensus(createEngine(configuration, { incarnation, restored, onStep })),
+        ports.consensus(
+          createEngine(configuration, { incarnation, restored, onStep, onLogChange: traffic.logChanged }),
+        ),
     },
     {
       cluster: clusterId(configuration.clusterId),
@@ -155,7 +170,7 @@ async function start(
   const clients = await openClientPorts(configuration, {
     replica,
     trace,
-    accept: (link) => ports.clients.accept(link, (wrappedLink) => replica.accept(wrappedLink)),
+    accept: observeClients(traffic, (link) => ports.clients.accept(link, (faulty) => replica.accept(faulty))),
   });
   if (!clients.ok) return clients;
   scope.add(clients.value.stop);

@@ -82,7 +82,7 @@ export class LoadFaults {
     const znodes = fault.kind === 'load' ? znodesOfLoad(fault).filter((path) => path !== '/') : [];
     if (znodes.length === 0) return ok(null);
     const requestTimeoutMs = isClosing() ? shutdownClearTimeoutMs : clearTimeoutMs;
-    const client = createZkClient({ servers: view().connect, requestTimeoutMs });
+    const client = createZkClient({ role: 'console', servers: view().connect, requestTimeoutMs });
     try {
       // Requests are processed in order, so the parent is deleted last.
       const deleted = await Promise.all(znodes.toReversed().map((path) => client.delete({ path })));

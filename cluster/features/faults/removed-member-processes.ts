@@ -79,6 +79,7 @@ export class RemovedMemberProcesses {
       changed: () => undefined,
       event: () => undefined,
       steps: () => undefined,
+      traffic: () => undefined,
       reconfigure: async () => ({
         kind: 'refused',
         error: 'reconfigInProgress',

@@ -143,7 +143,11 @@ function needsClientProbe({ id, report }: MemberView, journal: FaultJournal): bo
 
 /** One connection is enough, because a client link fault affects new connections first. */
 async function clientProbe({ id, clientPort }: MemberView): Promise<HealProbe> {
-  const client = createZkClient({ servers: `127.0.0.1:${clientPort}`, requestTimeoutMs: clientMaxMs });
+  const client = createZkClient({
+    role: 'console',
+    servers: `127.0.0.1:${clientPort}`,
+    requestTimeoutMs: clientMaxMs,
+  });
   const response = await client.exists('/');
   await client.close();
   // `noAuth` also proves that the member responds.

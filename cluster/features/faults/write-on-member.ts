@@ -19,7 +19,11 @@ export function memberWriteHandlers(view: () => EnsembleView) {
   ): Outcome<null> {
     const target = view().members.find(({ id }) => id === member);
     if (target === undefined) return fail(supervisorErrors.unknownMember({ member }));
-    const client = createZkClient({ servers: `127.0.0.1:${target.clientPort}`, requestTimeoutMs });
+    const client = createZkClient({
+      role: 'console',
+      servers: `127.0.0.1:${target.clientPort}`,
+      requestTimeoutMs,
+    });
     try {
       const written = await write(client);
       return written.ok ? ok(null) : fail(explainFailure(written.error));

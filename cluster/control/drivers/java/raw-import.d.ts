@@ -10,3 +10,9 @@ declare module '*.sh?raw' {
   // biome-ignore lint/style/noDefaultExport: Vite defines the shape of this module.
   export default source;
 }
+
+declare module '*.py?raw' {
+  const source: string;
+  // biome-ignore lint/style/noDefaultExport: Vite defines the shape of this module.
+  export default source;
+}

@@ -7,6 +7,7 @@ import type { MisplacedDirectory } from '../../../api/findings/health.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { MemberFaults } from '../../../engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '../../../engine/member/protocol/member-messages.ts';
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { errorText } from '../../../i18n/error.ts';
 import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
 import { zookeeperMessages } from '../../../i18n/messages/zookeeper.en.ts';
@@ -192,6 +193,10 @@ export class ZooKeeperDriver implements MemberDriver {
 
   setFaults(faultsOf: (id: number) => MemberFaults): Outcome<null> {
     return this.#proxies.setFaults(faultsOf);
+  }
+
+  onTraffic(listener: (report: TrafficReport) => void): void {
+    this.#proxies.onTraffic = listener;
   }
 
   onExternalStart(listener: (id: number) => void): void {

@@ -18,7 +18,7 @@ export async function withSessions<Value>(
   use: (client: ZkClient) => Promise<Result<Value, DisplayText>>,
   mayRetry: () => boolean,
 ): Promise<Result<Value, DisplayText>> {
-  const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
+  const open = () => createZkClient({ role: 'console', servers, requestTimeoutMs, onExpiry: 'renew' });
   const first = open();
   const clients = [first, ...Array.from({ length: sessions - 1 }, open)];
   const attempt = async () => {

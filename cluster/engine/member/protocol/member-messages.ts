@@ -17,6 +17,7 @@ import { logPage } from '../../../api/history/log.ts';
 import { member } from '../../../api/member-id.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { RecordedStep } from '../../observation/observed-step.ts';
+import type { TrafficReport } from '../../observation/traffic-report.ts';
 import { memberFaults } from './fault-messages.ts';
 import {
   id48,
@@ -143,6 +144,10 @@ export function machineMonotonicMs(): number {
 const stepHeader = z.object({ member, monotonicMs: z.number() });
 const recordedStep = z.custom<RecordedStep>((value) => stepHeader.safeParse(value).success);
 
+/** Traffic is reported often, so only the header of a report is checked. */
+const trafficHeader = z.object({ member, atMs: z.number() });
+const trafficReport = z.custom<TrafficReport>((value) => trafficHeader.safeParse(value).success);
+
 /** Why a member cannot run. The text fields are those of `ApiError`. */
 const fatalReason = z.object({
   code: z.string(),
@@ -162,6 +167,7 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('report'), report: memberReport, isIdle: z.boolean().default(false) }),
   z.object({ kind: z.literal('event'), event: memberEvent }),
   z.object({ kind: z.literal('steps'), steps: z.array(recordedStep).max(stepsPerMessageMax) }),
+  z.object({ kind: z.literal('traffic'), report: trafficReport }),
   z.object({ kind: z.literal('logPage'), request, page: logPage }),
   z.object({ kind: z.literal('queryResult'), request, result: memberQueryResult }),
   z.object({ kind: z.literal('done'), request }),

@@ -1,8 +1,9 @@
 /** Client side of the handshake. See `connect.ts` for the server side. */
 
-import { ByteReader, MalformedInput } from '../../../base/bytes.ts';
+import { ByteReader, MalformedInput, sameBytes } from '../../../base/bytes.ts';
 import type { SessionId, Zxid } from '../../../base/ids.ts';
 import type { Result } from '../../../base/result.ts';
+import { encodeUtf8 } from '../../../base/utf8.ts';
 import { decodeFrame, encodePacket } from './packet.ts';
 import { readSessionId } from './records.ts';
 
@@ -26,6 +27,20 @@ export const noSession: SessionCredentials = {
   id: new Uint8Array(sessionIdBytes),
   password: new Uint8Array(16),
 };
+
+const ownRoles = ['console', 'workload', 'load'] as const;
+/** Every client that is not one of Muster's own is an `application`. */
+export type ClientRole = (typeof ownRoles)[number] | 'application';
+
+/** Asks for a new session. The password, which the servers of a local ensemble then ignore, carries the role. */
+export function newSessionFor(role: ClientRole): SessionCredentials {
+  if (role === 'application') return noSession;
+  return { ...noSession, password: encodeUtf8(`muster:${role}`.padEnd(noSession.password.length)) };
+}
+
+export function roleOf(password: Uint8Array): ClientRole {
+  return ownRoles.find((role) => sameBytes(newSessionFor(role).password, password)) ?? 'application';
+}
 
 export interface ClientHello {
   readonly lastZxidSeen: Zxid;

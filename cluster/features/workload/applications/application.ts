@@ -259,7 +259,7 @@ export class Application {
  * an earlier run, then creates `paths`. A znode without the marker is left alone.
  */
 async function resetRootZnode(servers: string, root: string, paths: readonly string[]): Promise<void> {
-  const client = createZkClient({ servers, requestTimeoutMs: 5_000 });
+  const client = createZkClient({ role: 'console', servers, requestTimeoutMs: 5_000 });
   try {
     await client.sync(root);
     const existing = await client.getData(root);

@@ -8,6 +8,8 @@ import type { RemoteAccess } from '../messages.ts';
 
 export type ClientFactory = (options: ZkClientOptions) => ZkClient;
 
+export const createLocalClient: ClientFactory = (options) => createZkClient({ ...options, role: 'workload' });
+
 /** TLS and SASL through a tunnel take several round trips. */
 const connectTimeoutMs = 2_000;
 

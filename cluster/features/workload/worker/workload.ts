@@ -1,4 +1,5 @@
 /** Runs clients at a fixed rate (open loop), then checks their history against the consistency guarantees. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LeftoverReason } from '../../../api/remote/game-day.ts';
 import type {
@@ -10,13 +11,13 @@ import type {
 } from '../../../api/workload/workload.ts';
 import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
-import { createZkClient, type ZkClient } from '../../../client/client.ts';
+import type { ZkClient } from '../../../client/client.ts';
 import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { checkWorkload, type MemberTree } from '../../checkers/workload/verdict.ts';
 import type { ReadBarrier, RemoteAccess } from '../messages.ts';
 import type { ReadableMember } from '../target.ts';
 import type { Activity } from './activities/activity.ts';
-import { type ClientFactory, remoteClientFactory } from './client-factory.ts';
+import { type ClientFactory, createLocalClient, remoteClientFactory } from './client-factory.ts';
 import { steadyWallMs } from './clock.ts';
 import { readTree } from './final-state.ts';
 import { runAtRate } from './fixed-rate.ts';
@@ -62,7 +63,7 @@ interface Resources {
 export async function launchWorkload(options: WorkloadOptions): Promise<Workload> {
   const { request, servers, historyFile, remote } = options;
   const profile = profiles[request.profile];
-  const connect = remote === undefined ? createZkClient : remoteClientFactory(remote);
+  const connect = remote === undefined ? createLocalClient : remoteClientFactory(remote);
   const client = connect({
     servers,
     sessionTimeoutMs: request.sessionTimeoutMs,

@@ -56,6 +56,7 @@ const closeTimeoutMs = 500;
 
 export type ZnodeClientOptions = Pick<
   ZkClientOptions,
+  | 'role'
   | 'chroot'
   | 'tls'
   | 'tunnel'

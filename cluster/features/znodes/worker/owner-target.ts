@@ -47,7 +47,7 @@ export async function withOwnerSession<Value>(
   { servers, credential }: { readonly servers: string; readonly credential: string },
   operation: (target: TreeTarget) => Outcome<Value>,
 ): Outcome<Value> {
-  const client = createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs });
+  const client = createZkClient({ role: 'console', servers, sessionTimeoutMs, requestTimeoutMs });
   const request: RunRequest = async (_path, send) => {
     const response = await send(client);
     return response.ok ? response : fail(znodeFailure(response.error, 'deadline'));

@@ -1,4 +1,5 @@
 /** Cuts or delays a share of one server's client connections (fault F13). Four-letter words are not affected. */
+
 import { affectsNewConnection } from '../../../../engine/fault-injection/client-faults.ts';
 import type { LinkDependencies } from '../../../../engine/fault-injection/faulty-link.ts';
 import {
@@ -7,15 +8,18 @@ import {
   noMemberFaults,
 } from '../../../../engine/fault-injection/member-faults.ts';
 import { TcpPath } from '../../../../engine/fault-injection/tcp-path.ts';
+import type { TrafficObserver } from '../../../../engine/observation/traffic-observer.ts';
 import type { ConnectionRoute } from './proxy-connection.ts';
 
 export class ClientLinks {
+  readonly traffic: TrafficObserver;
   readonly #dependencies: LinkDependencies;
   /** The path of each client connection, oldest first. It serves both directions. */
   readonly #paths = new Set<TcpPath>();
   #faults: ClientFaults = noMemberFaults.clients;
 
-  constructor(dependencies: LinkDependencies) {
+  constructor(dependencies: LinkDependencies, traffic: TrafficObserver) {
+    this.traffic = traffic;
     this.#dependencies = dependencies;
   }
 
@@ -34,6 +38,7 @@ export class ClientLinks {
       forward: path,
       back: path,
       inspect,
+      traffic: this.traffic,
       onClose: () => this.#paths.delete(path),
     };
   }

@@ -1,6 +1,9 @@
 /** One connection through a proxy: the accepted socket, the socket to the server, and a stream in each direction. */
+
 import { connect, type Socket } from 'node:net';
 import { type TcpPath, TcpStream, windowBytes } from '../../../../engine/fault-injection/tcp-path.ts';
+import type { ConnectionObserver } from '../../../../engine/observation/connection-observer.ts';
+import type { TrafficObserver } from '../../../../engine/observation/traffic-observer.ts';
 
 export const loopback = '127.0.0.1';
 
@@ -13,6 +16,8 @@ export interface ConnectionRoute {
   readonly back: TcpPath;
   /** Receives each chunk that the connecting side sends, and returns the bytes to forward. */
   readonly inspect?: (chunk: Buffer) => Buffer;
+  /** Observes the packets as the connecting side sends and receives them. */
+  readonly traffic?: TrafficObserver;
   readonly onClose?: () => void;
 }
 
@@ -23,6 +28,7 @@ export class ProxyConnection {
   readonly #route: ConnectionRoute;
   readonly #onClose: () => void;
   readonly #streams: TcpStream[] = [];
+  readonly #observer: ConnectionObserver | undefined;
   #target: Socket | null = null;
   #retryTimer: NodeJS.Timeout | undefined;
   /** What the source sent before the server accepted the connection; null afterwards. */
@@ -33,6 +39,13 @@ export class ProxyConnection {
     this.#source = source;
     this.#route = route;
     this.#onClose = onClose;
+    const observer = route.traffic?.observe(`${source.remoteAddress}:${source.remotePort}`);
+    this.#observer = observer;
+    if (observer !== undefined)
+      source
+        .on('data', (chunk) => observer.fromClient(chunk))
+        .once('end', () => observer.closed())
+        .once('close', () => observer.closed());
     this.#watch(source).on('data', this.#keepEarly);
     // The TCP handshake needs both directions.
     this.#signal(route.forward, () =>
@@ -97,14 +110,20 @@ export class ProxyConnection {
     readonly inspect: (chunk: Buffer) => Buffer;
   }): void {
     const { from, to, path, early, inspect } = direction;
+    const observer = to === this.#source ? this.#observer : undefined;
     let isStreamFull = false;
     const updateFlow = () => void (isStreamFull || to.writableNeedDrain ? from.pause() : from.resume());
     const stream = new TcpStream(path, {
       data: (bytes) => {
         if (to.writable && !to.write(bytes)) from.pause();
+        observer?.toClient(bytes);
       },
       // A side that only finished sending may still expect a response.
-      end: () => void (from.destroyed ? to.destroySoon() : to.end()),
+      end: () => {
+        observer?.closed();
+        if (from.destroyed) to.destroySoon();
+        else to.end();
+      },
       drained: () => {
         isStreamFull = false;
         updateFlow();

@@ -1,6 +1,8 @@
 /** The messages between the supervisor and the proxy process. Each command calls a method of `ServerNetwork`. */
+
 import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
+import type { TrafficReport } from '../../../../engine/observation/traffic-report.ts';
 import type { MemberRecord } from '../../../supervisor/ensemble-file.ts';
 
 export interface ProxyConfiguration {
@@ -22,3 +24,5 @@ export interface ProxyResponse {
   /** Only in the response to `readLinks`. */
   readonly links?: MemberReport['links'];
 }
+
+export type ProxyMessage = ProxyResponse | { readonly traffic: TrafficReport };

@@ -2,11 +2,13 @@
  * Runs an ensemble's proxies in a child process that does nothing else, so that no work of the supervisor or the
  * console server delays the traffic. If the process exits, a new one takes over its ports and faults.
  */
+
 import { dirname, join } from 'node:path';
 import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '../../../../api/errors.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
+import type { TrafficReport } from '../../../../engine/observation/traffic-report.ts';
 import { errorText } from '../../../../i18n/error.ts';
 import { zookeeperErrors } from '../../../../i18n/messages/zookeeper.en.ts';
 import { proxyFiles } from '../../../supervisor/data-folder.ts';
@@ -15,7 +17,7 @@ import { MemberRequests } from '../../../supervisor/member-requests.ts';
 import { deleteProcessRecord, recordProcess } from '../../../supervisor/process-record.ts';
 import type { SpawnedProcess } from '../../../supervisor/spawn-port.ts';
 import type { SupervisorOptions } from '../../../supervisor/supervisor-options.ts';
-import type { ProxyCommand, ProxyConfiguration, ProxyResponse } from './proxy-messages.ts';
+import type { ProxyCommand, ProxyConfiguration, ProxyMessage, ProxyResponse } from './proxy-messages.ts';
 
 const responseTimeoutMs = 30_000;
 
@@ -32,6 +34,7 @@ export class ProxyProcess {
   #child: { readonly process: SpawnedProcess; readonly exited: Promise<void> } | null = null;
   #restarting: Promise<void> | null = null;
   #isClosed = false;
+  onTraffic: ((report: TrafficReport) => void) | null = null;
 
   constructor(host: ProxyHost, configuration: ProxyConfiguration) {
     this.#host = host;
@@ -95,7 +98,11 @@ export class ProxyProcess {
     const spawned = await spawn.spawn(
       { modulePath: join(dirname(memberModule), 'proxies.js'), args: [], outputFile },
       {
-        message: (message) => this.#requests.handleResponse(message as ProxyResponse),
+        message: (value) => {
+          const message = value as ProxyMessage;
+          if ('traffic' in message) this.onTraffic?.(message.traffic);
+          else this.#requests.handleResponse(message);
+        },
         exited: () => {
           this.#child = null;
           this.#requests.failAll(this.#noResponse);

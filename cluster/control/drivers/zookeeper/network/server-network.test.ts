@@ -50,6 +50,7 @@ beforeEach(async () => {
       { id: 2, clientPort: portOf('proxy') },
     ],
     new ServerPorts(ports),
+    () => undefined,
   );
   network.serverStarted(2);
   await network.serverReady(2, portOf('2 client'));

@@ -1,9 +1,12 @@
 /** The proxies in front of the servers. They listen only while their server runs, so a dead one refuses connections. */
+
 import type { MemberReport } from '../../../../api/ensemble/ensemble.ts';
 import { assert } from '../../../../base/assert.ts';
 import type { Stop } from '../../../../base/scope.ts';
 import type { LinkDependencies } from '../../../../engine/fault-injection/faulty-link.ts';
 import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
+import { TrafficObserver } from '../../../../engine/observation/traffic-observer.ts';
+import type { TrafficReport } from '../../../../engine/observation/traffic-report.ts';
 import { createClock } from '../../../../engine/runtime/clock.ts';
 import { createRandom } from '../../../../engine/runtime/random.ts';
 import type { MemberRecord } from '../../../supervisor/ensemble-file.ts';
@@ -30,17 +33,21 @@ export class ServerNetwork {
   readonly #clients = new Map<number, ClientLinks>();
   readonly #stopProbes: Stop;
 
-  constructor(members: readonly Server[], ports: ServerPorts) {
+  constructor(members: readonly Server[], ports: ServerPorts, send: (report: TrafficReport) => void) {
     const dependencies: LinkDependencies = { clock: createClock(), random: createRandom() };
     this.#members = members;
     this.ports = ports;
     for (const { id } of members) {
-      this.#clients.set(id, new ClientLinks(dependencies));
+      this.#clients.set(
+        id,
+        new ClientLinks(dependencies, new TrafficObserver({ member: id, nowMs: Date.now, send })),
+      );
       for (const to of this.#peersOf(id))
         this.#links.set(`${id}>${to}`, new PeerLink(dependencies, () => this.#resetConnections(id, to)));
     }
     const sendProbes = () => {
       for (const link of this.#links.values()) link.sendProbe();
+      for (const { traffic } of this.#clients.values()) traffic.tick(2 * probePeriodMs);
     };
     sendProbes();
     this.#stopProbes = dependencies.clock.every(probePeriodMs, sendProbes);

@@ -61,7 +61,7 @@ export function runLoad(load: LoadFault, servers: string): Load {
   if (load.how === 'growTree' || load.how === 'publish')
     return runWriter({ ...load, how: load.how }, servers);
   const count = load.how === 'deleteTree' ? 1 : load.clients;
-  const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
+  const open = () => createZkClient({ role: 'load', servers, requestTimeoutMs, onExpiry: 'renew' });
   const [controlClient, ...clients] = [open(), ...Array.from({ length: count }, open)];
   const flag = new FeatureFlag(controlClient, load.flag);
   const stop =
@@ -84,7 +84,8 @@ export function runLoad(load: LoadFault, servers: string): Load {
 
 /** `publish` has one client for each server, and these stay with their servers. */
 function runWriter(load: LoadFault & { readonly how: keyof typeof writers }, servers: string): Load {
-  const open = (list: string) => createZkClient({ servers: list, requestTimeoutMs, onExpiry: 'renew' });
+  const open = (list: string) =>
+    createZkClient({ role: 'load', servers: list, requestTimeoutMs, onExpiry: 'renew' });
   const controlClient = open(servers);
   const clients = load.how === 'publish' ? servers.split(',').map(open) : [];
   const flag = new FeatureFlag(controlClient, load.flag);
@@ -104,7 +105,7 @@ function runWriter(load: LoadFault & { readonly how: keyof typeof writers }, ser
 /** Keeps idle sessions open, like an application that leaks them. They reconnect after a disconnect. */
 function holdConnections(load: LoadFault, initialServers: string): Load {
   let servers = initialServers;
-  const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
+  const open = () => createZkClient({ role: 'load', servers, requestTimeoutMs, onExpiry: 'renew' });
   // Without a flag there is no control connection, so that exactly `clients` connections are open.
   const controlClient = load.flag === null ? null : open();
   const flag = controlClient === null ? null : new FeatureFlag(controlClient, load.flag);

@@ -1,0 +1,301 @@
+/**
+ * Follows the packets of one client connection, on the client's side of any injected fault. It changes nothing, and
+ * leaves a malformed packet to the server, which rejects it.
+ */
+
+import { int32At } from '../../base/frames.ts';
+import { contenderKind } from '../../base/lock-recipes.ts';
+import { nameOf, parentPath } from '../../base/path.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
+import { permits } from '../store/acl.ts';
+import { zkErrorCodes } from '../store/errors.ts';
+import { permissions } from '../store/records.ts';
+import type { TreeWrite } from '../store/requests.ts';
+import { decodeConnectRequest } from '../store/wire/connect.ts';
+import {
+  type ClientRole,
+  decodeConnectResponse,
+  exactSessionIdOf,
+  roleOf,
+} from '../store/wire/connect-client.ts';
+import { opcodes, reservedXids } from '../store/wire/opcodes.ts';
+import { decodeFrame, encodePacket } from '../store/wire/packet.ts';
+import { readResponseBody } from '../store/wire/reply-client.ts';
+import { decodeRequest } from '../store/wire/request.ts';
+import { readWatchEvent } from '../store/wire/watch-event.ts';
+import { FrameScanner } from './frame-scanner.ts';
+import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
+import { WatchedPaths } from './watched-paths.ts';
+import { type Field, type WriteRecorder, writeKinds } from './write-records.ts';
+
+export interface ObserverHost {
+  readonly writes: WriteRecorder;
+  nowMs(): number;
+  /** When the bytes that are being read now have arrived. */
+  arrival(): WaitStart;
+  /** The connection has a request outstanding, or something to report. */
+  activate(connection: ConnectionObserver): void;
+  /** Something has happened that must not be lost if the process is killed. */
+  reportSoon(): void;
+}
+
+interface PendingRequest {
+  readonly arrival: WaitStart;
+  readonly bytes: Uint8Array;
+  readonly start: number;
+  readonly end: number;
+  next: PendingRequest | null;
+}
+
+/** A request starts with its xid and opcode, and a reply with its xid, zxid and error code. */
+const requestHeaderBytes = 8;
+const replyHeaderBytes = 16;
+const requestBytesMax = 16 * 1024 * 1024;
+const replyBytesMax = 1024 * 1024;
+/** The flags of the two ephemeral create modes. */
+const ephemeralFlags = [1, 3];
+
+export class ConnectionObserver {
+  readonly #host: ObserverHost;
+  readonly #address: string;
+  readonly #requests = new FrameScanner(requestBytesMax, (bytes, start, end) =>
+    this.#request(bytes, start, end),
+  );
+  readonly #replies = new FrameScanner(replyBytesMax, (bytes, start, end) => this.#reply(bytes, start, end));
+  readonly #watches = new WatchedPaths();
+  #phase: 'fresh' | 'observed' | 'ignored' = 'fresh';
+  #role: ClientRole | null = null;
+  #session: (Field & { readonly id: string; readonly openedAtMs: number }) | null = null;
+  /** The requests without a response, as a linked list. Flow control limits their number. */
+  #oldest: PendingRequest | null = null;
+  #newest: PendingRequest | null = null;
+  #arrival: WaitStart = { fromMs: 0, isUpperBound: false };
+  #waited: ConnectionReport['waited'] = null;
+  #reportedWaiting: WaitStart | null = null;
+  #label: string | null = null;
+  #writes = 0;
+  #closedAtMs: number | null = null;
+  #isClosing = false;
+  #hasChanged = false;
+
+  constructor(address: string, host: ObserverHost) {
+    this.#address = address;
+    this.#host = host;
+  }
+
+  get hasPendingRequests(): boolean {
+    return this.#oldest !== null && this.#phase === 'observed';
+  }
+
+  fromClient(bytes: Uint8Array): void {
+    // A frame's length prefix starts with a zero byte; a four-letter word and a TLS handshake do not.
+    if (this.#phase === 'fresh') this.#phase = bytes[0] === 0 ? 'observed' : 'ignored';
+    if (this.#phase === 'ignored') return;
+    this.#arrival = this.#host.arrival();
+    this.#requests.push(bytes);
+  }
+
+  toClient(bytes: Uint8Array): void {
+    if (this.#phase === 'observed') this.#replies.push(bytes);
+  }
+
+  closed(): void {
+    this.#phase = 'ignored';
+    if (this.#session === null || this.#closedAtMs !== null) return;
+    this.#closedAtMs = this.#host.nowMs();
+    this.#changed();
+  }
+
+  /** Returns null if nothing has changed since the last report. */
+  takeReport(nowMs: number): ConnectionReport | null {
+    const oldest = this.#oldest?.arrival ?? null;
+    const isNotable =
+      oldest !== null && (this.#closedAtMs !== null || nowMs - oldest.fromMs >= notableWaitMs);
+    const waiting = isNotable ? oldest : null;
+    if (this.#session === null || (!this.#hasChanged && waiting === this.#reportedWaiting)) return null;
+    const report = {
+      session: this.#session.id,
+      address: this.#address,
+      role: this.#role ?? 'application',
+      label: this.#label || null,
+      openedAtMs: this.#session.openedAtMs,
+      closedAtMs: this.#closedAtMs,
+      isClosing: this.#isClosing,
+      waiting,
+      waited: this.#waited,
+      writes: this.#writes,
+      watches: this.#watches.summary,
+    };
+    this.#reportedWaiting = waiting;
+    this.#waited = null;
+    this.#writes = 0;
+    this.#hasChanged = false;
+    return report;
+  }
+
+  #changed(): void {
+    if (!this.#hasChanged) this.#host.activate(this);
+    this.#hasChanged = true;
+    this.#host.reportSoon();
+  }
+
+  #request(bytes: Uint8Array, start: number, end: number): void {
+    if (this.#role === null) {
+      const hello = decodeConnectRequest(bytes.subarray(start, end));
+      this.#role = hello.ok ? roleOf(hello.value.password) : 'application';
+      return;
+    }
+    const opcode = int32At(bytes, start + 4);
+    // The responses to these requests can overtake others. A client that only sends pings waits for nothing.
+    if (opcode === opcodes.ping || opcode === opcodes.auth || opcode === opcodes.sasl) return;
+    const request = { arrival: this.#arrival, bytes, start, end, next: null };
+    if (this.#newest === null) {
+      this.#oldest = request;
+      this.#host.activate(this);
+    } else this.#newest.next = request;
+    this.#newest = request;
+    // Restored watches can fire before the response.
+    if (opcode === opcodes.setWatches || opcode === opcodes.setWatches2) this.#changeWatches(request);
+    if (opcode !== opcodes.closeSession) return;
+    this.#isClosing = true;
+    this.#changed();
+  }
+
+  #reply(bytes: Uint8Array, start: number, end: number): void {
+    const xid = int32At(bytes, start);
+    const request = this.#oldest;
+    if (this.#session === null) this.#open(bytes.subarray(start, end));
+    else if (request !== null && xid === int32At(request.bytes, request.start)) {
+      this.#oldest = request.next;
+      if (request.next === null) this.#newest = null;
+      // Of the requests that arrived together, the last one has waited longest.
+      if (request.next?.arrival !== request.arrival) this.#measure(request.arrival);
+      const error = int32At(bytes, start + replyHeaderBytes - 4);
+      const isExists = int32At(request.bytes, request.start + 4) === opcodes.exists;
+      if (error === zkErrorCodes.ok || (isExists && error === zkErrorCodes.noNode))
+        this.#succeeded(request, bytes, start);
+    } else if (xid === reservedXids.watchEvent) {
+      const event = decodeFrame(bytes.subarray(start + replyHeaderBytes, end), readWatchEvent);
+      if (event.ok) this.#watches.fired(event.value);
+      this.#changed();
+    }
+  }
+
+  #open(frame: Uint8Array): void {
+    const hello = decodeConnectResponse(frame);
+    // A read-only connection neither opens nor renews a session of the ensemble.
+    if (!hello.ok || hello.value.timeoutMs <= 0 || hello.value.readOnly) {
+      this.#phase = 'ignored';
+      return;
+    }
+    const { session } = hello.value;
+    const id = String(exactSessionIdOf(session));
+    this.#session = { id, bytes: Uint8Array.from(session.id), at: 0, openedAtMs: this.#host.nowMs() };
+    this.#changed();
+  }
+
+  #measure(arrival: WaitStart): void {
+    const toMs = this.#host.nowMs();
+    const longestMs = this.#waited === null ? notableWaitMs : this.#waited.toMs - this.#waited.fromMs;
+    if (toMs - arrival.fromMs < longestMs) return;
+    this.#waited = { ...arrival, toMs };
+    this.#changed();
+  }
+
+  #succeeded(request: PendingRequest, bytes: Uint8Array, start: number): void {
+    const opcode = int32At(request.bytes, request.start + 4);
+    switch (opcode) {
+      case opcodes.exists:
+      case opcodes.getData:
+      case opcodes.getChildren:
+      case opcodes.getChildren2:
+        // The watch flag is the last field.
+        if (request.bytes[request.end - 1] !== 0) this.#changeWatches(request);
+        return;
+      case opcodes.addWatch:
+      case opcodes.removeWatches:
+        this.#changeWatches(request);
+        return;
+      case opcodes.create:
+      case opcodes.create2:
+      case opcodes.createContainer:
+      case opcodes.createTtl: {
+        const isEphemeral =
+          opcode !== opcodes.createTtl && ephemeralFlags.includes(int32At(request.bytes, request.end - 4));
+        if (isEphemeral) this.#label ??= lockIdentifier(request);
+        const path = { bytes, at: start + replyHeaderBytes };
+        this.#record(
+          isEphemeral ? writeKinds.createEphemeral : writeKinds.change,
+          { bytes, at: start + 4 },
+          path,
+        );
+        break;
+      }
+      case opcodes.delete:
+      case opcodes.setData:
+      case opcodes.setAcl: {
+        const path = { bytes: request.bytes, at: request.start + requestHeaderBytes };
+        this.#record(
+          opcode === opcodes.delete ? writeKinds.delete : writeKinds.change,
+          { bytes, at: start + 4 },
+          path,
+        );
+        break;
+      }
+      case opcodes.multi:
+        if (!this.#recordMulti(request, bytes.subarray(start))) return;
+        break;
+      default:
+        return;
+    }
+    this.#writes += 1;
+    this.#changed();
+  }
+
+  /** Returns false if the `multi` has failed, which only the body of its reply shows. */
+  #recordMulti({ bytes, start, end }: PendingRequest, reply: Uint8Array): boolean {
+    const decoded = decodeRequest(bytes.subarray(start, end));
+    const request = decoded.ok ? decoded.value.request : null;
+    if (request?.kind !== 'multi' || int32At(reply, replyHeaderBytes) === opcodes.error) return false;
+    const body = decodeFrame(reply.subarray(replyHeaderBytes), (reader) => readResponseBody(reader, request));
+    const results = body.ok && body.value.kind === 'multi' ? body.value.parts : [];
+    for (const [index, part] of request.parts.entries()) {
+      if (part.kind === 'check') continue;
+      const result = results[index];
+      const path = encodeUtf8(result?.kind === 'created' ? result.path : part.path);
+      this.#record(
+        kindOf(part),
+        { bytes: reply, at: 4 },
+        { bytes: encodePacket((writer) => writer.writeBytes(path)), at: 0 },
+      );
+    }
+    return true;
+  }
+
+  #record(kind: number, zxid: Field, path: Field): void {
+    if (this.#session !== null) this.#host.writes.add(kind, { zxid, session: this.#session, path });
+  }
+
+  #changeWatches({ bytes, start, end }: PendingRequest): void {
+    const decoded = decodeRequest(bytes.subarray(start, end));
+    if (decoded.ok) this.#watches.apply(decoded.value.request);
+    this.#changed();
+  }
+}
+
+function kindOf(write: TreeWrite): number {
+  if (write.kind === 'delete') return writeKinds.delete;
+  const isEphemeral =
+    write.kind === 'create' && (write.mode === 'ephemeral' || write.mode === 'ephemeralSequential');
+  return isEphemeral ? writeKinds.createEphemeral : writeKinds.change;
+}
+
+/** Null unless the request joins a lock or an election. The result is empty if its data is no short public text. */
+function lockIdentifier({ bytes, start, end }: PendingRequest): string | null {
+  const decoded = decodeRequest(bytes.subarray(start, end));
+  if (!decoded.ok || decoded.value.request.kind !== 'create') return null;
+  const { path, data, acl } = decoded.value.request;
+  if (contenderKind(parentPath(path), `${nameOf(path)}0000000000`) === null) return null;
+  const text = permits(acl, permissions.read, []) ? decodeUtf8(data) : '';
+  return /^[^\p{C}\ufffd]{1,80}$/u.test(text) ? text : '';
+}

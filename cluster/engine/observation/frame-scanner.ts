@@ -1,0 +1,34 @@
+/** Finds the frames in one direction of a connection. It allocates nothing for a frame that lies within one chunk. */
+
+import { createFrameSplitter, type FrameSplitter, int32At } from '../../base/frames.ts';
+
+const lengthBytes = 4;
+
+/** The frame is `bytes[start..end)`, without its length prefix. */
+type OnFrame = (bytes: Uint8Array, start: number, end: number) => void;
+
+export class FrameScanner {
+  readonly #onFrame: OnFrame;
+  readonly #splitter: FrameSplitter;
+
+  /** A frame that spans chunks is truncated to `keptBytes`. */
+  constructor(keptBytes: number, onFrame: OnFrame) {
+    this.#onFrame = onFrame;
+    this.#splitter = createFrameSplitter({ frameBytesMax: keptBytes, truncatedBytes: keptBytes });
+  }
+
+  push(bytes: Uint8Array): void {
+    let at = 0;
+    while (this.#splitter.isBetweenFrames && at + lengthBytes <= bytes.length) {
+      const start = at + lengthBytes;
+      const end = start + int32At(bytes, at);
+      if (end < start || end > bytes.length) break;
+      this.#onFrame(bytes, start, end);
+      at = end;
+    }
+    if (at === bytes.length) return;
+    const split = this.#splitter.push(bytes.subarray(at));
+    // The server reports an invalid length, and closes the connection.
+    if (split.ok) for (const frame of split.value) this.#onFrame(frame, 0, frame.length);
+  }
+}

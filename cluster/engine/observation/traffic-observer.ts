@@ -1,0 +1,109 @@
+/**
+ * Collects what the clients of one member experience, and reports it. Under a light load, a write is reported before
+ * its acknowledgement leaves the process. Under a heavier load, the reports are batched. It has no timer of its own.
+ */
+
+import { ConnectionObserver, type ObserverHost } from './connection-observer.ts';
+import type { LogChange, TrafficReport, WaitStart } from './traffic-report.ts';
+import { WriteRecorder } from './write-records.ts';
+
+const batchMs = 200;
+/** Reports are batched while a period of `batchMs` has more changes than this. */
+const promptChangesMax = 60;
+/** After a suspension, the process reads the waiting requests within this time. */
+const backlogMs = 50;
+
+interface TrafficOptions {
+  readonly member: number;
+  nowMs(): number;
+  send(report: TrafficReport): void;
+}
+
+export class TrafficObserver implements ObserverHost {
+  readonly writes = new WriteRecorder();
+  readonly nowMs: () => number;
+  readonly #options: TrafficOptions;
+  readonly #active = new Set<ConnectionObserver>();
+  #logChanges: LogChange[] = [];
+  #periodStartMs = 0;
+  #changes = 0;
+  #isBatching = false;
+  #wasBatching = false;
+  #isScheduled = false;
+  #tickedAtMs = 0;
+  #tickDueMs = Number.POSITIVE_INFINITY;
+  #suspension = { fromMs: 0, untilMs: 0 };
+
+  constructor(options: TrafficOptions) {
+    this.#options = options;
+    this.nowMs = options.nowMs;
+  }
+
+  observe(address: string): ConnectionObserver {
+    return new ConnectionObserver(address, this);
+  }
+
+  /** Call periodically. If the next call does not come within `nextWithinMs`, the process was not running. */
+  tick(nextWithinMs: number): void {
+    const nowMs = this.nowMs();
+    if (nowMs > this.#tickDueMs) this.#suspension = { fromMs: this.#tickedAtMs, untilMs: nowMs + backlogMs };
+    this.#tickedAtMs = nowMs;
+    this.#tickDueMs = nowMs + nextWithinMs;
+    if (Math.abs(nowMs - this.#periodStartMs) < batchMs) return;
+    this.#periodStartMs = nowMs;
+    this.#isBatching = this.#changes > promptChangesMax;
+    this.#changes = 0;
+    this.flush();
+  }
+
+  arrival(): WaitStart {
+    const nowMs = this.nowMs();
+    if (nowMs > this.#tickDueMs) return { fromMs: this.#tickedAtMs, isUpperBound: true };
+    const isUpperBound = nowMs < this.#suspension.untilMs;
+    return { fromMs: isUpperBound ? this.#suspension.fromMs : nowMs, isUpperBound };
+  }
+
+  activate(connection: ConnectionObserver): void {
+    this.#active.add(connection);
+  }
+
+  reportSoon(): void {
+    this.#changes += 1;
+    if (this.#isBatching || this.#isScheduled) return;
+    this.#isScheduled = true;
+    // A member writes to its sockets at the end of the event loop turn, which is later than this.
+    void Promise.resolve().then(() => {
+      this.#isScheduled = false;
+      this.#isBatching = this.#changes > promptChangesMax;
+      this.flush();
+    });
+  }
+
+  readonly logChanged = (change: LogChange): void => {
+    const last = this.#logChanges.at(-1);
+    if (last?.kind === 'received' && change.kind === 'received' && change.from === last.to + 1)
+      this.#logChanges.splice(-1, 1, { ...last, to: change.to });
+    else this.#logChanges.push(change);
+    this.reportSoon();
+  };
+
+  flush(): void {
+    const atMs = this.nowMs();
+    const connections = [...this.#active].flatMap((connection) => {
+      if (!connection.hasPendingRequests) this.#active.delete(connection);
+      return connection.takeReport(atMs) ?? [];
+    });
+    const isBatching = this.#isBatching;
+    if (connections.length + this.#logChanges.length === 0 && isBatching === this.#wasBatching) return;
+    this.#wasBatching = isBatching;
+    const { member, send } = this.#options;
+    send({
+      member,
+      atMs,
+      connections,
+      writes: this.writes.take(),
+      logChanges: this.#logChanges.splice(0),
+      isBatching,
+    });
+  }
+}

@@ -1,0 +1,55 @@
+/** What a member, or the proxy of a ZooKeeper server, reports about its clients. All times are wall-clock times. */
+
+import type { ClientRole } from '../store/wire/connect-client.ts';
+
+/** A request that takes at least this long counts as a time without service. */
+export const notableWaitMs = 200;
+
+export interface WaitStart {
+  readonly fromMs: number;
+  /** The member was not running when the request arrived, so the wait may have begun later. */
+  readonly isUpperBound: boolean;
+}
+
+/** The state of a connection that has changed. The client's address identifies the connection on its member. */
+export interface ConnectionReport {
+  /** The decimal session id. */
+  readonly session: string;
+  readonly address: string;
+  readonly role: ClientRole;
+  /** The identifier that the client has stored in the znode of a lock, if everybody may read it. */
+  readonly label: string | null;
+  readonly openedAtMs: number;
+  readonly closedAtMs: number | null;
+  /** The client has asked to close its session. */
+  readonly isClosing: boolean;
+  /** The oldest request without a response, if it is overdue or the connection is closed. */
+  readonly waiting: WaitStart | null;
+  /** The longest notable wait that has ended since the last report. */
+  readonly waited: (WaitStart & { readonly toMs: number }) | null;
+  /** The number of writes that were acknowledged since the last report. */
+  readonly writes: number;
+  /** The number of watched paths, and the first of them. */
+  readonly watches: { readonly count: number; readonly paths: readonly string[] };
+}
+
+/** A change of an embedded member's log that steady replication does not cause. The indexes are inclusive. */
+export interface LogChange {
+  /** `received` entries were already committed when they arrived. A `snapshot` arrived in place of the entries. */
+  readonly kind: 'received' | 'snapshot' | 'discarded';
+  readonly from: number;
+  readonly to: number;
+  /** The clients' writes among the discarded entries. */
+  readonly writes: readonly { readonly session: string; readonly path: string }[];
+}
+
+export interface TrafficReport {
+  readonly member: number;
+  readonly atMs: number;
+  readonly connections: readonly ConnectionReport[];
+  /** The acknowledged writes, in the format of `write-records.ts`. */
+  readonly writes: Uint8Array;
+  readonly logChanges: readonly LogChange[];
+  /** The member now acknowledges writes before it reports them, so a crash can leave some unreported. */
+  readonly isBatching: boolean;
+}

@@ -1,0 +1,92 @@
+/**
+ * A compact record of acknowledged writes, without their data. Each record has the zxid (8 bytes), the session id (8),
+ * the kind (1), and the path with its length (4). The operations of a `multi` are records with the same zxid.
+ */
+
+import { int32At } from '../../base/frames.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
+
+export const writeKinds = { change: 0, createEphemeral: 1, delete: 2 } as const;
+
+const idBytes = 8;
+const kindOffset = 2 * idBytes;
+const pathOffset = kindOffset + 1 + 4;
+const initialBytes = 4_096;
+
+/** A position in a packet. */
+export interface Field {
+  readonly bytes: Uint8Array;
+  readonly at: number;
+}
+
+export class WriteRecorder {
+  #bytes = new Uint8Array(initialBytes);
+  #length = 0;
+
+  /** Copies the fields as the protocol encodes them, because decoding each write would reduce the throughput. */
+  add(kind: number, { zxid, session, path }: Readonly<Record<'zxid' | 'session' | 'path', Field>>): void {
+    const pathBytes = int32At(path.bytes, path.at);
+    if (pathBytes < 0 || pathBytes > path.bytes.length) return;
+    const needed = this.#length + pathOffset + pathBytes;
+    if (needed > this.#bytes.length) {
+      const grown = new Uint8Array(2 * needed);
+      grown.set(this.#bytes);
+      this.#bytes = grown;
+    }
+    this.#copy(zxid, idBytes);
+    this.#copy(session, idBytes);
+    this.#bytes[this.#length] = kind;
+    this.#length += 1;
+    this.#copy(path, 4 + pathBytes);
+  }
+
+  take(): Uint8Array {
+    const taken = this.#bytes.slice(0, this.#length);
+    this.#length = 0;
+    return taken;
+  }
+
+  #copy({ bytes, at }: Field, count: number): void {
+    const target = this.#bytes;
+    const start = this.#length;
+    for (let i = 0; i < count; i += 1) target[start + i] = bytes[at + i] ?? 0;
+    this.#length += count;
+  }
+}
+
+/** Reads one record after another, and decodes only the fields that are asked for. */
+export class WriteCursor {
+  readonly #bytes: Uint8Array;
+  readonly #view: DataView;
+  #at = 0;
+  #end = 0;
+
+  constructor(bytes: Uint8Array) {
+    this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  /** Returns false after the last record. */
+  next(): boolean {
+    if (this.#end >= this.#bytes.length) return false;
+    this.#at = this.#end;
+    this.#end += pathOffset + this.#view.getUint32(this.#at + kindOffset + 1);
+    return true;
+  }
+
+  get zxid(): number {
+    return this.#view.getUint32(this.#at) * 2 ** 32 + this.#view.getUint32(this.#at + 4);
+  }
+
+  get session(): string {
+    return String(this.#view.getBigUint64(this.#at + idBytes));
+  }
+
+  get kind(): number {
+    return this.#view.getUint8(this.#at + kindOffset);
+  }
+
+  get path(): string {
+    return decodeUtf8(this.#bytes.subarray(this.#at + pathOffset, this.#end));
+  }
+}
