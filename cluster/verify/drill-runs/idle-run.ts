@@ -75,7 +75,7 @@ async function findLeaks(drill: Drill, { instance }: StartedDrillRun): Promise<r
     'heardMsAgo',
     '"todo"',
     'muster member replace',
-    'muster repair',
+    'muster fault repair',
     ...findings.flatMap((finding) => [
       `"${finding.kind}"`,
       String(findingText(finding, ensemble.engine)),

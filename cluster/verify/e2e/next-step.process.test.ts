@@ -73,6 +73,6 @@ it.each(['1001', '1004', '1103'])(
       folder: home.folder,
       log: (line) => lines.push(line),
     });
-    expect(lines.at(-1)).toMatch(/writes acknowledged since the traffic started/);
+    expect(lines.at(-1)).toMatch(/^(\d+) of \1 statements agree/);
   },
 );

@@ -1,21 +1,26 @@
-/** Breaks an ensemble, takes only the steps that Muster offers, and compares the reported loss with the real one. */
+/** Breaks an ensemble, takes only the steps that Muster offers, and compares the accounts with what really happened. */
 
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
+import type { MemberView } from '../../api/ensemble/ensemble.ts';
+import type { DataChange } from '../../api/history/explanations.ts';
 import type { NextStep } from '../../api/recovery/next-step.ts';
 import { workloadRequest } from '../../api/workload/workload.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
-import { createZkClient } from '../../client/client.ts';
+import { createPart, createZkClient } from '../../client/client.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';
 import { breakEnsemble } from './break-ensemble.ts';
-import type { Scenario } from './scenario.ts';
+import { compareClients } from './compare-clients.ts';
+import { type Breakage, deletableTree, type Scenario } from './scenario.ts';
+import { startWitnesses, type WitnessEvent } from './witnesses.ts';
 
 const repairTimeoutMs = 240_000;
 const stepsMax = 30;
@@ -38,7 +43,7 @@ interface Run extends RunOptions {
   readonly address: string;
 }
 
-/** Throws if a step fails, the ensemble does not become healthy, or a loss is not reported. */
+/** Throws if a step fails, the ensemble does not become healthy, or an account is wrong. */
 export async function runRepair(scenario: Scenario, options: RunOptions): Promise<void> {
   const { engine, members, settings } = scenario;
   const flags = ['--no-open', '--json', '--client-port', '0', '--data', join(options.folder, 'data')];
@@ -79,38 +84,50 @@ async function breakAndRepair(run: Run): Promise<void> {
     await send(run, 'change.begin', { change: { kind: 'replace', member: 2 } });
     await repair({ ...run, log: () => undefined }, 0);
   }
-  await send(run, 'workload.start', workloadRequest.parse({ clients: 3, operationsPerSecond: 30 }));
-  const startedAtMs = Date.now();
-  const ledger = startLedger((await send(run, 'ensemble.read', {})).connect);
-  let mayLoseData: boolean;
-  try {
+  if (scenario.hasWorkload)
+    await send(run, 'workload.start', workloadRequest.parse({ clients: 3, operationsPerSecond: 30 }));
+  const { connect, members } = await send(run, 'ensemble.read', {});
+  await createTrees(connect);
+  const stopWitnesses = await startWitnesses(connect);
+  let damaged = 0;
+  const apply = async (breakage: Breakage) => {
+    const { isApplied, what } = await breakEnsemble(run.client, { breakage, random });
+    log(what);
+    if (isApplied && damagesData(breakage)) damaged += /leader|follower/.test(breakage.target) ? 1 : 2;
+    if (isApplied && damagesData(breakage) && /majority|all/.test(breakage.target))
+      damaged += scenario.members;
+    await sleep(random.pick([200, 1_500, 3_000]));
+  };
+  const breakThenRepair = async () => {
     await send(run, 'backup.take', { to: null });
     await sleep(1_000);
-    let damaged = 0;
-    for (const breakage of scenario.breakages) {
-      const { isApplied, what } = await breakEnsemble(run.client, { breakage, random });
-      log(what);
-      if (isApplied && damagesData(breakage)) damaged += /leader|follower/.test(breakage.target) ? 1 : 2;
-      if (isApplied && damagesData(breakage) && /majority|all/.test(breakage.target))
-        damaged += scenario.members;
-      await sleep(random.pick([200, 1_500, 3_000]));
-    }
-    const taken = await repair(run, stableMs);
-    mayLoseData = damaged >= majorityOf(scenario.members) || taken.some(({ preview }) => preview.length > 0);
-  } finally {
-    await ledger.stop();
-  }
-  await checkLoss(run, { mayLoseData, written: ledger.acknowledged, startedAtMs });
+    for (const breakage of scenario.breakages) await apply(breakage);
+    await sleep(scenario.delayMs);
+    return repair(run, stableMs, async () => {
+      if (scenario.duringRepair !== null) await apply(scenario.duringRepair);
+    });
+  };
+  const taken = await breakThenRepair().catch(async (failure: unknown) => {
+    await stopWitnesses().catch((later: unknown) => log(String(later)));
+    throw failure;
+  });
+  const mayLoseData =
+    damaged >= majorityOf(scenario.members) || taken.some(({ preview }) => preview.length > 0);
+  await checkAccounts(run, { mayLoseData, record: await stopWitnesses(), members });
 }
 
 /** A majority of the disks must stay intact for every acknowledged write to survive. */
-function damagesData(breakage: Scenario['breakages'][number]): boolean {
+function damagesData(breakage: Breakage): boolean {
   if (breakage.kind !== 'fault') return breakage.kind === 'files';
   return ['lieAboutSync', 'deleteFiles', 'tearTail', 'flipBits', 'spoilApply'].includes(breakage.fault.kind);
 }
 
 /** Returns the steps that were taken. */
-async function repair(run: Run, holdMs: number): Promise<readonly NextStep[]> {
+async function repair(
+  run: Run,
+  holdMs: number,
+  afterFirstStep?: () => Promise<void>,
+): Promise<readonly NextStep[]> {
   const taken: NextStep[] = [];
   let shown = '';
   let healthySinceMs: number | null = null;
@@ -129,6 +146,7 @@ async function repair(run: Run, holdMs: number): Promise<readonly NextStep[]> {
     if (step.kind === 'reset') throw new Error('only "Start again" is left');
     if (taken.push(step) > stepsMax) throw new Error(`${stepsMax} steps did not repair the ensemble`);
     await (run.takeStep?.(step, run.address) ?? takeStep(run, step));
+    if (taken.length === 1) await afterFirstStep?.();
   }
   throw new Error(`the ensemble is not healthy after ${repairTimeoutMs / 1_000} s`);
 }
@@ -144,61 +162,75 @@ async function takeStep(run: Run, { calls, kind }: NextStep): Promise<void> {
   }
 }
 
-/** A client of its own that creates numbered znodes, as a witness that does not depend on Muster's checker. */
-function startLedger(servers: string) {
-  const client = createZkClient({ servers, requestTimeoutMs: 1_000, onExpiry: 'renew' });
-  const acknowledged: string[] = [];
-  let isStopped = false;
-  const writing = (async () => {
-    for (let serial = 0; !isStopped; serial += 1) {
-      const name = `ledger-${serial}`;
-      if ((await client.create({ path: `/${name}` })).ok) acknowledged.push(name);
-      await sleep(50);
-    }
-    await client.close();
-  })();
-  return {
-    acknowledged,
-    stop() {
-      isStopped = true;
-      return writing;
-    },
-  };
+async function createTrees(servers: string): Promise<void> {
+  const client = createZkClient({ servers });
+  const { path: root, children } = deletableTree;
+  const paths = [
+    '/witness',
+    '/witness/lock',
+    '/ledger',
+    root,
+    ...Array.from({ length: children }, (_, i) => `${root}/${i}`),
+  ];
+  const created = await client.multi(paths.map((path) => createPart({ path })));
+  await client.close();
+  if (!created.ok) throw new Error(String(created.error.what));
 }
 
-async function checkLoss(
+/** The znode and its children, or nothing if it does not exist. */
+async function readTree(servers: string, path: string): Promise<ReadonlySet<string>> {
+  const reader = createZkClient({ servers });
+  const children = await reader.sync('/').then(() => reader.getChildren(path));
+  await reader.close();
+  if (children.ok) return new Set([path, ...children.value.map((name) => `${path}/${name}`)]);
+  if (children.error.code === 'noNode') return new Set();
+  throw new Error(`${path} is unreadable: ${children.error.what}`);
+}
+
+async function checkAccounts(
   run: Run,
-  {
-    mayLoseData,
-    written,
-    startedAtMs,
-  }: { readonly mayLoseData: boolean; readonly written: readonly string[]; readonly startedAtMs: number },
+  facts: {
+    readonly mayLoseData: boolean;
+    readonly record: readonly WitnessEvent[];
+    readonly members: readonly MemberView[];
+  },
 ): Promise<void> {
+  const { mayLoseData, record } = facts;
   const open = (await send(run, 'fault.list', {})).filter(({ state }) => state !== 'healed');
   if (open.length > 0) throw new Error(`faults remain: ${open.map(({ request }) => request.fault.kind)}`);
-  const stoppedAtMs = Date.now() - 2_000;
-  const { lostCount, unjudged, acknowledged } = await send(run, 'workload.stop', { cuts: [] });
-  const reader = createZkClient({ servers: (await send(run, 'ensemble.read', {})).connect });
-  const children = await reader.sync('/').then(() => reader.getChildren('/'));
-  await reader.close();
-  if (!children.ok) throw new Error(`the ledger is unreadable: ${children.error.what}`);
-  const kept = new Set(children.value);
-  const missing = written.filter((name) => !kept.has(name)).length;
-  const failure = (await send(run, 'explanation.list', { run: null })).findLast(
-    // A busy machine can cause a further failure before or after the traffic.
-    ({ atMs }) => atMs > startedAtMs && atMs < stoppedAtMs,
-  );
-  const explained = [...(failure?.sentences ?? []), ...(failure?.recovery ?? [])].join(' ');
-  run.log(
-    `${explained} [workload lost ${lostCount} of ${acknowledged}, ledger ${missing} of ${written.length}]`,
-  );
+  const { connect } = await send(run, 'ensemble.read', {});
+  const kept = await readTree(connect, '/ledger');
+  const left = await readTree(connect, deletableTree.path);
+  // The accounts are read before the workload is checked, so that they cannot repeat its verdict.
+  const failures = await send(run, 'explanation.read', { id: null, all: true, count: 1_000 });
+  writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record }));
+  for (const { sentences, account } of failures)
+    run.log([sentences[0], ...Object.values(account?.answers ?? {})].join(' | '));
+  const total = (kind: DataChange['kind']) =>
+    failures
+      .flatMap(({ account }) => account?.data ?? [])
+      .reduce((sum, change) => sum + (change.kind === kind ? change.count : 0), 0);
+  const memberAt = (port: number | undefined) =>
+    facts.members.find(({ clientPort }) => clientPort === port)?.id;
+  const { count, problems } = compareClients({ failures, record, kept, memberAt });
+  run.log(`${count - problems.length} of ${count} statements agree with the clients' record`);
+  if (problems.length > 0) throw new Error(problems.join('; '));
+  if (failures.some(({ isOver, lastCauseAtMs }) => !isOver && lastCauseAtMs !== undefined))
+    throw new Error('an account has not ended');
+  if (total('lost') === 0 && total('deleted') !== deletableTree.children + 1 - left.size)
+    throw new Error(`${total('deleted')} znodes are reported as deleted, and ${left.size} are left`);
+  const { lostCount = 0, unjudged = 0 } = run.scenario.hasWorkload
+    ? await send(run, 'workload.stop', { cuts: [] })
+    : {};
   if (unjudged > 0) throw new Error(`${unjudged} writes were not verified`);
-  if (!mayLoseData && lostCount + missing > 0)
+  const isMissing = record.some(
+    ({ kind, path = '' }) => kind === 'created' && path.startsWith('/ledger') && !kept.has(path),
+  );
+  if (!mayLoseData && (isMissing || lostCount + total('lost') > 0))
     throw new Error('writes were lost although a majority of the disks was intact');
-  // The two sets of clients write at similar rates, so only a loss of a few writes can miss one of them.
-  if ((missing > 20 && lostCount === 0) || (lostCount > 20 && missing === 0 && written.length > acknowledged))
-    throw new Error('the workload and the ledger disagree about the loss');
-  const reported = lostCount === 0 ? `None of the ${acknowledged} writes` : `started, ${lostCount} w`;
-  if (failure !== undefined && !explained.includes(reported))
-    throw new Error('the explanation reports another loss');
+  if (
+    lostCount > 0 &&
+    failures.every(({ account }) => String(account?.answers.data).startsWith('No acknowledged'))
+  )
+    throw new Error(`the workload lost ${lostCount} writes, which no account reports`);
 }

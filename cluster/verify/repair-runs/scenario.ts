@@ -31,9 +31,18 @@ export interface Scenario {
   readonly breakages: readonly Breakage[];
   /** The operator pastes the printed commands into a shell, instead of sending the API commands of the buttons. */
   readonly usesShell: boolean;
+  /** Muster's workload runs beside the kazoo clients. */
+  readonly hasWorkload: boolean;
+  /** A further failure, which follows the first step of the repair. */
+  readonly duringRepair: Breakage | null;
+  /** How long the operator waits before the repair. The longer time lets sessions expire. */
+  readonly delayMs: number;
 }
 
 const targets = ['leader', 'leader', 'follower', 'follower', 'minority', 'majority', 'majority', 'all'];
+
+/** The subtree that a load may delete. */
+export const deletableTree = { path: '/orders', children: 40 };
 
 const properties = [
   { name: 'tickTime', value: 5 },
@@ -58,6 +67,9 @@ export function generateScenario(seed: string, only?: EngineName): Scenario {
     settings: engine === 'zookeeper' ? [] : options.filter(() => random.chance(0.25)).flat(),
     breakages: Array.from({ length: random.between({ min: 1, max: 3 }) }, () => drawBreakage(random, engine)),
     usesShell: random.chance(0.5),
+    hasWorkload: random.chance(0.5),
+    duringRepair: random.chance(0.4) ? drawBreakage(random, engine) : null,
+    delayMs: random.pick([0, 7_000]),
   };
 }
 
@@ -83,6 +95,7 @@ function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
       ...(drawn['what'] === 'systemProperty' && { name: 'jute.maxbuffer', value: 100 }),
       // A light load, because several runs share a machine.
       ...(kind === 'load' && { clients: 4, perSecond: 100, sizeBytes: 10_000 }),
+      ...(drawn['how'] === 'deleteTree' && { path: deletableTree.path }),
     });
     // A partition of all members from the others would cut no link.
     const isWhole = target === 'all' && kind === 'partition';
