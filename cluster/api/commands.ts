@@ -15,6 +15,7 @@ import { terminalCommands } from './ensemble/terminal.ts';
 import { faultCommands } from './faults/fault-commands.ts';
 import { explanationCommands } from './history/explanations.ts';
 import { historyCommands } from './history/history-commands.ts';
+import { observedSessionCommands } from './history/observed-sessions.ts';
 import { processLogCommands } from './history/process-logs.ts';
 import { recordingCommands } from './history/recording.ts';
 import { incidentCommands } from './outage/incidents.ts';
@@ -63,6 +64,7 @@ export const commands = {
   ...sessionCommands,
   ...recordingCommands,
   ...explanationCommands,
+  ...observedSessionCommands,
   ...drillCommands,
   ...instanceCommands,
   ...archiveCommands,

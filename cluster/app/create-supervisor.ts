@@ -25,7 +25,7 @@ export async function createSupervisor(
     folder.value.lock.release();
     return supervisor;
   }
-  const started = await supervisor.value.start();
+  const started = await supervisor.value.start({ wasReopened: folder.value.record?.state === 'created' });
   if (started.ok) return supervisor;
   await supervisor.value.close();
   return started;

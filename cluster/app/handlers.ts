@@ -59,6 +59,12 @@ export function createHandlers(
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
     ...memberWriteHandlers(() => supervisor.view()),
+    'session.list': async (input) => {
+      const listed = await inspection.listSessions(input, znodes);
+      return listed.ok && supervisor.drill === null
+        ? ok(supervisor.explanations.clients.withWrites(listed.value))
+        : listed;
+    },
     'tree.applications': ({ path }) => applications.find(path),
     'recovery.next': async () => ok(supervisor.nextStep.next()),
     'ensemble.reset': () => supervisor.reset(),

@@ -97,6 +97,7 @@ export async function startInstance(
     onTyped: options.run?.onTyped,
     memberIds: () => supervisor.value.view().members.map(({ id }) => id),
   });
+  supervisor.value.releaseMemberFolders = () => terminals.endShells();
   // The shells end last, so that a server that was started in one is stopped like any other.
   scope.add(() => terminals.close());
   scope.add(() => supervisor.value.close());
@@ -157,6 +158,7 @@ async function openConsole(
   const { connect } = supervisor.view();
   const znodes = createZnodes({
     ensemble: supervisedEnsemble(supervisor),
+    clientOptions: { role: 'console' },
     ownerCredential: () => supervisor.settings.ownerCredential,
   });
   scope.add(() => znodes.close());

@@ -26,12 +26,14 @@ import { connectString } from '../control/supervisor/member-configuration.ts';
 import type { MemberDriver } from '../control/supervisor/member-driver.ts';
 import { MemberProcesses } from '../control/supervisor/member-processes.ts';
 import { isStoppedBySignal } from '../control/supervisor/process-identity.ts';
+import { queryMember } from '../control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../control/supervisor/timeline.ts';
 import { machineMonotonicMs } from '../engine/member/protocol/member-messages.ts';
 import { Autopilot } from '../features/autopilot/autopilot.ts';
 import { BackupService } from '../features/backups/backup-service.ts';
 import { ExplanationService } from '../features/explanation/explanation-service.ts';
+import type { ExplanationSource } from '../features/explanation/explanation-source.ts';
 import { FaultService } from '../features/faults/fault-service.ts';
 import { CheckScheduler } from '../features/health/check-scheduler.ts';
 import { StateCollector } from '../features/health/state-collector.ts';
@@ -40,6 +42,7 @@ import { planAction, runMemberAction } from '../features/membership/actions.ts';
 import { MembershipService } from '../features/membership/membership-service.ts';
 import { reconfigure } from '../features/membership/reconfigure.ts';
 import { NextStepService } from '../features/next-step/next-step-service.ts';
+import { needsInspection, startInspected } from '../features/next-step/reopen.ts';
 import { logProcessExit } from '../features/process-logs/exit-log.ts';
 import { readProcessLogs } from '../features/process-logs/read-logs.ts';
 import { RecoveryService } from '../features/recovery/recovery-service.ts';
@@ -108,15 +111,7 @@ export class Supervisor {
   readonly inspection: InspectionService;
   readonly serverFiles: ServerFileService;
   readonly nextStep: NextStepService;
-  readonly explanations = new ExplanationService({
-    nowMs: Date.now,
-    monotonicMs: machineMonotonicMs,
-    view: () => this.view(),
-    workload: () => this.workload.view(),
-    isSuspended: (pid) => isStoppedBySignal(pid) === true,
-    injecting: () => this.faults.injecting,
-    readLogs: (query) => this.readProcessLogs(query),
-  });
+  readonly explanations: ExplanationService;
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
@@ -134,6 +129,10 @@ export class Supervisor {
   #resetting: Outcome<{ readonly archive: string }> | null = null;
   /** While the old ensemble stops during a reset, all waits end as they do at a shutdown. */
   #isDiscarding = false;
+  /** The data directories were created by an earlier process. */
+  #wasReopened = false;
+  /** Ends the other processes that work in the members' folders, before a reset moves those. */
+  releaseMemberFolders: () => Promise<void> = async () => undefined;
 
   constructor(
     options: Pick<SupervisorOptions, 'spawn' | 'memberModule' | 'drill'> & RehearsalOption,
@@ -160,6 +159,7 @@ export class Supervisor {
       created: (id) => this.#bootstrap.created(id),
       reconfigure: (plan) => reconfigure(this.changes, plan),
       steps: (steps) => this.explanations.addSteps(steps),
+      traffic: (report) => this.explanations.addTraffic(report),
       ...notifications,
     });
     this.#bootstrap = new Bootstrap(this.#memberProcesses, ensembleStore);
@@ -171,13 +171,14 @@ export class Supervisor {
       isClosing: () => this.#closing !== null || this.#isDiscarding,
     };
     this.inspection = new InspectionService(this.#context);
+    this.explanations = new ExplanationService(this.#explanationSource());
     this.serverFiles = new ServerFileService(ensembleStore.path, this.#memberProcesses);
     const context = { ...this.#context, ...notifications };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
     const offline = new JobRunner(workers);
     this.jobs = offline;
     const onRollback = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
-    this.backups = new BackupService({ ...context, offline, onRollback });
+    this.backups = new BackupService({ ...context, offline, onRollback: (cut) => this.#restored(cut) });
     this.tree = new TreeService({ ...context, backups: this.backups });
     const changes = new MembershipService(context);
     this.changes = changes;
@@ -218,12 +219,42 @@ export class Supervisor {
     });
   }
 
+  #explanationSource(): ExplanationSource {
+    return {
+      nowMs: Date.now,
+      monotonicMs: machineMonotonicMs,
+      view: () => this.view(),
+      isSuspended: (pid) => isStoppedBySignal(pid) === true,
+      injecting: () => this.faults.injecting,
+      readLogs: (query) => this.readProcessLogs(query),
+      query: (member, query) => queryMember(this.#context, member, query),
+      storage: this.inspection.storage,
+      event: (event) => this.#timeline.add(event),
+      run: (task) => void this.backgroundTasks.run(task),
+      hasEarlierData: () => this.#wasReopened,
+      backups: async () => {
+        const list = await this.backups.list();
+        return list.ok ? list.value.backups.filter(({ cluster }) => cluster === list.value.cluster) : [];
+      },
+      hasPastZnode: async (path, zxid) => {
+        const past = await this.backups.readPastValue({ path, zxid: String(zxid) });
+        return past.ok && past.value !== null;
+      },
+    };
+  }
+
+  #restored(rollback: PermittedRollback): void {
+    this.workload.recordRollback(rollback);
+    this.explanations.addRestore(rollback);
+  }
+
   get dataFolder(): string {
     return this.#ensembleStore.path;
   }
 
   /** Starts every member; `createSupervisor` calls it, once. */
-  async start(): Promise<Result<null, StartError>> {
+  async start({ wasReopened }: { readonly wasReopened: boolean }): Promise<Result<null, StartError>> {
+    this.#wasReopened = wasReopened;
     const { record } = this.#ensembleStore;
     for (const follower of [this.explanations, this.nextStep]) {
       this.onEvent((event) => follower.addEvent(event));
@@ -250,6 +281,12 @@ export class Supervisor {
     const { record } = this.#ensembleStore;
     if (record.state === 'creating') return this.#bootstrap.run();
     if (this.rehearsal !== null) return ok(null);
+    if (this.#wasReopened && needsInspection(this.#context)) {
+      const source = { ...this.#context, recovery: this.recovery };
+      const { afterElection } = await startInspected(source);
+      void this.backgroundTasks.run(afterElection);
+      return ok(null);
+    }
     for (const { id, standing } of record.members) {
       if (standing !== 'making' && standing !== 'lost') void this.#memberProcesses.get(id)?.start();
     }
@@ -343,7 +380,7 @@ export class Supervisor {
     this.#isDiscarding = true;
     await Promise.all([this.workload.discard(), this.changes.idle()]);
     await Promise.all(processes.members.map((member) => member.stop()));
-    await this.faults.discard();
+    await Promise.all([this.faults.discard(), this.releaseMemberFolders()]);
     // A recovery or a restore that is writing files cannot be interrupted.
     while (this.recovery.isRunning || processes.areFilesInUse) await nextChangeOrPoll(this);
     const replaced = await processes.whileAllDown(async () => {
@@ -354,6 +391,7 @@ export class Supervisor {
     });
     if (!replaced.ok) return replaced;
     const { archive } = replaced.value;
+    this.#wasReopened = false;
     this.changes.forget();
     this.explanations.reset();
     this.#monitor.clear();

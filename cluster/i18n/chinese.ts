@@ -3,6 +3,7 @@
 import { keySuffixes } from './define-errors.ts';
 import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
 import { access } from './messages/access.zh.ts';
+import { account } from './messages/account.zh.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { application } from './messages/application.zh.ts';
@@ -105,6 +106,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   diagnosisReport,
   drill,
   drills,
+  account,
   explanation,
   faults,
   fix,

@@ -78,7 +78,9 @@ export function commandsFor(action: FindingAction): readonly string[] {
     case 'restoreZnodes':
       return ['log N', 'backup restore --path PATH --before ZXID --dry-run'];
     case 'repair':
-      return [`repair ${standardName(valueAliases.component, action.what)} ${action.member ?? ''}`.trimEnd()];
+      return [
+        `fault repair ${standardName(valueAliases.component, action.what)} ${action.member ?? ''}`.trimEnd(),
+      ];
     case 'refreshClients':
       return ['workload refresh'];
     case 'viewLog':

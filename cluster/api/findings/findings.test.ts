@@ -71,7 +71,7 @@ describe('the remedy for a one-way cut', () => {
   it('names the listen address of a member that receives from no peer', () => {
     expect(todo(cut(1, 2), ensemble([cut(1, 2), cut(3, 2)]))).toBe(
       'Member 2 can send but not receive. Check that it listens on the address that its peers use. ' +
-        'For an injected fault, run `muster repair configuration 2` or `muster repair links 2`.',
+        'For an injected fault, run `muster fault repair configuration 2` or `muster fault repair links 2`.',
     );
   });
 

@@ -1,5 +1,5 @@
 /** The table of timeline events: the text and the classification of each kind. */
-import { type DisplayText, termText } from '../../i18n/message.ts';
+import { type DisplayText, isDisplayText, termText } from '../../i18n/message.ts';
 import { timelineMessages as messages } from '../../i18n/messages/timeline.en.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { changedSettingsText } from '../ensemble/setting-names.ts';
@@ -192,6 +192,10 @@ const events = {
   clientSessionsExpired: {
     text: ({ facts }) => messages.clientSessionsExpired({ count: Number(facts['sessions'] ?? 0) }),
     isPublic: true,
+  },
+  sessionsExpired: {
+    text: ({ facts: { sessions, client } }) =>
+      messages.sessionsExpired({ count: Number(sessions ?? 0), client: isDisplayText(client) ? client : '' }),
   },
   alertRaised: { text: () => messages.alertRaised, isPublic: true, isRedundant: true },
   alertResolved: { text: () => messages.alertResolved, isPublic: true, isRedundant: true },

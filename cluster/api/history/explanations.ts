@@ -1,6 +1,8 @@
 /** Schemas and commands for the explanations of a local ensemble's failures, and for their sequence diagrams. */
+
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
+import { observedClient, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
 
 const lifeline = z.enum(['follower', 'candidate', 'leader', 'crashed']);
@@ -51,6 +53,69 @@ const diagram = z.object({
 });
 export type Diagram = z.infer<typeof diagram>;
 
+const affectedClient = observedClient.extend({
+  /** Its member before the first reconnection, and after the last one. */
+  firstMember: z.number(),
+  lastMember: z.number(),
+  reconnections: z.number(),
+  /** The longest time for which it was disconnected or waited for a response. */
+  withoutServiceMs: z.number(),
+  /** Its member was not running, and could not observe when the wait began. */
+  isUpperBound: z.boolean(),
+  isWaiting: z.boolean(),
+  /** Null unless the failure has ended the session. */
+  end: sessionEnd.nullable(),
+  text: displayText,
+});
+export type AffectedClient = z.infer<typeof affectedClient>;
+
+const dataChange = z.object({
+  /** `count` is that of the lost writes, the deleted znodes or the entries that `member` has discarded. */
+  kind: z.enum(['lost', 'deleted', 'discarded']),
+  count: z.number(),
+  isLowerBound: z.boolean(),
+  member: z.number().nullable(),
+  text: displayText,
+  /** The writes by client. `path` is the smallest subtree that contains those of a group. */
+  writes: z
+    .array(z.object({ session: z.string(), client: displayText, path: z.string(), count: z.number() }))
+    .readonly(),
+  /** The place in the log. For lost writes, it is the last entry that was kept. */
+  index: z.number().nullable(),
+  /** `before` is a decimal zxid, and `command` has the arguments of `muster`. */
+  restore: z
+    .object({
+      path: z.string(),
+      before: z.string().nullable(),
+      backup: z.string().nullable(),
+      command: z.string(),
+    })
+    .nullable(),
+});
+export type DataChange = z.infer<typeof dataChange>;
+
+const failureAccount = z.object({
+  endedAtMs: z.number().nullable(),
+  answers: z.object({ service: displayText, data: displayText, clients: displayText }),
+  events: z
+    .array(
+      z.object({
+        kind: z.enum(['cause', 'election', 'repair', 'data']),
+        atMs: z.number(),
+        text: displayText,
+      }),
+    )
+    .readonly(),
+  data: z.array(dataChange).readonly(),
+  /** The first of `clientCount` affected clients. */
+  clients: z.array(affectedClient).readonly(),
+  clientCount: z.number(),
+  hasUndismissedLoss: z.boolean(),
+  /** The failure lasts, or some of its effects are not known yet. */
+  isChanging: z.boolean(),
+});
+export type FailureAccount = z.infer<typeof failureAccount>;
+
 const failureExplanation = z.object({
   id: z.number(),
   atMs: z.number(),
@@ -68,8 +133,10 @@ const failureExplanation = z.object({
     .array(z.object({ kind: z.enum(['cause', 'election', 'repair']), atMs: z.number() }))
     .readonly()
     .optional(),
-  /** The ensemble is healthy again, or a later failure has followed. Only a verdict is added later. */
+  /** The ensemble is healthy again. */
   isOver: z.boolean(),
+  /** It is absent in older recordings. */
+  account: failureAccount.optional(),
 });
 export type FailureExplanation = z.infer<typeof failureExplanation>;
 
@@ -82,6 +149,24 @@ export const explanationCommands = {
     access: 'read',
     input: z.object({ run: recordedRun }),
     output: z.array(failureExplanation).readonly(),
+  },
+  'explanation.read': {
+    description:
+      'Returns one failure, all, or the latest and those with a loss, with up to `count` clients each.',
+    access: 'read',
+    input: z.object({
+      id: z.number().int().nullable(),
+      all: z.boolean(),
+      count: z.number().int().positive(),
+    }),
+    output: z.array(failureExplanation).readonly(),
+  },
+  'explanation.dismiss': {
+    description: 'Dismisses the losses of a failure.',
+    access: 'write',
+    isScored: false,
+    input: z.object({ id: z.number().int() }),
+    output: z.null(),
   },
   'explanation.show': {
     description: 'Returns a failure with its recorded messages, or null if it is no longer kept.',

@@ -58,6 +58,8 @@ export const sessionView = z.object({
   /** Null without a leader, because only the leader expires sessions. */
   expiresInMs: z.number().nullable(),
   ephemerals: z.number(),
+  /** The writes that a local ensemble has acknowledged to the session since Muster started. */
+  writes: z.number().optional(),
   /** True for the console's own session. */
   isOwn: z.boolean(),
 });

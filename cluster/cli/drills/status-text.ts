@@ -126,11 +126,11 @@ export function repairPriceLines({
   return [
     ...(withoutTarget > 0
       ? [
-          `\`muster repair\` costs ${withoutTarget} points unless it names the member or client${other > 0 ? ' and follows a correct diagnosis' : ''}.`,
+          `\`muster fault repair\` costs ${withoutTarget} points unless it names the member or client${other > 0 ? ' and follows a correct diagnosis' : ''}.`,
         ]
       : []),
     ...(configuration > 0
-      ? [`Fixing the configuration with \`muster repair\` costs ${configuration} points.`]
+      ? [`Fixing the configuration with \`muster fault repair\` costs ${configuration} points.`]
       : []),
   ];
 }

@@ -13,7 +13,7 @@ const inspectionTimeoutMs = 60_000;
 /** Waits for a running inspection of the data directories. The commands repeat `--data`. */
 export async function readNextStep(
   send: InstanceClient['send'],
-  { data }: InstanceOptions,
+  options: InstanceOptions,
 ): Promise<Result<NextStep | null, CliFailure>> {
   const untilMs = performance.now() + inspectionTimeoutMs;
   for (; ; await sleep(pollMs)) {
@@ -21,11 +21,16 @@ export async function readNextStep(
     if (!read.ok || read.value === null) return read;
     const step = read.value;
     if (step.kind === 'inspect' && performance.now() < untilMs) continue;
-    const option = data === undefined ? '' : ` --data ${quoteArgument(data)}`;
+    const option = dataOption(options);
     // The option precedes a confirmation, which the advice of a finding leaves out.
     const withData = (command: string) => command.replace(/( --confirm \w+| --yes)?$/, (end) => option + end);
     return ok({ ...step, calls: step.calls.map((call) => ({ ...call, command: withData(call.command) })) });
   }
+}
+
+/** The option with which a printed command reaches the same instance. */
+export function dataOption({ data }: InstanceOptions): string {
+  return data === undefined ? '' : ` --data ${quoteArgument(data)}`;
 }
 
 export function stepJson({ calls, ...step }: NextStep) {

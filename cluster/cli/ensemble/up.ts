@@ -93,6 +93,8 @@ async function up(options: UpOptions): Promise<void> {
     await signals.requested;
   }
   if (options.json !== true) process.stderr.write('Stopping the members…\n');
+  if (options.json !== true && instance.supervisor.faults.open.length > 0)
+    process.stderr.write('The injected faults are undone, including their deletions and damage of files.\n');
   await instance.close();
   signals.release();
 }

@@ -31,7 +31,7 @@ export function addFaultCommands(program: Command): void {
     .action((id: string | undefined, options: InstanceOptions) => heal(id ?? null, options));
   withInstanceOptions(program.command('heal', { hidden: true }))
     .description('heal all injected faults and verify the ensemble')
-    .addHelpText('after', '\nExample:\n  $ muster heal')
+    .addHelpText('after', '\nExample:\n  $ muster fault heal')
     .action((options: InstanceOptions) => heal(null, options));
   addRepair(command.command('repair'));
   addRepair(program.command('repair', { hidden: true }));
@@ -225,7 +225,7 @@ const manualAdvice: Readonly<Record<SiteRepair['what'], string>> = {
   clientLinks: 'check the network between the clients and the members',
   disk:
     'free space or check for I/O errors; ' +
-    'for missing or corrupt files, run `muster heal` (injected faults) or `muster member replace N`',
+    'for missing or corrupt files, run `muster fault heal` (injected faults) or `muster member replace N`',
   clock: 'correct the system clock',
   configuration: 'restart the member to reload its configuration',
   load: 'stop the busiest clients, which `muster doctor` lists',

@@ -91,7 +91,7 @@ export function addPartitionCommand(program: Command): void {
         const listed = new Set(groups.flat());
         const isolated = view.value.members.flatMap(({ id }) => (listed.has(id) ? [] : [[id]]));
         const parts = [...groups, ...isolated];
-        const human = `Partitioned: ${parts.map((group) => group.join(',')).join(' | ')}. Undo with \`muster heal\`.`;
+        const human = `Partitioned: ${parts.map((group) => group.join(',')).join(' | ')}. Undo with \`muster fault heal\`.`;
         printResult(formatOf(options), { human, json: { groups: parts } });
         return ok(null);
       });

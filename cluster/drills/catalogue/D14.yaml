@@ -88,8 +88,8 @@ hints:
       Quorum requires three of the four voters, and only two are connected. Member $worn has lost its data
       directory. Member 4 is running with intact data but is unreachable at its registered address.
     zh: 四个投票成员的法定人数为三，目前只有两个互通。成员 $worn 的数据目录已丢失。成员 4 在运行且数据完好，但无法通过登记的地址访问。
-  - en: Run `muster repair configuration 4`. Once quorum is restored, run `muster member remove $worn`.
-    zh: 运行 `muster repair configuration 4`。恢复法定人数后，运行 `muster member remove $worn`。
+  - en: Run `muster fault repair configuration 4`. Once quorum is restored, run `muster member remove $worn`.
+    zh: 运行 `muster fault repair configuration 4`。恢复法定人数后，运行 `muster member remove $worn`。
 accepted:
   - en: Correct the listen address of member 4 and wait for quorum. Then remove member $worn.
     zh: 更正成员 4 的监听地址，等待法定人数恢复，再移除成员 $worn。

@@ -105,9 +105,9 @@ hints:
       list still includes it and omits the new member.
     zh: 成员 $old 上周已被移除，现在却又在运行。集群会忽略它，但客户端的服务器列表仍包含它，且缺少新成员。
   - en: >-
-      Run `muster repair removedMembers $old` to stop the process and take its directory out of use. Then update the
+      Run `muster fault repair removedMembers $old` to stop the process and take its directory out of use. Then update the
       clients' server list with `muster workload refresh`.
-    zh: 运行 `muster repair removedMembers $old` 停止该进程并停用其目录，再用 `muster workload refresh` 更新客户端的服务器列表。
+    zh: 运行 `muster fault repair removedMembers $old` 停止该进程并停用其目录，再用 `muster workload refresh` 更新客户端的服务器列表。
 accepted:
   - en: >-
       Stop member $old, move its data directory so that it cannot start again, and update the clients' server

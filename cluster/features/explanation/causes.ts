@@ -20,6 +20,8 @@ export interface Cause {
   readonly atMs: number;
   readonly members: readonly number[];
   readonly fault?: Fault;
+  /** The member that led at that time. */
+  readonly leader?: number | null;
   /** Lower case and without a period. `who` names the members. */
   readonly text: (who: { readonly who: DisplayText }) => DisplayText;
 }
@@ -52,20 +54,26 @@ export function findingCause(finding: HealthReason, atMs: number, engine: Engine
   return { kind: 'symptom', atMs, members: membersOf(finding), text: () => findingText(finding, engine) };
 }
 
-/** `leader` is the member that led before the failure. Names two causes at most, the earliest first. */
-export function describeCauses(causes: readonly Cause[], leader: number | null): DisplayText {
+/** The observed causes in their order, or else the first symptom. */
+export function namedCauses(causes: readonly Cause[]): readonly Cause[] {
   const strongest = Math.max(...causes.map(({ kind }) => strengths[kind]));
-  const [first = '', second, ...others] = causes
+  return causes
     .filter(({ kind }) => strengths[kind] === strongest)
     .slice(0, strongest === strengths.exit ? undefined : 1)
-    .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ members, text }) => text({ who: nameMembers(members, leader) }));
+    .toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** Names two causes at most, the earliest first. */
+export function describeCauses(causes: readonly Cause[]): DisplayText {
+  const [first = '', second, ...others] = namedCauses(causes).map(({ members, text, leader = null }) =>
+    text({ who: nameMembers(members, leader) }),
+  );
   const named = second === undefined ? first : messages.twoCauses({ first, second });
   const cause = others.length === 0 ? named : messages.moreCauses({ causes: named, count: others.length });
   return asTitle(messages.cause({ cause }));
 }
 
-function nameMembers(members: readonly number[], leader: number | null): DisplayText {
+export function nameMembers(members: readonly number[], leader: number | null): DisplayText {
   const [member] = members;
   if (members.length !== 1) return messages.members({ members: joinText(members, ', ') });
   return member === leader ? messages.leader({ member }) : messages.member({ member });

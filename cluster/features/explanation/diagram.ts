@@ -13,7 +13,7 @@ const eventsPerEnd = 80;
 
 /** Keeps the first and the latest events, because they show how the failure began and how it ended. */
 export class BoundedEvents<Event> {
-  #events: Event[] = [];
+  readonly #events: Event[] = [];
   #omitted = 0;
 
   get events(): readonly Event[] {
@@ -29,13 +29,6 @@ export class BoundedEvents<Event> {
     if (this.#events.length <= 2 * eventsPerEnd) return;
     this.#events.splice(eventsPerEnd, 1);
     this.#omitted += 1;
-  }
-
-  /** Removes and returns the matching events. */
-  take(matches: (event: Event) => boolean): readonly Event[] {
-    const taken = this.#events.filter(matches);
-    this.#events = this.#events.filter((event) => !matches(event));
-    return taken;
   }
 }
 

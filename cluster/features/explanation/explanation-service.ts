@@ -1,30 +1,31 @@
 /** Follows a local ensemble, groups what goes wrong into failures, and keeps the latest ones with their messages. */
 
-import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import type { CommandInput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { FaultRecord } from '../../api/faults/faults.ts';
 import { findingImpact } from '../../api/findings/findings.ts';
 import { eventText } from '../../api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '../../api/history/explanations.ts';
 import type { TimelineEvent } from '../../api/history/timeline.ts';
-import type { WorkloadView } from '../../api/workload/workload.ts';
-import { ok, type Result } from '../../base/result.ts';
+import type { PermittedRollback } from '../../api/workload/workload.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
+import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import { termText } from '../../i18n/message.ts';
+import { accountErrors } from '../../i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import {
-  type Cause,
-  describeCauses,
-  faultCause,
-  findingCause,
-  isObservedCause,
-  processCause,
-} from './causes.ts';
+import type { ClientService } from '../clients/client-service.ts';
+import { type Cause, describeCauses, faultCause, findingCause, processCause } from './causes.ts';
 import { buildDiagram, type Mark, markOfCause, stepEvent } from './diagram.ts';
-import { Failure, type Observation } from './failure.ts';
-import { type ReadLogs, readVotes } from './zookeeper-votes.ts';
+import { Effects } from './effects.ts';
+import type { ExplanationSource } from './explanation-source.ts';
+import { Failure } from './failure.ts';
+import { readVotes } from './zookeeper-votes.ts';
 
 const failuresKept = 10;
+/** Older failures are kept while they have a loss that is not dismissed. */
+const failuresWithLossKept = 100;
+const clientsListedMax = 20;
 /** The members can react to a cause this long before the supervisor learns of it. */
 const earlyStepsMs = 500;
 const unassignedStepsMax = 200;
@@ -38,18 +39,6 @@ const symptomEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'fenced',
   'diverged',
 ]);
-
-interface ExplanationSource {
-  nowMs(): number;
-  /** The clock of the recorded steps. */
-  monotonicMs(): number;
-  view(): EnsembleView;
-  workload(): WorkloadView;
-  isSuspended(pid: number): boolean;
-  /** The faults that are being injected, which can stop and start their members. */
-  injecting(): readonly FaultRecord[];
-  readonly readLogs: ReadLogs;
-}
 
 export class ExplanationService {
   readonly #source: ExplanationSource;
@@ -66,21 +55,46 @@ export class ExplanationService {
   readonly #powerCuts = new Set<string>();
   /** The faults that were named at the exit of a member, before their injection was complete. */
   readonly #unconfirmed = new Set<string>();
-  #isRecovering = false;
+  #effects: Effects;
 
   constructor(source: ExplanationSource) {
     this.#source = source;
+    this.#effects = this.#createEffects();
   }
 
   list(): readonly FailureExplanation[] {
-    return this.#failures.map(({ explanation }) => explanation);
+    return this.#failures.map((failure) => this.#effects.explain(failure, clientsListedMax));
+  }
+
+  get clients(): ClientService {
+    return this.#effects.clients;
+  }
+
+  read({
+    id,
+    all,
+    count,
+  }: CommandInput<'explanation.read'>): Result<readonly FailureExplanation[], ApiError> {
+    const chosen = this.#failures.filter((failure) =>
+      id === null
+        ? all || failure.hasUndismissedLoss || failure === this.#failures.at(-1)
+        : failure.id === id,
+    );
+    if (id !== null && chosen.length === 0) return fail(accountErrors.unknownFailure({ id }));
+    return ok(chosen.map((failure) => this.#effects.explain(failure, count)));
+  }
+
+  dismiss(id: number): Result<null, ApiError> {
+    const failure = this.#failures.find((candidate) => candidate.id === id);
+    failure?.dismiss();
+    return failure === undefined ? fail(accountErrors.unknownFailure({ id })) : ok(null);
   }
 
   async show(id: number): Promise<Result<RecordedFailure | null, ApiError>> {
     const failure = this.#failures.find((candidate) => candidate.id === id);
     if (failure === undefined) return ok(null);
     const { engine } = this.#source.view();
-    const { explanation, steps, marks, clockOffsetMs, leaderBefore, downBefore } = failure;
+    const { steps, marks, clockOffsetMs, leaderBefore, downBefore } = failure;
     const range = { fromMs: failure.atMs - earlyStepsMs, toMs: failure.endedAtMs ?? this.#source.nowMs() };
     const recorded =
       engine === 'zookeeper'
@@ -93,7 +107,7 @@ export class ExplanationService {
     const { events, omitted } = recorded.value;
     const members = [...failure.members].toSorted((a, b) => a - b);
     const diagram = buildDiagram({ members, leaderBefore, downBefore, marks: marks.events, events, omitted });
-    return ok({ ...explanation, diagram });
+    return ok({ ...this.#effects.explain(failure, clientsListedMax), diagram });
   }
 
   /** Every failure whose logs can be read, with its diagram. */
@@ -113,6 +127,15 @@ export class ExplanationService {
     this.#leader = null;
     this.#hasBeenHealthy = false;
     this.#lastingFaults.clear();
+    this.#effects = this.#createEffects();
+  }
+
+  addTraffic(report: TrafficReport): void {
+    this.#effects.addTraffic(report);
+  }
+
+  addRestore({ zxid, fromMs }: PermittedRollback): void {
+    this.#effects.addRestore({ zxid: Number(zxid), atMs: fromMs });
   }
 
   addSteps(steps: readonly RecordedStep[]): void {
@@ -120,7 +143,6 @@ export class ExplanationService {
     if (open === null)
       this.#unassignedSteps = [...this.#unassignedSteps, ...steps].slice(-unassignedStepsMax);
     else for (const step of steps) open.steps.add(step);
-    for (const step of steps) open?.recovery.addStep(step);
     const requested = steps.find(({ input }) => input.kind === 'requested');
     if (requested === undefined) return;
     const atMs = requested.monotonicMs + this.#source.nowMs() - this.#source.monotonicMs();
@@ -151,7 +173,7 @@ export class ExplanationService {
 
   addEvent(event: TimelineEvent): void {
     const { kind, atMs, member, facts } = event;
-    if (/^(recovery|refounding)/.test(kind)) this.#isRecovering = !/(Finished|Failed)$/.test(kind);
+    this.#effects.addEvent(event);
     const cause = processCause(event);
     const injection = this.#source
       .injecting()
@@ -164,12 +186,12 @@ export class ExplanationService {
     } else if (kind === 'memberResumed' && member !== null)
       this.#addRepair({ kind: 'resume', atMs, member, sentence: messages.continues({ member }) });
     else this.#addSymptom(event);
-    // A verdict belongs to the failures of its own run of the workload.
-    const unchecked = this.#failures.filter(({ recovery }) => recovery.verdict === null);
-    for (const failure of kind === 'workloadStopped' ? unchecked : [this.#open])
-      failure?.recovery.addEvent(event, this.#source.view());
     if (kind !== 'leaderElected' || member === null) return;
-    this.#open?.elected({ id: member, term: Number(facts['term']) }, atMs);
+    const text = this.#open?.outcome.elected(
+      { id: member, term: Number(facts['term']) },
+      { atMs, engine: this.#source.view().engine },
+    );
+    if (text !== undefined) this.#open?.events.add({ kind: 'election', atMs, text });
     this.#leader = member;
   }
 
@@ -185,54 +207,40 @@ export class ExplanationService {
       kind === 'memberStopped' &&
       injection === undefined &&
       member !== null &&
-      (this.#isRecovering ||
+      (this.#effects.isRecovering ||
         open?.affects(member) ||
         (change?.state === 'running' && change.member === member));
-    const mark = markOfCause(cause, describeCauses([cause], null));
-    if (isRepair && open !== null) {
-      open.isUnderRepair = true;
-      open.addRepair(mark);
-    } else if (injection?.request.fault.kind === 'lieAboutSync') {
+    const mark = markOfCause(cause, describeCauses([cause]));
+    if (isRepair && open !== null) open.addRepair(mark);
+    else if (injection?.request.fault.kind === 'lieAboutSync') {
       // The members lose power together, so the first exit stands for all.
       if (!this.#powerCuts.has(injection.id))
-        this.#addCause({ ...cause, members: injection.members, text: messages.powerCut }, { joins: true });
+        this.#addCause({ ...cause, members: injection.members, text: messages.powerCut });
       else open?.marks.add(mark);
       this.#powerCuts.add(injection.id);
     } else if (injection !== undefined && faultCause(injection)?.kind === 'fault') {
       this.faultChanged(injection);
       this.#unconfirmed.add(injection.id);
       this.#open?.marks.add(mark);
-    } else this.#addCause(cause, { joins: member !== null && open?.awaitsCrashOf(member) === true });
+    } else this.#addCause(cause);
   }
 
   /** Call after each change of the ensemble's view. */
   update(): void {
-    const observation = this.#observe();
-    const { level } = observation.view.health;
+    const view = this.#source.view();
+    const nowMs = this.#source.nowMs();
+    const { level } = view.health;
     this.#hasBeenHealthy ||= level === 'healthy';
-    const isUnexplained = level === 'noQuorum' && this.#open?.isActive(observation.nowMs) !== true;
-    if (isUnexplained && this.#hasBeenHealthy)
-      this.#addUnexplained({
-        kind: 'unknown',
-        atMs: observation.nowMs,
-        members: [],
-        text: () => messages.interrupted,
-      });
+    if (level === 'noQuorum' && this.#open === null && this.#hasBeenHealthy)
+      this.#addUnexplained({ kind: 'unknown', atMs: nowMs, members: [], text: () => messages.interrupted });
+    this.#effects.update(view);
     const open = this.#open;
-    for (const member of open?.followRecovery(observation.view) ?? [])
-      if (open !== null && observation.view.engine === 'zookeeper')
-        void this.#addSynchronization(open, member);
-    open?.update(observation);
-    if (this.#failures.at(-1)?.wasHarmless) this.#failures.pop();
-  }
-
-  /** A log that cannot be read leaves the sentence out. The diagram reports the error. */
-  async #addSynchronization(failure: Failure, member: number): Promise<void> {
-    const read = await readVotes(this.#source.readLogs, { fromMs: failure.atMs, toMs: this.#source.nowMs() });
-    const found = read.ok
-      ? read.value.events.findLast((event) => event.member === member && event.outcome)
-      : null;
-    if (found?.outcome) failure.recovery.add(`synchronized ${member}`, found.outcome);
+    if (open === null) return;
+    open.update(view, nowMs);
+    const hasFault = this.#lastingFaults.size > 0 || this.#source.injecting().length > 0;
+    if (hasFault || !open.hasRegainedHealth || !this.#effects.isSettled(view)) return;
+    open.endedAtMs = nowMs;
+    if (open.wasHarmless) this.#failures.pop();
   }
 
   get #open(): Failure | null {
@@ -240,10 +248,12 @@ export class ExplanationService {
     return latest?.endedAtMs === null ? latest : null;
   }
 
-  #observe(): Observation {
-    const source = this.#source;
-    const hasLastingFault = this.#lastingFaults.size > 0;
-    return { nowMs: source.nowMs(), view: source.view(), workload: source.workload(), hasLastingFault };
+  #createEffects(): Effects {
+    return new Effects(this.#source, {
+      all: () => this.#failures,
+      open: () => this.#open,
+      addCause: (cause) => this.#record(cause),
+    });
   }
 
   #addSymptom(event: TimelineEvent): void {
@@ -256,8 +266,6 @@ export class ExplanationService {
     const { engine } = this.#source.view();
     if (finding === undefined)
       this.#addUnexplained({ kind: 'symptom', atMs, members: [], text: () => eventText(event, engine) });
-    // While a member is down or catches up, findings are mostly consequences of that.
-    else if (this.#open?.isActive(atMs) === false) this.#addSuspensions();
     else this.#addUnexplained(findingCause(finding, atMs, engine));
   }
 
@@ -274,18 +282,15 @@ export class ExplanationService {
     }
   }
 
-  /** With `joins`, the cause is the expected effect of the open failure. */
-  #addCause(cause: Cause, { joins = false } = {}): void {
-    if (!isObservedCause(cause) && this.#open?.isUnderRepair) return;
-    if (cause.kind === 'pause' && !this.#registerPause(cause)) return;
-    const observation = this.#observe();
-    const open = this.#open;
-    const failure =
-      open !== null && (joins || open.includes(cause, observation.nowMs))
-        ? open
-        : this.#begin(cause, observation);
-    failure.addCause(cause, observation.nowMs);
-    failure.update(observation);
+  #addCause(cause: Cause): void {
+    if (cause.kind !== 'pause' || this.#registerPause(cause)) this.#record(cause);
+  }
+
+  #record(cause: Cause): Failure {
+    const failure = this.#open ?? this.#begin(cause);
+    failure.addCause(cause, this.#source.nowMs());
+    failure.update(this.#source.view(), this.#source.nowMs());
+    return failure;
   }
 
   /** One pause can be reported as an event, as a fault and as a suspended process. Returns whether it is new. */
@@ -300,23 +305,29 @@ export class ExplanationService {
     this.#open?.addRepair(mark);
   }
 
-  #begin(cause: Cause, observation: Observation): Failure {
+  #begin(cause: Cause): Failure {
     this.#lastId += 1;
-    const clockOffsetMs = observation.nowMs - this.#source.monotonicMs();
+    const clockOffsetMs = this.#source.nowMs() - this.#source.monotonicMs();
+    const nameOf = (session: string) => this.clients.sessions.nameOf(session);
     const failure = new Failure(
-      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause },
-      observation,
+      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, nameOf },
+      this.#source.view(),
     );
-    const isEarlyStep = ({ monotonicMs }: RecordedStep) =>
-      monotonicMs + clockOffsetMs >= cause.atMs - earlyStepsMs;
-    const previous = this.#open;
-    const early = [
-      ...this.#unassignedSteps.splice(0).filter(isEarlyStep),
-      ...(previous?.steps.take(isEarlyStep) ?? []),
-    ];
-    for (const step of early) failure.steps.add(step);
-    if (previous !== null) previous.endedAtMs = cause.atMs - earlyStepsMs;
-    this.#failures = [...this.#failures, failure].slice(-failuresKept);
+    for (const step of this.#unassignedSteps.splice(0))
+      if (step.monotonicMs + clockOffsetMs >= cause.atMs - earlyStepsMs) failure.steps.add(step);
+    this.#effects.begin(failure, cause);
+    const all = [...this.#failures, failure];
+    // At the limit, a failure that has only ended sessions is dropped before one that has lost data.
+    const older = all.slice(0, -failuresKept).filter(({ hasUndismissedLoss }) => hasUndismissedLoss);
+    if (older.length > failuresWithLossKept)
+      older.splice(
+        Math.max(
+          0,
+          older.findIndex(({ data }) => data.losses === 0),
+        ),
+        1,
+      );
+    this.#failures = [...older, ...all.slice(-failuresKept)];
     return failure;
   }
 }

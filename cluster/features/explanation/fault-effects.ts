@@ -4,7 +4,7 @@ import type { Fault } from '../../api/faults/faults.ts';
 import { unreachable } from '../../base/assert.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { sizeText } from '../../base/size-text.ts';
-import { type DisplayText, termText } from '../../i18n/message.ts';
+import type { DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
 
 const deletions = {
@@ -24,6 +24,16 @@ const misconfigurations = {
   dataFolder: messages.wrongFolder,
   dataPermissions: messages.readOnlyFolder,
   heapSize: messages.wrongHeap,
+};
+
+const loads = {
+  retryStorm: messages.loadRetries,
+  watchStorm: messages.loadWatches,
+  largeZnodes: messages.loadLarge,
+  holdConnections: messages.loadConnections,
+  growTree: messages.loadGrowth,
+  publish: messages.loadPublish,
+  deleteTree: messages.loadDeletion,
 };
 
 /** Lower case and without a period. `who` names the members. */
@@ -82,7 +92,12 @@ export function faultEffect(fault: Fault, who: DisplayText): DisplayText {
     case 'spoilApply':
       return (fault.how === 'stall' ? messages.applyStalled : messages.applySkipped)({ who });
     case 'load':
-      return messages.loaded({ who, pattern: termText(fault.how) });
+      return loads[fault.how]({
+        who,
+        path: fault.path,
+        clients: fault.clients,
+        size: sizeText(fault.sizeBytes),
+      });
     default:
       return unreachable(fault);
   }

@@ -7,9 +7,9 @@ import { durationText } from '../../base/duration-text.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import type { Cause } from './causes.ts';
+import { type Cause, nameMembers } from './causes.ts';
 
-export interface Leader {
+interface Leader {
   readonly id: number;
   readonly term: number;
 }
@@ -26,43 +26,87 @@ const outageMsMin = 250;
 const findingsNamedMax = 3;
 
 export class ServiceOutcome {
-  #election: (Leader & { readonly atMs: number; readonly followsRepair: boolean }) | null = null;
-  #outage: { readonly fromMs: number; toMs: number } | null = null;
+  /** The last leader, also while there is none. */
+  leader: number | null;
+  #election: (Leader & { readonly followsRepair: boolean }) | null = null;
+  /** The start of the present outage, and the number and the total length of those that have ended. */
+  #unavailableSinceMs: number | null = null;
+  #outages = 0;
+  #outageMs = 0;
+  /** The first moment from which the leader may have been unable to work, which its reports show only later. */
+  #leaderFailedAtMs: number | null = null;
+  /** The time of an election whose leader is not yet reported to serve. */
+  #electedAtMs: number | null = null;
   #hasLostMajority = false;
   #wasRepaired = false;
-  #isUnavailable = false;
+  #recovery: 'none' | 'running' | 'done' = 'none';
   #hadTwoLeaders = false;
   /** The first election, which later repairs do not change. */
   #takeover: (Leader & { readonly atMs: number }) | null = null;
 
-  /** In the latest view, there was no leader with a majority. */
-  get isUnavailable(): boolean {
-    return this.#isUnavailable;
+  constructor(leader: number | null) {
+    this.leader = leader;
   }
 
   get wasAffected(): boolean {
-    return this.#election !== null || this.#outageMs >= outageMsMin;
+    return this.#election !== null || this.#outages > 0;
   }
 
-  get #outageMs(): number {
-    return this.#outage === null ? 0 : this.#outage.toMs - this.#outage.fromMs;
+  addCause({ kind, fault, members, atMs }: Cause): void {
+    const stopsMember = kind === 'exit' || kind === 'pause' || fault?.kind === 'partition';
+    if (stopsMember && this.leader !== null && members.includes(this.leader)) this.#leaderFailedAtMs ??= atMs;
   }
 
-  elected(leader: Leader, atMs: number): void {
-    this.#election = { ...leader, atMs, followsRepair: this.#wasRepaired };
-    if (!this.#wasRepaired) this.#takeover ??= this.#election;
+  /** Returns the sentence for the election. */
+  elected(
+    leader: Leader,
+    { atMs, engine }: { readonly atMs: number; readonly engine: EngineName },
+  ): DisplayText {
+    this.leader = leader.id;
+    this.#electedAtMs = atMs;
+    this.#election = { ...leader, followsRepair: this.#wasRepaired };
+    if (!this.#wasRepaired) this.#takeover ??= { ...leader, atMs };
+    const isForced = this.#recovery === 'running';
+    if (isForced) this.#recovery = 'done';
+    return (isForced ? messages.forcedElection : messages.election)({
+      leader: leader.id,
+      term: termNames[engine](leader),
+    });
   }
 
   /** A member has started or resumed, or a fault was healed. */
   repaired(): void {
     this.#wasRepaired = true;
+    if (this.#unavailableSinceMs === null) this.#leaderFailedAtMs = null;
+  }
+
+  /** A forced recovery or a rebuild has begun. */
+  forced(): void {
+    this.#recovery = 'running';
+  }
+
+  #endOutage(nowMs: number): void {
+    const toMs = this.#electedAtMs ?? nowMs;
+    const durationMs =
+      toMs - Math.min(toMs, this.#unavailableSinceMs ?? toMs, this.#leaderFailedAtMs ?? toMs);
+    if (durationMs >= (this.#electedAtMs === null ? outageMsMin : 1)) {
+      this.#outages += 1;
+      this.#outageMs += durationMs;
+    }
+    this.#unavailableSinceMs = null;
+    this.#leaderFailedAtMs = null;
+    this.#electedAtMs = null;
   }
 
   observe(view: EnsembleView, nowMs: number): void {
-    const wasUnavailable = this.#isUnavailable;
-    this.#isUnavailable = view.health.level === 'noQuorum' || view.leader === null || isLeaderCutOff(view);
-    if (this.#isUnavailable) this.#outage ??= { fromMs: nowMs, toMs: nowMs };
-    if (this.#outage !== null && (this.#isUnavailable || wasUnavailable)) this.#outage.toMs = nowMs;
+    if (view.leader === null) this.#electedAtMs = null;
+    if (view.health.level === 'noQuorum' || view.leader === null || isLeaderCutOff(view))
+      this.#unavailableSinceMs ??= nowMs;
+    else if (
+      this.#electedAtMs !== null ||
+      (this.#unavailableSinceMs !== null && view.leader === (this.leader ?? view.leader))
+    )
+      this.#endOutage(nowMs);
     if (runningVoters(view).length < majorityOf(view.health.total)) this.#hasLostMajority = true;
     this.#hadTwoLeaders ||= runningVoters(view).filter(({ report }) => report?.role === 'leader').length > 1;
   }
@@ -86,38 +130,37 @@ export class ServiceOutcome {
       : null;
   }
 
-  describe(
-    view: EnsembleView,
-    failure: { readonly atMs: number; readonly removesMembers: boolean; readonly areClientsWaiting: boolean },
-  ): DisplayText {
+  describe(view: EnsembleView, causes: readonly Cause[]): DisplayText {
     const { leader, health, engine, members } = view;
     const counts = {
       total: health.total,
       majority: majorityOf(health.total),
       running: runningVoters(view).length,
     };
-    if (counts.running === 0) return messages.noneRunning(counts);
+    if (counts.running === 0) return messages.noneRunning;
     if (counts.running < counts.majority) return messages.tooFewRunning(counts);
     if (leader === null) return messages.noLeader(counts);
     const term = members.find(({ id }) => id === leader)?.report?.term;
     const values = { ...counts, leader, term: termNames[engine]({ term }) };
     if (isLeaderCutOff(view)) return messages.leaderCutOff(values);
-    if (this.#isUnavailable) return messages.tooFewFollowing(values);
-    const election = this.#election;
-    if (election !== null) {
-      const withMajority = election.followsRepair ? messages.electedLater : messages.elected;
-      return (this.#hasLostMajority && election.followsRepair ? messages.electedAfterOutage : withMajority)({
-        ...counts,
-        leader: election.id,
-        term: termNames[engine]({ term: election.term }),
-        duration: durationText(election.atMs - failure.atMs),
-      });
+    if (health.level === 'noQuorum') return messages.tooFewFollowing(values);
+    const outage = { ...values, count: this.#outages, duration: durationText(this.#outageMs) };
+    if (this.#recovery === 'done') return messages.recovered(outage);
+    if (this.#outages > 1) return messages.interruptions(outage);
+    if (this.#election === null) {
+      if (this.#outages > 0) return messages.resumed(outage);
+      const removesMembers = causes.some(({ kind }) => kind === 'exit' || kind === 'pause');
+      return (removesMembers ? messages.continued : messages.unchanged)(values);
     }
-    if (failure.areClientsWaiting) return messages.leaderStalled(values);
-    if (this.#outageMs >= outageMsMin || this.#hasLostMajority)
-      return messages.resumed({ ...values, duration: durationText(this.#outageMs) });
-    return (failure.removesMembers ? messages.continued : messages.unchanged)(values);
+    if (this.#outages === 0) return messages.election(values);
+    if (!this.#election.followsRepair) return messages.elected(outage);
+    return (this.#hasLostMajority ? messages.electedAfterOutage : messages.electedLater)(outage);
   }
+}
+
+function partitionText(groups: readonly (readonly number[])[]): DisplayText {
+  const [first, ...others] = groups.map((group) => nameMembers(group, null));
+  return messages.partitioned({ first, others: joinText(others, '; ') });
 }
 
 /** Why an outage lasts, or what is still wrong while the ensemble serves. Null if the findings name nothing. */
@@ -130,7 +173,9 @@ export function describeState(view: EnsembleView): DisplayText | null {
   const named = findings
     .filter(({ kind }) => !lacksOnlyLeader || mayLead || kind !== 'memberRepairing')
     .slice(0, findingsNamedMax)
-    .map((finding) => findingText(finding, engine));
+    .map((finding) =>
+      finding.kind === 'partitioned' ? partitionText(finding.groups) : findingText(finding, engine),
+    );
   const sentences = [
     ...(named.length === 0 ? [] : [messages.stillBroken({ findings: joinText(named, '; ') })]),
     ...(lacksOnlyLeader && !mayLead ? [messages.nobodyMayLead] : []),

@@ -5,7 +5,7 @@
 import type { HealthRule } from './rule.ts';
 
 /** One client needs several seconds to delete a large subtree. */
-const windowMs = 15_000;
+export const deletionWindowMs = 15_000;
 const deletedMin = 20;
 const deletedShareMin = 0.05;
 /** Share of the deleted znodes that must reappear. Approximate, because other writes change the count. */
@@ -40,7 +40,7 @@ export const massDeletionRule: HealthRule<State> = {
     // A member that has just started is still replaying old deletions.
     if (leader === null || !leader.report.serving) return before;
     const { znodes, ephemerals, parents, applied } = leader.report;
-    const inWindow = before.recent.filter(({ atMs }) => nowMs - atMs < windowMs);
+    const inWindow = before.recent.filter(({ atMs }) => nowMs - atMs < deletionWindowMs);
     // A new leader that is behind may not have created the znodes yet.
     if (applied < (inWindow.at(-1)?.applied ?? 0)) return { ...before, recent: inWindow };
     const now = { atMs: nowMs, znodes: znodes - ephemerals, parents, applied };

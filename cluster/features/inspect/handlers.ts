@@ -8,7 +8,6 @@ export function inspectionHandlers(inspection: InspectionService, znodes: Znodes
     'znode.acls': (input) => inspection.readAcls(input),
     'log.search': (input) => inspection.storage.searchLog(input),
     'log.find': (input) => inspection.storage.findInLog(input),
-    'session.list': (input) => inspection.listSessions(input, znodes),
     'session.show': (input) => inspection.showSession(input, znodes),
     'session.expire': (input) => inspection.expireSession(input),
     'watch.list': (input) => inspection.listWatches(input),

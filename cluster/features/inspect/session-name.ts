@@ -44,7 +44,7 @@ export async function readLockHolders(
   return holders;
 }
 
-const isContender = (path: string) => contenderKind(parentPath(path), nameOf(path)) !== null;
+export const isContender = (path: string) => contenderKind(parentPath(path), nameOf(path)) !== null;
 
 export function sessionName(
   ephemerals: readonly string[],

@@ -88,7 +88,9 @@ export class InspectionCache {
       if (!('pid' in view.process)) return `${view.standing} ${filesChangedAtMs(path, id)}`;
       const troubles = findings.filter(({ kind }) => kind === 'directoryRefused' || kind === 'memberFenced');
       const mustRestart = needsRestart || correction !== null;
-      return [untroubled, ...troubles.map(({ kind }) => kind), ...(mustRestart ? ['restart'] : [])].join();
+      // A member that has found entries missing at its start may not lead, whatever an earlier inspection has found.
+      const states = [...(mustRestart ? ['restart'] : []), ...(view.report?.repairing ? ['repairing'] : [])];
+      return [untroubled, ...troubles.map(({ kind }) => kind), ...states].join();
     };
     const ends = ensemble.members.map(({ id, report }) => [launchesOf(id), report?.last]);
     return {

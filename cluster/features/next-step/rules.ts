@@ -220,13 +220,21 @@ function stopServersWithoutData(situation: Inspected): readonly NextStep[] {
   ];
 }
 
+/** Without a leader, a server with incomplete data could help to elect one that lacks acknowledged writes. */
+export function mayStartOn(
+  { state }: Directory,
+  { isServing, hasQuorum }: { readonly isServing: boolean; readonly hasQuorum: boolean },
+): boolean {
+  return isServing ? state !== 'unusable' : state === 'usable' && hasQuorum;
+}
+
 function start(member: MemberFacts, situation: Inspected): readonly NextStep[] {
   const { id, state, correction } = member;
   if (state !== 'down' || correction !== null || dataProblem(member, situation) !== null) return [];
   const isServing = isEnsembleServing(situation.ensemble);
-  if (!isUsable(member, situation))
-    return isServing ? [steps.operate('start', id, messages.startBehindWhy)] : [];
-  if (!isServing && !mayRegainQuorum(situation)) return [];
+  if (!mayStartOn(directoryOf(member, situation), { isServing, hasQuorum: mayRegainQuorum(situation) }))
+    return [];
+  if (!isUsable(member, situation)) return [steps.operate('start', id, messages.startBehindWhy)];
   return [steps.operate('start', id, isServing ? messages.startWhy : messages.startForQuorumWhy)];
 }
 

@@ -69,6 +69,11 @@ export class TerminalService {
 
   close(): Promise<void> {
     this.#isClosed = true;
+    return this.endShells();
+  }
+
+  /** Ends every shell and its jobs. New shells can be opened afterwards. */
+  endShells(): Promise<void> {
     return endShells([...this.#exited, ...this.#current.values()], `MUSTER_TERMINAL=${this.#id}`);
   }
 

@@ -131,7 +131,7 @@ export const drillsErrors = defineErrors('drills', {
     reason: 'drill',
     what: '{command} is not allowed during a drill.',
     meaning: 'It could reveal or undo the injected faults.',
-    todo: 'Diagnose the problem with `muster doctor`, then fix it with `muster repair` or the member commands.',
+    todo: 'Diagnose the problem with `muster doctor`, then fix it with `muster fault repair` or the member commands.',
   },
   unavailableUnassisted: {
     code: 'refused',

@@ -96,7 +96,7 @@ export const drills: Translation<typeof drillsMessages> & ErrorTranslation<typeo
   commandForbidden: {
     what: '演练期间不能使用 {command}。',
     meaning: '该命令可能暴露或撤销注入的故障。',
-    todo: '请用 `muster doctor` 诊断问题，再用 `muster repair` 或成员相关命令修复。',
+    todo: '请用 `muster doctor` 诊断问题，再用 `muster fault repair` 或成员相关命令修复。',
   },
   unavailableUnassisted: {
     what: '无辅助演练中不能使用此功能。',

@@ -57,7 +57,13 @@ export const explanationMessages = defineMessages('explanation', {
   removedRunning: 'a process started on the data that {who} had before its removal, and tried to rejoin',
   applyStalled: '{who} kept storing entries but stopped applying them, so its tree fell behind',
   applySkipped: '{who} skipped committed writes, so its tree came to differ from the log',
-  loaded: 'misbehaving clients ({pattern}) competed with the others for {who}',
+  loadRetries: 'clients of {who} retried their writes without any backoff',
+  loadWatches: 'many clients of {who} watched one znode, and read it again after every change',
+  loadLarge: 'clients of {who} kept writing values of {size}',
+  loadConnections: '{clients} idle clients held connections to {who}',
+  loadGrowth: 'a client of {who} filled {path} with znodes of {size}',
+  loadPublish: 'a client published a value of {size} in {path} through {who}',
+  loadDeletion: 'a client was started to delete {path} recursively',
   requested: '{who} was asked to start an election or to transfer its leadership',
   moreCauses: {
     one: '{causes}, followed by 1 more failure',
@@ -68,7 +74,13 @@ export const explanationMessages = defineMessages('explanation', {
   interrupted: 'the service was interrupted, and Muster observed no cause',
   cause: '{cause}.',
 
-  noneRunning: 'None of the {total} voters can respond, so the service has stopped.',
+  noneRunning: 'No voter can respond, so the service has stopped.',
+  interruptions:
+    'The service stopped {count} times, for {duration} in total. Member {leader} then led in {term}.',
+  recovered: 'The service stopped for {duration}, and returned only through a forced recovery or a rebuild.',
+  election: 'Member {leader} was elected in {term}.',
+  forcedElection:
+    'Member {leader} became the leader in {term}. A recovery skips ahead, so that no zxid of a lost write is used again.',
   tooFewRunning:
     'Only {running} of {total} voters can respond and a write needs {majority}, so the service has stopped.',
   noLeader:
@@ -77,8 +89,6 @@ export const explanationMessages = defineMessages('explanation', {
     'Member {leader} leads, but is not known to have a working majority ({majority} of {total} voters), which every write needs.',
   leaderCutOff:
     'Member {leader} still acts as the leader, but cannot reach a majority ({majority} of {total} voters), so it cannot commit a write.',
-  leaderStalled:
-    'Member {leader} is still reported as the leader in {term}, but it is not completing writes.',
   elected:
     'A majority ({majority} of {total} voters) was still available and elected member {leader} in {term} after {duration}, so the service could continue.',
   electedAfterOutage:
@@ -92,7 +102,8 @@ export const explanationMessages = defineMessages('explanation', {
   unchanged:
     'Member {leader} remained the leader in {term} and kept a majority ({majority} of {total} voters), so no election was needed.',
 
-  stillBroken: 'Now, {findings}.',
+  stillBroken: 'Still to repair: {findings}.',
+  partitioned: 'the network separates {first} from {others}',
   nobodyMayLead:
     'Every running member has lost entries that it may have acknowledged, so none may become the leader.',
   manualElections: 'Elections are manual, so no member starts one.',
@@ -108,25 +119,13 @@ export const explanationMessages = defineMessages('explanation', {
   majoritySuffices:
     'No. The leader commits once {majority} of {total} voters have an entry, so only the clients of the slow follower wait for it.',
 
-  received: 'Member {member} received about {count} entries that it had missed.',
-  receivedTransactions: 'Member {member} had missed about {count} transactions.',
   receivedDiff: 'The leader sent member {member} only what it lacked (DIFF).',
   receivedSnapshot: "Member {member} replaced its data with the leader's snapshot (SNAP).",
   truncated: 'Member {member} discarded its uncommitted transactions (TRUNC).',
-  discarded: {
-    one: 'Member {member} discarded 1 uncommitted entry.',
-    other: 'Member {member} discarded {count} uncommitted entries.',
-  },
   replaced: 'Member {member} was replaced, and received all data from the leader.',
   forced: 'A forced recovery kept the log of member {member}.',
-  forcedWithLoss: {
-    one: 'A forced recovery kept the log of member {member}, and lost at least 1 later entry.',
-    other: 'A forced recovery kept the log of member {member}, and lost at least {count} later entries.',
-  },
   combined: 'A forced recovery combined the remaining files up to zxid {zxid}.',
   rebuilt: 'The ensemble was rebuilt from a backup, without the writes after zxid {zxid}.',
-  writesUnchecked:
-    'Whether an acknowledged write was lost is unknown until the traffic is stopped and checked.',
   writesKept: 'None of the {total} writes acknowledged since the traffic started was lost.',
   writesLost: {
     one: 'Of the {total} writes acknowledged since the traffic started, 1 was lost.',
@@ -134,15 +133,6 @@ export const explanationMessages = defineMessages('explanation', {
   },
   writesUnverified:
     'Of the {total} writes acknowledged since the traffic started, {unverified} could not be verified.',
-
-  noClients: 'No workload was running, so the effect on clients was not measured.',
-  measuring: 'The effect on clients is being measured.',
-  clientsWaiting: 'Clients have had no write acknowledged for {gap}, and {failures}.',
-  clientsSaw: 'For clients, the longest gap between acknowledged writes was {gap}, and {failures}.',
-  clientsSlowed:
-    'For clients, the longest gap between acknowledged writes was {gap}, write latency (p99) peaked at {latency}, and no request failed.',
-  noFailures: 'no request failed',
-  failures: { one: '1 request failed or timed out', other: '{count} requests failed or timed out' },
 
   downTitle: 'Down',
   pausedTitle: 'Suspended',

@@ -56,7 +56,13 @@ export const explanation: Translation<typeof explanationMessages> = {
   removedRunning: '有进程使用{who}被移除前的数据启动，并试图重新加入',
   applyStalled: '{who}继续存储条目但不再应用它们，其数据树因此落后',
   applySkipped: '{who}跳过了已提交的写入，其数据树因此与日志不一致',
-  loaded: '行为异常的客户端（{pattern}）与其他客户端争用{who}',
+  loadRetries: '{who}的客户端不加退避地重试写入',
+  loadWatches: '{who}的许多客户端监视同一个节点，并在每次变更后重新读取',
+  loadLarge: '{who}的客户端不断写入 {size} 的值',
+  loadConnections: '{clients} 个空闲客户端占用着{who}的连接',
+  loadGrowth: '{who}的一个客户端用 {size} 的节点填充 {path}',
+  loadPublish: '一个客户端通过{who}在 {path} 中发布了 {size} 的值',
+  loadDeletion: '一个客户端开始递归删除 {path}',
   requested: '{who}收到了发起选举或转移领导权的请求',
   moreCauses: '{causes}，随后又发生 {count} 个故障',
   twoCauses: '{first}，并且{second}',
@@ -64,14 +70,17 @@ export const explanation: Translation<typeof explanationMessages> = {
   interrupted: '服务中断，Muster 没有观察到原因',
   cause: '{cause}。',
 
-  noneRunning: '{total} 个投票成员都无法响应，因此服务已停止。',
+  noneRunning: '没有投票成员能响应，因此服务已停止。',
+  interruptions: '服务停止了 {count} 次，共 {duration}。之后成员 {leader} 担任{term} 的领导者。',
+  recovered: '服务停止了 {duration}，通过强制恢复或重建才得以继续。',
+  election: '成员 {leader} 当选为{term} 的领导者。',
+  forcedElection: '成员 {leader} 成为{term} 的领导者。恢复会跳过一段编号，以免再次使用已丢失写入的 zxid。',
   tooFewRunning: '{total} 个投票成员中只有 {running} 个能响应，而写入需要 {majority} 个，因此服务已停止。',
   noLeader: '还没有成员赢得多数派（{total} 个投票成员中的 {majority} 个），因此没有领导者来接受写入。',
   tooFewFollowing:
     '成员 {leader} 是领导者，但无法确认它拥有正常工作的多数派（{total} 个投票成员中的 {majority} 个），而每次写入都需要多数派。',
   leaderCutOff:
     '成员 {leader} 仍以领导者身份运行，但无法联系到多数派（{total} 个投票成员中的 {majority} 个），因此无法提交写入。',
-  leaderStalled: '成员 {leader} 仍被报告为{term} 的领导者，但它没有完成写入。',
   elected:
     '多数派（{total} 个投票成员中的 {majority} 个）仍然可用，并在 {duration} 后选出成员 {leader} 为{term} 的领导者，因此服务得以继续。',
   electedAfterOutage:
@@ -85,7 +94,8 @@ export const explanation: Translation<typeof explanationMessages> = {
   unchanged:
     '成员 {leader} 仍是{term} 的领导者并保持多数派（{total} 个投票成员中的 {majority} 个），因此无需选举。',
 
-  stillBroken: '目前：{findings}。',
+  stillBroken: '尚待修复：{findings}。',
+  partitioned: '网络隔开了{first}与{others}',
   nobodyMayLead: '每个运行中的成员都丢失了可能已确认的条目，因此都不能成为领导者。',
   manualElections: '选举为手动模式，因此没有成员会发起选举。',
 
@@ -99,30 +109,16 @@ export const explanation: Translation<typeof explanationMessages> = {
   majoritySuffices:
     '不必。{total} 个投票成员中有 {majority} 个存储条目后领导者即可提交，因此只有慢跟随者自己的客户端需要等待。',
 
-  received: '成员 {member} 接收了约 {count} 个错过的条目。',
-  receivedTransactions: '成员 {member} 错过了约 {count} 个事务。',
   receivedDiff: '领导者只向成员 {member} 发送了它缺少的部分（DIFF）。',
   receivedSnapshot: '成员 {member} 用领导者的快照替换了自己的数据（SNAP）。',
   truncated: '成员 {member} 丢弃了未提交的事务（TRUNC）。',
-  discarded: '成员 {member} 丢弃了 {count} 个未提交的条目。',
   replaced: '成员 {member} 已被替换，并从领导者接收了全部数据。',
   forced: '强制恢复保留了成员 {member} 的日志。',
-  forcedWithLoss: '强制恢复保留了成员 {member} 的日志，至少丢失了 {count} 个之后的条目。',
   combined: '强制恢复合并了剩余的文件，直到 zxid {zxid}。',
   rebuilt: '集群已从备份重建，不包含 zxid {zxid} 之后的写入。',
-  writesUnchecked: '在停止并检查流量之前，无法得知是否有已确认的写入丢失。',
   writesKept: '流量启动以来确认的 {total} 次写入均未丢失。',
   writesLost: '流量启动以来确认的 {total} 次写入中，有 {count} 次丢失。',
   writesUnverified: '流量启动以来确认的 {total} 次写入中，有 {unverified} 次无法验证。',
-
-  noClients: '当时没有运行工作负载，因此没有测量对客户端的影响。',
-  measuring: '正在测量对客户端的影响。',
-  clientsWaiting: '客户端已有 {gap} 没有写入得到确认，{failures}。',
-  clientsSaw: '对客户端而言，两次得到确认的写入之间的最长间隔为 {gap}，{failures}。',
-  clientsSlowed:
-    '对客户端而言，两次得到确认的写入之间的最长间隔为 {gap}，写入延迟（p99）最高为 {latency}，没有请求失败。',
-  noFailures: '没有请求失败',
-  failures: '{count} 个请求失败或超时',
 
   downTitle: '停止',
   pausedTitle: '挂起',

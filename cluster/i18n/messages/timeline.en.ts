@@ -86,6 +86,10 @@ export const timelineMessages = defineMessages('timeline', {
   drillStarted: 'drill started; earlier events and log entries belong to its preparation',
   clientsFailing: 'workload requests are failing',
   clientsRecovered: 'workload requests succeed again',
+  sessionsExpired: {
+    one: 'a session expired: {client}',
+    other: '{count} sessions expired, among them {client}',
+  },
   clientSessionsExpired: {
     one: '{count} workload session expired',
     other: '{count} workload sessions expired',

@@ -1,0 +1,68 @@
+/** Schemas and commands for what Muster has observed of the clients of a local ensemble. */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+/** `workload` and `load` are the clients of Muster's workload and of a load fault. */
+export const observedClient = z.object({
+  /** The decimal session id. */
+  session: z.string(),
+  name: displayText,
+  role: z.enum(['application', 'workload', 'load', 'console']),
+});
+
+/** `paths` may be truncated. */
+const pathList = z.object({ count: z.number(), paths: z.array(z.string()).readonly() });
+
+const sessionLoss = z.object({
+  /** This includes the znodes of the locks. */
+  ephemerals: pathList,
+  /** The locks and elections that the session held or waited for. */
+  locks: z.array(z.object({ path: z.string(), wasHeld: z.boolean() })).readonly(),
+  /** The paths that its last connection watched. */
+  watches: pathList,
+});
+export type SessionLoss = z.infer<typeof sessionLoss>;
+
+export const sessionEnd = z.object({
+  /** A session is `invalidated` if the ensemble no longer has it and the log shows no expiry, as after a recovery. */
+  kind: z.enum(['closed', 'expired', 'invalidated']),
+  atMs: z.number(),
+  /** Null if the client closed the session. */
+  loss: sessionLoss.nullable(),
+});
+export type SessionEnd = z.infer<typeof sessionEnd>;
+
+const endedSession = observedClient.extend({ member: z.number(), end: sessionEnd, text: displayText });
+export type EndedSession = z.infer<typeof endedSession>;
+
+const memberClients = z.object({
+  member: z.number(),
+  total: z.number(),
+  /** The number of clients that are disconnected or wait for a response. */
+  unserved: z.number(),
+  /** The first of the clients. */
+  clients: z.array(observedClient.extend({ isServed: z.boolean() })).readonly(),
+});
+export type MemberClients = z.infer<typeof memberClients>;
+
+export const observedSessionCommands = {
+  'session.byMember': {
+    description: "Lists the clients of each member, without the console's own.",
+    access: 'read',
+    input: z.object({}),
+    output: z.array(memberClients).readonly(),
+  },
+  'log.acknowledgement': {
+    description:
+      'Returns when a member reported that it had acknowledged a write, if that is still recorded.',
+    access: 'read',
+    input: z.object({ zxid: z.string() }),
+    output: z.object({ member: z.number(), atMs: z.number() }).nullable(),
+  },
+  'session.ended': {
+    description: 'Lists the sessions that have recently expired or were closed.',
+    access: 'read',
+    input: z.object({ count: z.number().int().positive() }),
+    output: z.object({ total: z.number(), sessions: z.array(endedSession).readonly() }),
+  },
+} as const;

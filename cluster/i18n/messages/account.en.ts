@@ -1,0 +1,93 @@
+/** What a failure did to the clients and the data. */
+import { defineErrors } from '../define-errors.ts';
+import { defineMessages } from '../message.ts';
+
+export const accountMessages = defineMessages('account', {
+  application: 'Session {id}',
+  workload: 'Workload client {id}',
+  load: 'Load client {id}',
+  console: 'Console session {id}',
+  andMore: '{list} and {count} more',
+  atMost: 'at most {duration}',
+
+  expiryCause: 'a client lost its session while every member was healthy',
+  deletionCause: 'a client deleted a subtree',
+  restoreCause: 'a restore replaced the whole tree',
+  recoveryCause: 'the operator started a forced recovery or a rebuild',
+
+  noClients: 'No client was connected.',
+  unaffected: 'No client was seen to lose its connection or to wait longer than {duration}.',
+  noneExpired: 'No session expired.',
+  someExpired: { one: '1 session expired.', other: '{count} sessions expired.' },
+  locksLost: { one: 'The lock {paths} was lost.', other: 'The locks {paths} were lost.' },
+  someWaiting: { one: '1 client is without service.', other: '{count} clients are without service.' },
+  someMoved: { one: '1 client moved to another member.', other: '{count} clients moved to another member.' },
+  longestOfAll: 'The longest interruption lasted {duration}.',
+  tooManyClients: 'Only the first {count} sessions were counted.',
+
+  moved: 'It moved from member {from} to member {to}.',
+  reconnected: 'It reconnected to member {to}.',
+  isWaiting: 'It is without service now.',
+  longestWait: 'Its longest time without service was {duration}.',
+  keptSession: 'It kept its session.',
+  closed: 'It closed its session at {time}.',
+  expired: 'Its session expired at {time}.',
+  invalidated: 'At {time}, the ensemble no longer had its session.',
+  lostItems: 'It lost {items}.',
+  locks: { one: 'the lock {paths}', other: 'the locks {paths}' },
+  queues: { one: 'its place in the queue for {paths}', other: 'its places in the queues for {paths}' },
+  ephemerals: { one: 'the ephemeral znode {paths}', other: 'the ephemeral znodes {paths}' },
+  watches: { one: 'its watch on {paths}', other: 'its watches on {paths}' },
+
+  noneLost: 'No acknowledged write was lost.',
+  notChecked: 'Whether a write was lost is unknown until a leader serves again.',
+  lost: {
+    one: '1 acknowledged write was lost, in {paths}.',
+    other: '{count} acknowledged writes were lost, in {paths}.',
+  },
+  lostAtLeast: {
+    one: 'At least 1 acknowledged write was lost, in {paths}.',
+    other: 'At least {count} acknowledged writes were lost, in {paths}.',
+  },
+  historyUnreadable:
+    'The logs do not show which history the new leader continued, so a loss cannot be ruled out.',
+  recordIncomplete:
+    'Writes that Muster has no record of may be lost: older ones, or the last ones of a member that crashed under load.',
+  treesDiffered:
+    "The members' trees differed, so the log does not prove that the tree has every acknowledged write.",
+  deleted: { one: '{client} deleted the znode {path}.', other: '{client} deleted {count} znodes in {path}.' },
+  restored: 'That path was restored afterwards.',
+  unrestorable: 'Muster could not read the earlier tree from the logs and backups.',
+  writeGroup: { one: '{client}: 1 write to {path}', other: '{client}: {count} writes in {path}' },
+
+  discarded: {
+    one: 'Member {member} discarded 1 uncommitted entry.',
+    other: 'Member {member} discarded {count} uncommitted entries.',
+  },
+  received: {
+    one: 'Member {member} received 1 entry that was committed without it.',
+    other: 'Member {member} received {count} entries that were committed without it.',
+  },
+  snapshot: {
+    one: 'Member {member} received a snapshot that reached 1 entry beyond its log.',
+    other: 'Member {member} received a snapshot that reached {count} entries beyond its log.',
+  },
+  missed: {
+    one: 'Member {member} had missed 1 transaction.',
+    other: 'Member {member} had missed {count} transactions.',
+  },
+  missedUnknown: "The leader's log does not show which transactions member {member} missed or discarded.",
+});
+
+export const accountErrors = defineErrors('account', {
+  unknownFailure: {
+    code: 'refused',
+    what: 'Failure {id} does not exist or is no longer kept.',
+    todo: 'List the failures with `muster explain --all`.',
+  },
+  withheld: {
+    code: 'refused',
+    what: 'A drill withholds the account of its failure.',
+    todo: 'Finish the drill, and read its debrief.',
+  },
+});
