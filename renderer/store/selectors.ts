@@ -89,3 +89,6 @@ export const selectAreClientsFailing = ({ workload }: AppState): boolean =>
 /** Empty without a chroot. */
 export const selectChroot = ({ remote }: AppState): string =>
   remote === null ? '' : chrootOf(remote.connection.servers);
+
+/** The console shows the practice ensemble, and not a drill, a rehearsal or a remote cluster. */
+export const selectIsPractice = ({ run }: AppState) => run.facts?.purpose === 'ensemble';

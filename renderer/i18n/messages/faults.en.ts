@@ -51,7 +51,7 @@ export const en = {
   'faults.target.named': 'Specific members',
   'faults.allPeers': 'All others',
   'faults.duration': 'Duration',
-  'faults.forever': 'Until healed',
+  'faults.forever': 'Until repaired',
   'faults.probability': 'Probability per member',
   'faults.probabilityHelp': '100% affects every target',
   'faults.seed': 'Seed',
@@ -219,8 +219,8 @@ export const en = {
   'faults.inject': 'Inject',
   'faults.injecting': 'Injecting…',
   'faults.injected': 'Injected {id}; affected members: {members}',
+  'faults.withoutTraffic': 'The traffic did not start. Choose Inject again to inject the fault without it.',
   'faults.toSchedule': 'Add to schedule',
-  'faults.scheduleNeedsDuration': 'A scheduled fault needs a duration',
 
   'faults.activeTitle': 'Active faults',
   'faults.noneActive': 'No active faults.',

@@ -70,7 +70,6 @@ export const en = {
   'activeFaults.active': { one: 'active fault', other: 'active faults' },
   'broken.cuts': { one: 'Partition: {count} link cut', other: 'Partition: {count} links cut' },
   'broken.heal': 'Heal everything',
-  'activeFaults.healing': 'Healing and verifying…',
   'activeFaults.healed': {
     one: 'Healed {count} fault; all checks passed',
     other: 'Healed {count} faults; all checks passed',

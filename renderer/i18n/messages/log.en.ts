@@ -44,6 +44,7 @@ export const en = {
   'log.session': 'Session',
   'log.zxid': 'zxid',
   'log.size': 'Size',
+  'log.acknowledged': 'By {time}, it was committed, and member {member} had acknowledged it to the client.',
   'log.time': 'Proposed',
   'log.origin': 'Received by',
   'log.path': 'Znode',

@@ -47,6 +47,7 @@ export const zh = {
   'log.session': '会话',
   'log.zxid': 'zxid',
   'log.size': '大小',
+  'log.acknowledged': '到 {time} 时它已提交，且成员 {member} 已向客户端确认。',
   'log.time': '提议时间',
   'log.origin': '接收成员',
   'log.path': 'Znode',

@@ -120,7 +120,7 @@ export const en = {
     'Quorum will be lost: {working} of {total} voters available, {needed} required. Writes stop until quorum is restored.',
   'confirm.undo.start': 'To undo, choose Start.',
   'confirm.undo.resume': 'To undo, choose Resume.',
-  'confirm.undo.heal': 'To undo, choose Heal everything.',
+  'confirm.undo.heal': 'To undo, take the next step in the top bar.',
   'confirm.undo.none': 'The member rejoins automatically.',
 
   'refusal.state': 'Current state: {state}',

@@ -117,7 +117,7 @@ export const zh = {
     '之后 {total} 个成员中只有 {working} 个正常，而需要 {needed} 个：写入将停止，直到有成员恢复。',
   'confirm.undo.start': '撤销方法：启动。',
   'confirm.undo.resume': '撤销方法：继续。',
-  'confirm.undo.heal': '撤销方法：全部恢复。',
+  'confirm.undo.heal': '撤销方法：执行顶栏中的下一步。',
   'confirm.undo.none': '它会自行恢复。',
 
   'refusal.state': '当前状态：{state}',

@@ -35,9 +35,6 @@ export const en = {
   'recovery.use.force': 'For permanent loss of a majority; requires one readable data directory.',
   'recovery.use.refound': 'For permanent loss of all data directories; requires a backup.',
   'recovery.availability.recommended': 'Recommended',
-  'recovery.availability.possible': 'Available',
-  'recovery.availability.unneeded': 'Not needed',
-  'recovery.availability.refused': 'Unavailable',
 
   'recovery.state.done': 'Done',
   'recovery.state.now': 'Current step',

@@ -34,9 +34,6 @@ export const zh = {
   'recovery.use.force': '多数成员永久丢失，但仍有一个目录可读。',
   'recovery.use.refound': '所有目录都永久丢失，但有备份。',
   'recovery.availability.recommended': '推荐',
-  'recovery.availability.possible': '可以使用',
-  'recovery.availability.unneeded': '不需要',
-  'recovery.availability.refused': '不可用',
 
   'recovery.state.done': '已完成',
   'recovery.state.now': '当前步骤',

@@ -16,6 +16,7 @@ export const en = {
   'history.version': 'Version',
   'history.size': 'Size',
   'history.session': 'Session',
+  'history.afterFailure': 'After the failure',
   'history.via': 'Via',
   'history.ensemble': 'system',
   'history.created': 'Created',

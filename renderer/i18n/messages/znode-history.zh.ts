@@ -19,6 +19,7 @@ export const zh = {
   'history.version': '版本',
   'history.size': '大小',
   'history.session': '会话',
+  'history.afterFailure': '此前的故障',
   'history.via': '经由',
   'history.ensemble': '系统',
   'history.created': '创建',

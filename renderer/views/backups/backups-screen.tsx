@@ -70,7 +70,7 @@ function BackupsOverview(props: {
     <>
       <CoverageBar coverage={coverage} selected={selected?.name ?? null} />
       <RunningJobs />
-      <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
+      <div className="grid items-start gap-2.5 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
         <div className="flex min-w-0 flex-col gap-2.5">
           <Panel
             title={t('backups.title')}
@@ -100,12 +100,14 @@ function BackupsOverview(props: {
             }
             onChanged={onChanged}
           />
-          <ImportPanel onDone={onChanged} />
           <ArchivePanel />
         </div>
-        {selected !== null && (
-          <BackupPanel key={selected.name} backup={selected} coverage={coverage} onChanged={onChanged} />
-        )}
+        <div className="flex min-w-0 flex-col gap-2.5">
+          {selected !== null && (
+            <BackupPanel key={selected.name} backup={selected} coverage={coverage} onChanged={onChanged} />
+          )}
+          <ImportPanel onDone={onChanged} />
+        </div>
       </div>
     </>
   );

@@ -1,16 +1,20 @@
 /** The four experiments of the Overview, each of which starts with one click. */
+
 import { HardDrive, type LucideIcon, PowerOff, Skull, Snail, Split } from 'lucide-react';
+import { lazy, useRef, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { experimentObstacle, experiments, offeredExperiments } from '../../store/experiments.ts';
 import type { ExperimentName } from '../../store/frame.ts';
-import { entryRoutes, routeHash } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
+import { DialogBoundary } from '../../ui/dialog.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { SampleData } from './sample-data.tsx';
 import { useRunExperiment } from './use-run-experiment.ts';
+
+const FaultDialog = lazy(async () => ({ default: (await import('./fault-dialog.tsx')).FaultDialog }));
 
 const icons: Readonly<Record<ExperimentName, LucideIcon>> = {
   killLeader: Skull,
@@ -29,20 +33,27 @@ export function ExperimentsPanel({ ensemble }: { readonly ensemble: EnsembleView
       frame.experiment?.stage.kind === 'starting' || view?.state === 'starting' || view?.state === 'stopping',
   );
   const commonObstacle = isBusy ? 'experiment.busy' : hasFaults ? 'experiment.repairFirst' : null;
+  // The experiments cannot start during a failure, whose account needs their space.
+  const isCollapsed = hasFaults || ensemble.health.working < ensemble.health.total;
+  const moreButton = useRef<HTMLButtonElement>(null);
+  const [isChoosing, setChoosing] = useState(false);
+  const close = () => setChoosing(false);
   const links = (
     <div className="flex min-w-0 items-center gap-2">
       <SampleData />
-      <a
-        href={routeHash(entryRoutes.faults)}
-        className="rounded whitespace-nowrap text-accent hover:underline"
-      >
+      <Button ref={moreButton} tone="quiet" className="text-accent!" onClick={() => setChoosing(true)}>
         {t('experiment.moreFaults')}
-      </a>
+      </Button>
+      {isChoosing && (
+        <DialogBoundary onClose={close}>
+          <FaultDialog returnTo={moreButton} onClose={close} />
+        </DialogBoundary>
+      )}
     </div>
   );
   return (
     <Panel title={t('experiment.title')} aside={links} className="shrink-0">
-      <div className="grid grid-cols-2 gap-2 px-3 pb-3 @3xl:grid-cols-4">
+      <div hidden={isCollapsed} className="grid grid-cols-2 gap-2 px-3 pb-3 @3xl:grid-cols-4">
         {offeredExperiments(ensemble).map((name) => {
           const Icon = icons[name];
           const obstacle = commonObstacle ?? experimentObstacle(name, ensemble);

@@ -1,5 +1,6 @@
 /** What to watch for in an experiment, the explanation of the latest failure, and the next step of its repair. */
-import { lazy, Suspense } from 'react';
+
+import { lazy, Suspense, useState } from 'react';
 import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { experiments } from '../../store/experiments.ts';
@@ -9,10 +10,12 @@ import { Panel } from '../../ui/panel.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
 import { useAge } from '../use-age.ts';
+import { useFailures } from '../use-failures.ts';
+import { AccountDetails, Answers } from './account-view.tsx';
+import { Neighbours, OtherFailures, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
 import { TrafficStep } from './traffic-step.tsx';
-import { useFailures } from './use-failures.ts';
 
 /** Loaded lazily because it includes the chart library. */
 const FailureChart = lazy(async () => ({ default: (await import('./failure-chart.tsx')).FailureChart }));
@@ -21,7 +24,7 @@ const noteStyle = 'w-full rounded-md bg-accent-soft px-2.5 py-1.5 text-xs';
 
 /** Beside the details, the panel appears only with a failure, and the workload's own panel controls the traffic. */
 export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
-  const localize = useLocalize();
+  const [choice, setChoice] = useState<{ id: number; latest: number | undefined } | null>(null);
   const step = useNextStep();
   const t = useTranslate();
   const ageOf = useAge();
@@ -35,59 +38,69 @@ export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
   const experiment = sinceRun.length > 1 || isBrief ? null : lastRun;
   const latest = (experiment === null ? failures : sinceRun).at(-1);
   if (isBrief && latest === undefined && step === null) return null;
-  const isRepaired = latest?.marks?.some(({ kind }) => kind === 'repair') === true || latest?.isOver;
+  // A new failure replaces the one that the user has chosen.
+  const shown = failures.find(({ id }) => id === choice?.id && choice.latest === latest?.id) ?? latest;
+  const others = {
+    failures: failures.filter((failure) => failure !== shown).reverse(),
+    onShow: (id: number) => setChoice({ id, latest: latest?.id }),
+  };
+  const aside = shown && (
+    <div className="flex min-w-0 items-center gap-1 text-xs">
+      {!isBrief && <span className="mr-1 truncate text-ink-3">{ageOf(shown.atMs)}</span>}
+      <Neighbours failures={failures} shown={shown} onShow={others.onShow} />
+      {!isBrief && <StepThroughButton run={null} failures={failures} first={shown.id} />}
+    </div>
+  );
   return (
     <Panel
       title={t('outcome.title')}
-      aside={latest && <span className="text-xs text-ink-3">{ageOf(latest.atMs)}</span>}
+      aside={aside}
       className={isBrief ? 'max-h-1/2 shrink-0 text-xs' : 'grow'}
     >
-      <div className="flex min-h-0 grow flex-col items-start gap-2 overflow-y-auto px-3 pb-3 *:shrink-0">
-        {experiment !== null && latest?.answer !== undefined ? (
-          <p className={noteStyle}>
-            <span className="font-semibold">{t(experiments[experiment.name].question)}</span>{' '}
-            {localize(latest.answer)}
-          </p>
-        ) : (
-          experiment !== null && !isRepaired && <WatchFor experiment={experiment} />
-        )}
-        {experiment === null && latest === undefined && (
+      <div
+        key={shown?.id}
+        className="flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3 wrap-anywhere *:shrink-0"
+      >
+        <UndismissedLosses {...others} />
+        {experiment === null && shown === undefined && (
           <p className="text-ink-2">{t(step === null ? 'outcome.empty' : 'outcome.unseen')}</p>
         )}
-        {latest !== undefined && <Sentences failure={latest} hasChart={!isBrief} />}
-        <div className="flex flex-wrap items-start gap-2 [&>section]:w-full">
-          {latest !== undefined && <StepThroughButton run={null} failures={failures} />}
-          {!isBrief && step === null && <TrafficStep key={latest?.id} />}
-        </div>
+        {shown !== undefined && <Answers failure={shown} />}
+        <Suspense>{shown !== undefined && !isBrief && <FailureChart failure={shown} />}</Suspense>
+        {experiment !== null && shown === latest && <Lesson experiment={experiment} failure={latest} />}
+        {shown?.account !== undefined && <AccountDetails account={shown.account} state={shown.state} />}
+        {shown !== undefined && isBrief && (
+          <StepThroughButton run={null} failures={failures} first={shown.id} />
+        )}
+        <OtherFailures {...others} />
       </div>
       {step !== null && <RepairSection step={step} />}
+      {step === null && !isBrief && (
+        <div className="max-h-1/2 shrink-0 overflow-y-auto border-t border-line px-3 py-1.5 empty:hidden">
+          <TrafficStep key={latest?.id} />
+        </div>
+      )}
     </Panel>
   );
 }
 
-/** Only the cause is announced to screen readers, because the figures change every second. */
-function Sentences({
+/** What to watch for, and then the answer to the experiment's question. */
+function Lesson({
+  experiment,
   failure,
-  hasChart,
 }: {
-  readonly failure: FailureExplanation;
-  readonly hasChart: boolean;
+  readonly experiment: ExperimentRun;
+  readonly failure: FailureExplanation | undefined;
 }) {
+  const t = useTranslate();
   const localize = useLocalize();
-  const { sentences, state, recovery = [] } = failure;
-  const [cause = '', service = '', clients = ''] = sentences;
+  const isRepaired = failure?.marks?.some(({ kind }) => kind === 'repair') || failure?.isOver;
+  if (failure?.answer === undefined) return isRepaired ? null : <WatchFor experiment={experiment} />;
   return (
-    <div className="flex w-full flex-col gap-1">
-      <p role="status" className="font-semibold">
-        {localize(cause)}
-      </p>
-      <p>
-        {localize(service)} {state !== undefined && localize(state)}
-      </p>
-      {recovery.length > 0 && <p>{recovery.map((sentence) => localize(sentence)).join(' ')}</p>}
-      <p>{localize(clients)}</p>
-      <Suspense>{hasChart && <FailureChart failure={failure} />}</Suspense>
-    </div>
+    <p className={noteStyle}>
+      <span className="font-semibold">{t(experiments[experiment.name].question)}</span>{' '}
+      {localize(failure.answer)}
+    </p>
   );
 }
 

@@ -1,5 +1,7 @@
 /** The next step of the repair. Undoing an injection and starting again come second. */
+
 import { Undo2 } from 'lucide-react';
+import type { FaultKind } from '../../../cluster/api/faults/faults.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
@@ -7,6 +9,8 @@ import { CommandButton } from '../command-button.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { NextStepView } from '../next-step/next-step-view.tsx';
 import { StartAgain } from '../next-step/start-again.tsx';
+
+const fileFaults: readonly FaultKind[] = ['deleteFiles', 'flipBits', 'tearTail'];
 
 export function RepairSection({ step }: { readonly step: NextStep }) {
   const t = useTranslate();
@@ -29,6 +33,9 @@ export function RepairSection({ step }: { readonly step: NextStep }) {
         ))}
         {step.kind !== 'reset' && <StartAgain />}
       </div>
+      {faults.some(({ request }) => fileFaults.includes(request.fault.kind)) && (
+        <p className="text-2xs text-ink-3">{t('repair.quitUndoes')}</p>
+      )}
     </div>
   );
 }

@@ -13,6 +13,8 @@ const StepThroughDialog = lazy(async () => ({
 export function StepThroughButton(props: {
   readonly run: string | null;
   readonly failures: readonly FailureExplanation[];
+  /** The id of the failure to show first. By default, it is the earliest. */
+  readonly first?: number;
 }) {
   const t = useTranslate();
   const button = useRef<HTMLButtonElement>(null);

@@ -17,6 +17,8 @@ import { useFreshQuery } from '../use-fresh-query.ts';
 export function StepThroughDialog(props: {
   readonly run: string | null;
   readonly failures: readonly FailureExplanation[];
+  /** The id of the failure to show first. By default, it is the earliest. */
+  readonly first?: number;
   readonly returnTo: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
 }) {
@@ -24,8 +26,7 @@ export function StepThroughDialog(props: {
   const localize = useLocalize();
   const { clock } = useFormats();
   const { run, failures } = props;
-  // A drill begins with its fault, while the latest failure is the one that the Overview explains.
-  const [id, setId] = useState(failures.at(run === null ? -1 : 0)?.id ?? 0);
+  const [id, setId] = useState(props.first ?? failures[0]?.id ?? 0);
   return (
     <Dialog
       title={t('outcome.stepThrough')}

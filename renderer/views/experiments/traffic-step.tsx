@@ -24,6 +24,7 @@ export function TrafficStep() {
       {canStop && (
         <Button
           changes
+          tone="quiet"
           unavailable={workload === 'stopping' ? t('workload.verifying') : null}
           icon={<Square size="0.75rem" aria-hidden />}
           onClick={() => void send({ cuts: [] })}

@@ -1,25 +1,22 @@
 /** Runs an experiment: starts light traffic unless a workload is running, then injects the fault. */
-import { workloadRequest } from '../../../cluster/api/workload/workload.ts';
+
 import { experimentObstacle, experiments, experimentTargets } from '../../store/experiments.ts';
 import type { ExperimentName, ExperimentRun } from '../../store/frame.ts';
 import { useStore } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-
-/** Enough clients that every member has some, and enough writes that a gap is measured to about 50 ms. */
-const lightTraffic = workloadRequest.parse({ clients: 6, operationsPerSecond: 50 });
+import { useLightTraffic } from '../use-light-traffic.ts';
 
 export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
   const store = useStore();
   const { sendCommand, dispatch } = useOperations();
+  const startTraffic = useLightTraffic();
   return async (name) => {
     const startedAtMs = store.getState().nowMs;
     const report = (stage: ExperimentRun['stage']) =>
       dispatch({ kind: 'frame.changed', change: { experiment: { name, startedAtMs, stage } } });
     report({ kind: 'starting' });
-    if (store.getState().workload.view?.state !== 'running') {
-      const started = await sendCommand('workload.start', lightTraffic);
-      if (!started.ok) return report({ kind: 'failed', failure: started.error });
-    }
+    const failure = await startTraffic();
+    if (failure !== null) return report({ kind: 'failed', failure });
     // The ensemble may have changed while the traffic started.
     const ensemble = await sendCommand('ensemble.read', {});
     if (!ensemble.ok) return report({ kind: 'failed', failure: ensemble.error });

@@ -14,12 +14,10 @@ export interface FaultDraft {
   readonly seed: string;
 }
 
-const defaultDurationMs = 30_000;
-
 export function newDraft(kind: FaultKind, overrides: Partial<FaultDraft> = {}): FaultDraft {
   return {
     target: 'leader',
-    durationMs: defaultDurationMs,
+    durationMs: null,
     probability: '100',
     seed: randomSeed(),
     ...overrides,

@@ -1,6 +1,7 @@
 /** Form that configures, previews and injects a fault. */
 
 import { CalendarPlus, Dices, Zap } from 'lucide-react';
+import { useState } from 'react';
 import { availableFields, faultRefusal } from '../../../cluster/api/faults/fault-support.ts';
 import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
@@ -10,10 +11,12 @@ import { selectEngine, selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../command-error.tsx';
+import { type CommandState, useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
-import { type FaultDraft, parseDraft } from './fault-draft.ts';
+import { useLightTraffic } from '../use-light-traffic.ts';
+import { FaultChooser } from './fault-chooser.tsx';
+import { type FaultDraft, newDraft, parseDraft } from './fault-draft.ts';
 import { faultNames } from './fault-groups.ts';
 import { FaultPreview, FaultRefusal } from './fault-preview.tsx';
 import { randomSeed } from './seed.ts';
@@ -24,15 +27,46 @@ const second = 1_000;
 const minute = 60 * second;
 const durations = [5 * second, 10 * second, 30 * second, minute, 5 * minute, 30 * minute] as const;
 
-export function FaultForm(props: {
+/** A step of a schedule must end by itself. */
+const scheduledDurationMs = 30 * second;
+
+interface FormProps {
   readonly draft: FaultDraft;
   readonly onChange: (draft: FaultDraft) => void;
-  readonly onSchedule: (request: FaultRequest) => void;
-}) {
+  readonly onInjected: () => void;
+  readonly onSchedule?: (request: FaultRequest) => void;
+}
+
+export function FaultPicker(props: FormProps) {
+  const { kind, values, ...common } = props.draft;
+  return (
+    <div className="flex min-h-0 min-w-0 grow">
+      <FaultChooser value={kind} onChoose={(chosen) => props.onChange(newDraft(chosen, common))} />
+      <FaultForm key={kind} {...props} />
+    </div>
+  );
+}
+
+/** Starts the traffic first. If that fails, the next attempt injects the fault without it. */
+function useInjection(onInjected: () => void) {
+  const injecting = useCommand('fault.inject');
+  const startTraffic = useLightTraffic();
+  const [traffic, setTraffic] = useState<CommandState<null>>({ kind: 'idle' });
+  async function send(request: FaultRequest): Promise<void> {
+    setTraffic({ kind: 'running' });
+    const failure = traffic.kind === 'failed' ? null : await startTraffic();
+    setTraffic(failure === null ? { kind: 'idle' } : { kind: 'failed', failure });
+    const injected = failure === null ? await injecting.send(request) : null;
+    if (injected?.ok && injected.value.members.length > 0) onInjected();
+  }
+  return { ...injecting, send, traffic };
+}
+
+function FaultForm(props: FormProps) {
   const t = useTranslate();
   const localize = useLocalize();
   const live = useSelect(selectIsLive);
-  const injecting = useCommand('fault.inject');
+  const injecting = useInjection(props.onInjected);
   const { draft, onChange } = props;
   const parsed = parseDraft(draft);
   const invalid = parsed.kind === 'invalid' ? parsed.fields : new Set<string>();
@@ -43,7 +77,7 @@ export function FaultForm(props: {
   const engine = useSelect(selectEngine);
   const refusal = parsed.kind === 'request' ? faultRefusal(engine, parsed.request.fault) : null;
   const request = parsed.kind === 'request' && refusal === null ? parsed.request : null;
-  const isRunning = injecting.state.kind === 'running';
+  const isRunning = injecting.state.kind === 'running' || injecting.traffic.kind === 'running';
   return (
     <form
       aria-label={t(faultNames[draft.kind])}
@@ -74,11 +108,8 @@ export function FaultForm(props: {
       </div>
       <div className="flex shrink-0 flex-col gap-2 border-t border-line px-4 py-3">
         {refusal === null ? <FaultPreview request={request} /> : <FaultRefusal reason={refusal} />}
-        {injecting.state.kind === 'failed' && (
-          <div role="alert" className="text-bad">
-            <FailureText failure={injecting.state.failure} />
-          </div>
-        )}
+        <CommandError state={injecting.traffic.kind === 'failed' ? injecting.traffic : injecting.state} />
+        {injecting.traffic.kind === 'failed' && <p>{t('faults.withoutTraffic')}</p>}
         <div className="flex flex-wrap items-center justify-end gap-2">
           {injecting.state.kind === 'done' && (
             <p role="status" className="mr-auto text-ink-2">
@@ -88,14 +119,18 @@ export function FaultForm(props: {
               })}
             </p>
           )}
-          <Button
-            disabled={request === null || request.durationMs === null}
-            title={request?.durationMs === null ? t('faults.scheduleNeedsDuration') : undefined}
-            icon={<CalendarPlus size="0.875rem" aria-hidden />}
-            onClick={() => request !== null && props.onSchedule(request)}
-          >
-            {t('faults.toSchedule')}
-          </Button>
+          {props.onSchedule && (
+            <Button
+              disabled={request === null}
+              icon={<CalendarPlus size="0.875rem" aria-hidden />}
+              onClick={() =>
+                request !== null &&
+                props.onSchedule?.({ ...request, durationMs: request.durationMs ?? scheduledDurationMs })
+              }
+            >
+              {t('faults.toSchedule')}
+            </Button>
+          )}
           <Button
             changes
             type="submit"

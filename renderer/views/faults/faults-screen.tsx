@@ -12,9 +12,8 @@ import { useOperations } from '../operations-context.tsx';
 import { EnsembleDiagram } from '../overview/ensemble-diagram.tsx';
 import { useQuery } from '../use-query.ts';
 import { ActiveFaults } from './active-faults.tsx';
-import { FaultChooser } from './fault-chooser.tsx';
 import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
-import { FaultForm } from './fault-form.tsx';
+import { FaultPicker } from './fault-form.tsx';
 import { FaultHistory } from './fault-history.tsx';
 import { LinksTab } from './links-tab.tsx';
 import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-tab.tsx';
@@ -72,16 +71,12 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
               value: 'inject',
               label: t('faults.part.inject'),
               content: (
-                <div className="flex min-h-0 grow">
-                  <FaultChooser
-                    value={draft.kind}
-                    onChoose={(kind) => {
-                      const { target, durationMs, probability, seed } = draft;
-                      setDraft(newDraft(kind, { target, durationMs, probability, seed }));
-                    }}
-                  />
-                  <FaultForm key={draft.kind} draft={draft} onChange={setDraft} onSchedule={addStep} />
-                </div>
+                <FaultPicker
+                  draft={draft}
+                  onChange={setDraft}
+                  onSchedule={addStep}
+                  onInjected={() => navigate(entryRoutes.overview)}
+                />
               ),
             },
             { value: 'links', label: t('faults.part.links'), content: <LinksTab /> },

@@ -5,20 +5,12 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { Button } from '../../ui/button.tsx';
-import { FailureText } from '../failure-text.tsx';
-import type { CommandHandle } from '../use-command.ts';
-import { HealResult } from './heal-result.tsx';
 import type { ActiveFaultState } from './use-active-faults.ts';
 
-export function FaultsChipDetails(props: {
-  readonly active: ActiveFaultState;
-  readonly healing: CommandHandle<'fault.heal'>;
-  readonly onHeal: () => void;
-}) {
+export function FaultsChipDetails(props: { readonly active: ActiveFaultState }) {
   const t = useTranslate();
   const { faults, cuts } = props.active;
-  const { state } = props.healing;
+
   return (
     <div className="flex flex-col gap-2">
       {faults.length > 0 && (
@@ -29,27 +21,9 @@ export function FaultsChipDetails(props: {
         </ul>
       )}
       {cuts > 0 && <p>{t('broken.cuts', { count: cuts })}</p>}
-      {state.kind === 'running' && (
-        <p role="status" className="text-ink-2">
-          {t('activeFaults.healing')}
-        </p>
-      )}
-      {state.kind === 'done' && <HealResult report={state.value} />}
-      {state.kind === 'failed' && (
-        <div role="alert">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
-      <div className="flex items-center justify-between gap-3">
-        <a href={routeHash(entryRoutes.faults)} className="text-accent underline underline-offset-2">
-          {t('activeFaults.toFaults')}
-        </a>
-        {state.kind !== 'running' && faults.length + cuts > 0 && (
-          <Button changes tone="danger" onClick={props.onHeal}>
-            {t('broken.heal')}
-          </Button>
-        )}
-      </div>
+      <a href={routeHash(entryRoutes.faults)} className="text-accent underline underline-offset-2">
+        {t('activeFaults.toFaults')}
+      </a>
     </div>
   );
 }

@@ -3,6 +3,7 @@
 import { lazy, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
+import { selectQuery } from '../../store/queries.ts';
 import { selectRoute, selectShowsFiles } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -49,11 +50,16 @@ const ReadOnlyServerBanner = lazy(async () => ({
 
 const selectIsRehearsal = ({ run }: AppState) => run.facts?.purpose === 'rehearsal';
 
-const selectIsFirstStart = ({ preferences, run, route, frame }: AppState) =>
+const selectIsFirstStart = ({ preferences, run, route, frame, queries }: AppState) =>
   !preferences.chosen.tourSeen &&
   run.facts?.purpose === 'ensemble' &&
   route.screen === 'overview' &&
-  frame.tour === null;
+  frame.tour === null &&
+  // The account of a failure needs the space.
+  frame.experiment === null &&
+  !selectQuery(queries, 'explanation.list', { run: null }).last?.value.some(
+    ({ lastCauseAtMs, account }) => lastCauseAtMs !== undefined || account?.hasUndismissedLoss,
+  );
 
 export function Frame() {
   const t = useTranslate();

@@ -7,7 +7,12 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';
-import { selectEnsemble, selectPreferences, selectShowsFiles } from '../../store/selectors.ts';
+import {
+  selectEnsemble,
+  selectIsPractice,
+  selectPreferences,
+  selectShowsFiles,
+} from '../../store/selectors.ts';
 import { shortcutKeys } from '../../store/shortcuts.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -41,6 +46,10 @@ const ClusterAlerts = lazy(async () => ({
 }));
 const CopiesStatus = lazy(async () => ({
   default: (await import('../copies/copies-status.tsx')).CopiesStatus,
+}));
+
+const TopBarStep = lazy(async () => ({
+  default: (await import('../next-step/top-bar-step.tsx')).TopBarStep,
 }));
 
 export function TopBar() {
@@ -120,6 +129,7 @@ function selectOtherSubject({ route, run, frame, remote, queries }: AppState): L
 }
 
 function LocalStatus({ otherSubject }: { readonly otherSubject: LabelKey | null }) {
+  const isPractice = useSelect(selectIsPractice);
   return (
     <>
       {otherSubject === null ? (
@@ -127,6 +137,7 @@ function LocalStatus({ otherSubject }: { readonly otherSubject: LabelKey | null 
           <LiveBadge />
           <HealthSummary />
           <FaultsChip />
+          <Suspense>{isPractice && <TopBarStep />}</Suspense>
         </>
       ) : (
         <OtherSubject label={otherSubject} />

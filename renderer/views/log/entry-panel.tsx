@@ -1,17 +1,20 @@
 /** Side panel for one log index: entry details, result and replication status. */
+
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { chunkSize } from '../../store/log.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';
-import { selectNow, selectShowsFiles } from '../../store/selectors.ts';
+import { selectIsPractice, selectNow, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { RestoreLink } from '../backups/restore-link.tsx';
 import { StateBeforeButton } from '../copies/state-before-button.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { useFormats } from '../use-formats.ts';
+import { useQuery } from '../use-query.ts';
 import { EntryDetails } from './entry-details.tsx';
 import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-replication.tsx';
 import { ResultDescription } from './entry-result.tsx';
@@ -53,12 +56,22 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
             {entry.operation !== 'corrupt' && (
               <CommitStatus entry={entry} cells={cells} hasConflict={variants.length > 1} />
             )}
+            {entry.zxid !== null && <Acknowledgement zxid={entry.zxid} />}
           </section>
         ))}
         <ReplicaList cells={cells} />
       </ScrollRegion>
     </aside>
   );
+}
+
+/** The log does not record when an entry was committed, but that precedes its acknowledgement. */
+function Acknowledgement({ zxid }: { readonly zxid: string }) {
+  const t = useTranslate();
+  const { clock } = useFormats();
+  const found = useQuery('log.acknowledgement', { zxid }, { isEnabled: useSelect(selectIsPractice) }).query
+    .last?.value;
+  return found && <p>{t('log.acknowledged', { member: found.member, time: clock(found.atMs) })}</p>;
 }
 
 /** Returns each distinct entry. More than one means that the logs conflict. */

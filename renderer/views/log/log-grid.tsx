@@ -99,7 +99,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       }}
       className="min-w-0 grow overflow-auto -outline-offset-2"
     >
-      <div className="w-full min-w-max" style={{ height: rows.getTotalSize() + headerHeight }}>
+      <div className="w-full min-w-min" style={{ height: rows.getTotalSize() + headerHeight }}>
         <LogHeader columns={columns} height={headerHeight} />
         <div className="relative" role="rowgroup">
           {visible.map(({ index, start }) => (

@@ -42,6 +42,8 @@ export function StepButton(props: {
   readonly step: NextStep;
   readonly taking: ReturnType<typeof useTakeStep>;
   readonly tone: 'primary' | 'quiet';
+  /** The button stays on one line, and an error appears below it. */
+  readonly isInTopBar?: boolean;
 }) {
   const t = useTranslate();
   const localize = useLocalize();
@@ -57,14 +59,26 @@ export function StepButton(props: {
         changes
         tone={props.tone}
         disabled={!live || isRunning}
-        className="h-auto! min-h-7 text-left whitespace-normal!"
+        className={props.isInTopBar ? 'min-w-0 shrink!' : 'h-auto! min-h-7 text-left whitespace-normal!'}
         icon={isRunning && <Spinner />}
         onClick={() => (needsConfirmation ? hold(step) : void take(step))}
       >
-        {title}
-        {needsConfirmation && '…'}
+        <span
+          className={props.isInTopBar ? 'truncate' : undefined}
+          title={props.isInTopBar ? title : undefined}
+        >
+          {title}
+          {needsConfirmation && '…'}
+        </span>
       </Button>
-      <CommandError state={state} className="w-full text-xs" />
+      <CommandError
+        state={state}
+        className={
+          props.isInTopBar
+            ? 'absolute top-full z-30 mt-1 w-80 rounded-md bg-surface p-2 text-xs shadow-overlay'
+            : 'w-full text-xs'
+        }
+      />
       <Dialog
         title={title}
         closeLabel={t('common.close')}

@@ -1,4 +1,5 @@
 /** The ring with either the experiments or the details: the workload and the members' table. Live or in replay. */
+
 import { Copy, Plus, Zap } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
@@ -6,7 +7,7 @@ import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectHidesDetails } from '../../store/abilities.ts';
 import { entryRoutes } from '../../store/route.ts';
-import { selectEnsemble, selectIsLive, selectPreferences } from '../../store/selectors.ts';
+import { selectEnsemble, selectIsLive, selectIsPractice, selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -54,10 +55,11 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const isPast = useIsReplay();
   const showsDetails = !useSelect(selectHidesDetails) || isPast;
   // A drill explains its failure only in the debrief.
-  const isPractice = useSelect(({ run }) => run.facts?.purpose === 'ensemble') && !isPast;
+  const isPractice = useSelect(selectIsPractice) && !isPast;
   const toolbar = !isPast && (
     <div className="flex min-w-0 items-center gap-1.5 text-xs">
-      {showsDetails && <DiagramToolbar connect={ensemble.connect} />}
+      <ConnectString connect={ensemble.connect} />
+      {showsDetails && <DiagramToolbar />}
       {isPractice && <DetailsSwitch />}
     </div>
   );
@@ -65,6 +67,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const isAboveTerminal = useSelect(
     ({ run, frame }) => run.facts?.purpose === 'drill' && frame.terminal !== null,
   );
+  const hasTerminal = useSelect(({ frame }) => frame.terminal !== null);
   // An unassisted drill withholds the link states, so its diagram would only repeat the table.
   const hasDiagram = isPast || !(ensemble.unassisted || isAboveTerminal);
   const hasWorkload = useSelect(({ run }) => run.facts?.purpose !== 'rehearsal');
@@ -90,24 +93,27 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
       {hasDiagram ? (
         <div
           className={classNames(
-            'grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem]',
+            'grid grow',
+            hasTerminal && !showsDetails
+              ? 'min-h-56'
+              : 'min-h-[21rem] [@media(max-height:47rem)]:min-h-[18.5rem]',
             'grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5',
             '@[38rem]:grid-rows-[auto]',
             hasSideColumn && '@[38rem]:grid-cols-[minmax(0,1fr)_15rem]',
             hasSideColumn &&
               showsDetails &&
               '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
-            !showsDetails && '@3xl:grid-cols-[minmax(0,1fr)_clamp(20rem,38%,30rem)]',
+            !showsDetails && '@3xl:grid-cols-[minmax(0,1fr)_clamp(20rem,41%,36rem)]',
           )}
         >
           <Panel title={t('overview.diagram')} aside={toolbar}>
-            {!showsDetails && <RingSummary ensemble={ensemble} />}
+            {!showsDetails && !hasTerminal && <RingSummary ensemble={ensemble} />}
             <div className="relative min-h-0 grow">
               <div className="absolute inset-0 px-2">
                 <EnsembleDiagram ensemble={ensemble} />
               </div>
             </div>
-            <LinkLegend />
+            <LinkLegend hasClients={isPractice} />
           </Panel>
           <div className="@[38rem]:relative" hidden={!hasSideColumn}>
             <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
@@ -163,13 +169,9 @@ function DetailsSwitch() {
   );
 }
 
-function DiagramToolbar({ connect }: { readonly connect: string }) {
+function ConnectString({ connect }: { readonly connect: string }) {
   const t = useTranslate();
-  const { copyText, navigate } = useOperations();
-  const addButton = useRef<HTMLButtonElement>(null);
-  const canAdd = useUnavailableReason('membership') === null;
-  const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
-  const [adding, setAdding] = useState(false);
+  const { copyText } = useOperations();
   return (
     <>
       <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
@@ -177,6 +179,19 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
       <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
         <Copy size="0.875rem" aria-hidden />
       </IconButton>
+    </>
+  );
+}
+
+function DiagramToolbar() {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const addButton = useRef<HTMLButtonElement>(null);
+  const canAdd = useUnavailableReason('membership') === null;
+  const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
+  const [adding, setAdding] = useState(false);
+  return (
+    <>
       {!isDrill && (
         <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => navigate(entryRoutes.faults)}>
           {t('overview.injectFault')}

@@ -1,14 +1,16 @@
 /** Live ring diagram of the members, their links and the leader. */
-import { useRef } from 'react';
+
+import { lazy, Suspense, useRef } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
+import { selectIsLive, selectIsPractice, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { conditionOf, livenessReferenceTime } from '../member-state.ts';
+import { useIsReplay } from '../replay-context.tsx';
 import { progressForLag } from './lag.ts';
 import { LinkLine, VoteArrow } from './link-lines.tsx';
 import { linksOf, type Vote, votesOf } from './links.ts';
@@ -18,6 +20,8 @@ import { MemberLabel } from './member-label.tsx';
 import { memberProblems } from './member-problems.ts';
 import { computeRingLayout, type MemberPositions, ringPosition } from './ring-geometry.ts';
 import { TermStatus } from './term-status.tsx';
+
+const RingClients = lazy(async () => ({ default: (await import('./ring-clients.tsx')).RingClients }));
 
 /** How long a new leader and its votes stay highlighted. */
 const justElectedMs = 6_000;
@@ -31,6 +35,8 @@ export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView 
   const { width, height } = useSize(frame);
   const rem = useRowHeight(1);
   const live = useSelect(selectIsLive);
+  const isPractice = useSelect(selectIsPractice);
+  const isPast = useIsReplay();
   const nowMs = useSelect(selectNow);
   const leaderChangedAtMs = useSelect((state) => state.ensemble.leaderChangedAtMs);
   const { members, leader } = ensemble;
@@ -65,6 +71,7 @@ export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView 
             evaluatedAtMs={evaluatedAtMs}
             changedAtMs={isNewLeader ? leaderChangedAtMs : null}
           />
+          <Suspense>{isPractice && !isPast && <RingClients ensemble={ensemble} places={places} />}</Suspense>
           <MemberButtons ensemble={ensemble} places={places} evaluatedAtMs={evaluatedAtMs} />
         </>
       )}

@@ -1,4 +1,4 @@
-/** Legend for the links in the ensemble diagram. */
+/** Legend for the links and the clients in the ensemble diagram. */
 
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -32,7 +32,13 @@ const samples: readonly Sample[] = [
 
 const withheldSamples: readonly Sample[] = [{ ...unknown, label: 'overview.legend.withheld' }];
 
-export function LinkLegend() {
+const clientSamples = [
+  ['ring.legend.application', 'rounded-xs bg-accent'],
+  ['ring.legend.own', 'rounded-full bg-ink-3'],
+  ['ring.legend.unserved', 'rounded-xs border-2 border-bad'],
+] as const;
+
+export function LinkLegend({ hasClients = false }: { readonly hasClients?: boolean }) {
   const t = useTranslate();
   const isUnassisted = useSelect(selectIsUnassisted);
   return (
@@ -58,6 +64,13 @@ export function LinkLegend() {
           {t(label)}
         </li>
       ))}
+      {hasClients &&
+        clientSamples.map(([label, style]) => (
+          <li key={label} className="flex items-center gap-1.5">
+            <span className={`size-2.5 ${style}`} />
+            {t(label)}
+          </li>
+        ))}
     </ul>
   );
 }

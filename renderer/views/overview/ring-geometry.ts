@@ -132,6 +132,15 @@ export function labelOffset(layout: RingLayout, position: Point): LabelOffset {
   return { x: (radius + 0.9 * rem) * (left ? -1 : 1), y: -0.75 * rem, anchor: left ? 'end' : 'start' };
 }
 
+/** The clients form a row above their member's label, or a column beside the disc if the label is below it. */
+export function clientPosition(layout: RingLayout, member: Point, slot: number): Point {
+  const { rem, radius } = layout;
+  const outward = member.x < layout.centre.x - rem ? -1 : 1;
+  if (layout.labels === 'below')
+    return { x: member.x + outward * (radius + 0.9 * rem), y: member.y + (slot - 1.5) * rem };
+  return { x: member.x + outward * (radius + (1.3 + slot) * rem), y: member.y - 2.2 * rem };
+}
+
 export interface Line {
   readonly from: Point;
   readonly to: Point;

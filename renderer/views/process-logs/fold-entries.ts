@@ -37,6 +37,8 @@ export function foldRepeats(entries: readonly ProcessLogEntry[]): readonly Folde
 
 /** Omits zxids, sessions, ports, durations and other numbers. The id of a peer or a server stays. */
 function patternOf(text: string): string {
+  // Each expiry concerns another client, so it is no repetition.
+  if (/session.*expir|expir.*session/i.test(text)) return text;
   return text.replace(
     /\b((?:to|from|member|server|leader|peer|sid|id)[ .:=]+\d{1,3}\b)|0x[\da-f]+|-?\d+/gi,
     (_number, id?: string) => id ?? '#',

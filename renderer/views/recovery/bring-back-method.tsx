@@ -13,7 +13,7 @@ import { Tag } from '../../ui/tag.tsx';
 import { FindingActionButton } from '../finding-action-button.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
-import { MethodLink, permittedMethod } from './method-link.tsx';
+import { isLinkFinding, MethodLink, permittedMethod } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';
 import { RecoveryCheckList } from './recovery-check-list.tsx';
 import { allChecksPassed } from './recovery-checks.ts';
@@ -90,10 +90,6 @@ export function BringBackMethod(props: {
       steps={isServing ? known.slice(1) : known}
     />
   );
-}
-
-function isLinkFinding({ kind }: EnsembleView['health']['reasons'][number]): boolean {
-  return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
 }
 
 /** Deduplicates actions that several link findings share. */

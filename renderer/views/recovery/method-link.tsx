@@ -30,7 +30,9 @@ const methodsByStep: Partial<Record<NextStep['kind'], RecoveryMethodName>> = {
 /** The method that shows the server's next step in detail. A forced recovery ends with replacing the lost members. */
 export function methodOf(step: NextStep | null, ensemble: EnsembleView): RecoveryMethodName | null {
   if (ensemble.unassisted) return null;
-  return isCompletingRecovery(ensemble) ? 'force' : ((step && methodsByStep[step.kind]) ?? null);
+  const method = (step && methodsByStep[step.kind]) ?? null;
+  if (step?.kind === 'repair') return ensemble.health.reasons.some(isLinkFinding) ? 'assemble' : null;
+  return isCompletingRecovery(ensemble) && (method === null || method === 'members') ? 'force' : method;
 }
 
 export function isCompletingRecovery(ensemble: EnsembleView): boolean {
@@ -53,4 +55,8 @@ export function MethodLink({ method }: { readonly method: RecoveryMethodName }) 
       <ArrowRight size="0.875rem" aria-hidden />
     </a>
   );
+}
+
+export function isLinkFinding({ kind }: EnsembleView['health']['reasons'][number]): boolean {
+  return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
 }

@@ -67,32 +67,23 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
     <div className={classNames('@container flex grow flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
       <StatusPanel ensemble={ensemble} step={step} />
       <RunningJobs except="planRecovery" />
-      <div className="grid items-start gap-2.5 @3xl:grid-cols-[minmax(0,20rem)_minmax(0,1fr)] @6xl:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]">
-        <div className="flex flex-col gap-2.5">
-          {ensemble.unassisted ? (
-            <RepairsPanel ensemble={ensemble} />
-          ) : (
-            <ProblemsPanel ensemble={ensemble} step={step} />
-          )}
-          <MethodsPanel recommended={current} survey={survey.found} ensemble={ensemble} shown={method} />
-          {!ensemble.unassisted && <OpenCopiesPanel />}
-          <FileOperationsPanel ensemble={ensemble} />
-        </div>
-        <div
-          className={classNames(
-            'flex min-w-0 flex-col gap-2.5',
-            ensemble.unassisted && '@max-3xl:order-first',
-          )}
-        >
-          <UnfinishedChange ensemble={ensemble} method={method} />
-          <SelectedMethod
-            ensemble={ensemble}
-            survey={survey}
-            step={step}
-            method={method}
-            member={recoveryRoute?.member ?? null}
-          />
-        </div>
+      <MethodsPanel recommended={current} shown={method} />
+      <UnfinishedChange ensemble={ensemble} method={method} />
+      <SelectedMethod
+        ensemble={ensemble}
+        survey={survey}
+        step={step}
+        method={method}
+        member={recoveryRoute?.member ?? null}
+      />
+      <div className="grid gap-2.5 @3xl:auto-cols-fr @3xl:grid-flow-col">
+        {ensemble.unassisted ? (
+          <RepairsPanel ensemble={ensemble} />
+        ) : (
+          <ProblemsPanel ensemble={ensemble} step={step} />
+        )}
+        {!ensemble.unassisted && <OpenCopiesPanel />}
+        <FileOperationsPanel ensemble={ensemble} />
       </div>
     </div>
   );

@@ -21,11 +21,14 @@ export function SessionTable(props: {
   // Apache ZooKeeper's session ids have 64 bits.
   const idWidth = rows.some(({ id }) => id.length > 15) ? '9.5rem' : '7rem';
   const columns = [...useClientColumns(idWidth), ...useColumns(atMs)];
+  const hasWrites = rows.some(({ writes }) => writes !== undefined);
   const hasLastContact = rows.some(({ client }) => client.kind === 'connected' && client.heardMs !== null);
   return (
     <DataTable
       label={t('sessions.title')}
-      columns={columns.filter(({ key }) => key !== 'heard' || hasLastContact)}
+      columns={columns.filter(
+        ({ key }) => (key !== 'heard' || hasLastContact) && (key !== 'writes' || hasWrites),
+      )}
       rows={rows}
       keyOf={({ id }) => id}
       selected={props.selected}
@@ -39,6 +42,7 @@ export function SessionTable(props: {
 function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
   const t = useTranslate();
   const localize = useLocalize();
+  const { count } = useFormats();
   return [
     {
       key: 'id',
@@ -60,6 +64,14 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
         ),
     },
     useRateColumn(),
+    {
+      key: 'writes',
+      label: t('sessions.writes'),
+      track: '4.5rem',
+      align: 'end',
+      order: ({ writes }) => writes ?? -1,
+      cell: ({ writes }) => (writes === undefined ? t('common.unknown') : count(writes)),
+    },
   ];
 }
 

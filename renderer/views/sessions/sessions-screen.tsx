@@ -1,10 +1,11 @@
 /** Sessions screen, with tabs for sessions and watches. */
+
 import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import type { RatedSession } from '../../../cluster/api/tree/session-rates.ts';
 import { hexId, parseId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
-import { selectIsLive, selectRoute } from '../../store/selectors.ts';
+import { selectIsLive, selectIsPractice, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { IconButton } from '../../ui/button.tsx';
@@ -16,6 +17,7 @@ import { Tabs } from '../../ui/tabs.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
+import { EndedSessions } from './ended-sessions.tsx';
 import { HostTable, hostOf } from './host-table.tsx';
 import { SessionPanel } from './session-panel.tsx';
 import { SessionTable } from './session-table.tsx';
@@ -53,6 +55,7 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
   const t = useTranslate();
   const { navigate } = useOperations();
   const { snapshot, refresh: again } = useSessions();
+  const isPractice = useSelect(selectIsPractice);
   const [text, setText] = useState('');
   const [isByHost, setByHost] = useState(false);
   const rows = useFiltered(snapshot.sessions, text);
@@ -88,6 +91,7 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
           ) : (
             <SessionTable rows={rows} atMs={snapshot.atMs} selected={id} empty={empty} onOpen={show} />
           )}
+          {isPractice && <EndedSessions selected={id} />}
         </div>
         <SidePanelBoundary resetKey={id} onClose={() => show(null)}>
           {id !== null && <SessionPanel key={id} id={id} onClose={() => show(null)} onExpired={again} />}

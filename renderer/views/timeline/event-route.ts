@@ -14,6 +14,7 @@ const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
   workloadFailed: entryRoutes.metrics,
   clientsFailing: entryRoutes.metrics,
   clientsRecovered: entryRoutes.metrics,
+  sessionsExpired: entryRoutes.sessions,
   clientSessionsExpired: entryRoutes.sessions,
   backupTaken: entryRoutes.backups,
   backupGap: entryRoutes.backups,

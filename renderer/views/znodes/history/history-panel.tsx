@@ -1,9 +1,10 @@
 /** History tab: past changes to a znode, read from the log and backups. */
+
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import type { PastChange, ZnodeHistory } from '../../../../cluster/api/tree/znode-commands.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import type { DecodedValue } from '../../../store/decoded-value.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -11,6 +12,7 @@ import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useAge } from '../../use-age.ts';
+import { useFailures } from '../../use-failures.ts';
 import { useFormats } from '../../use-formats.ts';
 import { useQuery } from '../../use-query.ts';
 import { SessionLink } from '../stat/session-link.tsx';
@@ -88,6 +90,7 @@ function ChangeTable(props: {
   const t = useTranslate();
   const age = useAge();
   const { count, bytes, dateTime } = useFormats();
+  const failureColumns = useFailureColumns(props.changes);
   const columns: readonly Column<PastChange>[] = [
     {
       key: 'when',
@@ -131,7 +134,7 @@ function ChangeTable(props: {
   return (
     <DataTable
       label={t('history.title')}
-      columns={columns}
+      columns={[...columns, ...failureColumns]}
       rows={props.changes}
       keyOf={keyOf}
       selected={props.selected === null ? null : keyOf(props.selected)}
@@ -139,6 +142,31 @@ function ChangeTable(props: {
       empty={<p className="px-3 py-2 text-ink-2">{t('history.none')}</p>}
     />
   );
+}
+
+function useFailureColumns(changes: readonly PastChange[]): readonly Column<PastChange>[] {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const failures = useFailures();
+  /** The failure that began between a change and the one before it, which is the next row. */
+  const failureBefore = (change: PastChange) => {
+    const previousMs = changes[changes.indexOf(change) + 1]?.atMs ?? change.atMs;
+    return failures.findLast(({ atMs }) => atMs > previousMs && atMs <= change.atMs);
+  };
+  const failureColumn: Column<PastChange> = {
+    key: 'failure',
+    label: t('history.afterFailure'),
+    track: 'minmax(7rem,2fr)',
+    cell: (change) => {
+      const cause = localize(failureBefore(change)?.sentences[0] ?? '');
+      return (
+        <span title={cause} className="text-warn">
+          {cause}
+        </span>
+      );
+    },
+  };
+  return changes.some(failureBefore) ? [failureColumn] : [];
 }
 
 function HistoryRange({ history }: { readonly history: ZnodeHistory }) {

@@ -1,0 +1,26 @@
+/** The next step of the repair, on every screen. */
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { Spinner, StepButton, useTakeStep } from './step-button.tsx';
+import { useNextStep } from './use-next-step.ts';
+
+export function TopBarStep() {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const offered = useNextStep();
+  const taking = useTakeStep();
+  const step = taking.held ?? offered;
+  if (step === null) return null;
+  return (
+    <div title={localize(step.why)} className="relative flex min-w-16 items-center gap-1.5 text-ink-2">
+      <span className="text-xs whitespace-nowrap @max-6xl:hidden">{t('repair.next')}</span>
+      {step.calls.length > 0 ? (
+        <StepButton step={step} taking={taking} tone="primary" isInTopBar />
+      ) : (
+        <>
+          <Spinner />
+          <span className="truncate">{localize(step.title)}</span>
+        </>
+      )}
+    </div>
+  );
+}
