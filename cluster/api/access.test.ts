@@ -16,17 +16,17 @@ it('allows a read-only client only these commands', () => {
     connection.list connection.open connection.passphrases connection.protect connection.save
     connection.try connection.tryHosts copies.close copies.save copies.select
     drill.campaigns drill.check drill.document drill.files drill.history drill.list drill.read
-    drill.report drill.show drill.source ensemble.read explanation.list explanation.show
+    drill.report drill.show drill.source ensemble.read explanation.list explanation.read explanation.show
     fault.list fault.plan faultSchedule.read
     identity.add identity.forget identity.read incident.answerRehearsal incident.checkKey incident.collect
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
-    instance.list jars.read log.find log.read log.search
+    instance.list jars.read log.acknowledgement log.find log.read log.search
     moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.next recovery.plan
     recovery.planRefounding recovery.planServers recovery.read recovery.survey rehearsal.check
     rehearsal.read remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
-    serverFile.list serverFile.read serverFile.shell session.list session.show
+    serverFile.list serverFile.read serverFile.shell session.byMember session.ended session.list session.show
     timeline.read tree.applications tree.children tree.fileValue tree.giveUp tree.limitRate tree.natures
     tree.openFile tree.pack tree.plan tree.planCopy tree.progress tree.read tree.readFile tree.search
     tree.survey tree.table tree.writeFile undo.forget undo.list undo.plan undo.value

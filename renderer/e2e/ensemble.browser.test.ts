@@ -76,7 +76,10 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('button', { name: 'Isolate leader' }).click();
     await page.getByRole('button', { name: 'Cut', exact: true }).click();
     await health(/Degraded/).waitFor();
-    await page.getByRole('banner').getByRole('button', { name: 'Heal everything' }).click();
+    await page
+      .getByRole('banner')
+      .getByRole('button', { name: /^Repair the network/ })
+      .click();
     await health(/Healthy: 3 of 3/).waitFor();
   });
 

@@ -32,15 +32,24 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('kill the leader, explain the election step by step and end with the repair, by keyboard', async () => {
     await press(/Kill the leader/);
     await outcome()
+      .getByRole('status')
       .getByText(/^The leader \(member \d\) was killed/)
       .waitFor();
     await outcome()
       .getByText(/elected member \d in/)
       .waitFor();
     await outcome()
-      .getByText(/longest gap between acknowledged writes was \d/)
+      .getByText(/moved to another member/)
       .waitFor();
     await outcome().getByRole('figure').getByText('Cause', { exact: true }).waitFor();
+    await outcome().getByText('No acknowledged write was lost.').waitFor();
+    await page
+      .getByRole('img', { name: /^Workload client .* on member/ })
+      .first()
+      .waitFor();
+    const chart = await outcome().getByRole('figure').boundingBox();
+    const step = await outcome().getByRole('region', { name: 'Next step' }).boundingBox();
+    expect(chart && step && chart.y + chart.height <= step.y && step.y + step.height <= 720).toBe(true);
     expect(await clippedContent(page)).toEqual([]);
     await press('Step through it');
     await page.getByRole('option', { name: /^1\. /, selected: true }).waitFor();

@@ -44,7 +44,11 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
     const text = (await page.getByText(/^Pauses member \d\. /).textContent()) ?? '';
     const member = /\d/.exec(text)?.[0];
     await page.getByRole('button', { name: 'Inject', exact: true }).click();
-    await page.getByText(new RegExp(`affected members: ${member}`)).waitFor();
+    await page
+      .getByRole('region', { name: 'What happened' })
+      .getByRole('button', { name: `Resume member ${member}` })
+      .waitFor();
+    await goTo(page, '#/faults');
     await page.getByRole('button', { name: /^Heal: Pause/ }).click();
     await page.getByText('No active faults.').waitFor();
   });

@@ -60,11 +60,14 @@ describe('faults', () => {
 
   it('previews a fault and injects it with the entered values', async () => {
     const plan = { request: slowDisk, members: [2], links: [], refusal: null };
-    scripted.server.responses.set('fault.plan', plan).set('fault.inject', record);
+    scripted.server.responses.set('fault.plan', plan).set('fault.inject', record).set('workload.start', null);
     await open('#/faults');
     await click('Slow disk', 'radio');
     const form = within(screen.getByRole('form', { name: 'Slow disk' }));
     form.getByText('Adds 500 ms to every fsync on member 2.');
+    form.getByText(/Stays active until healed/);
+    fireEvent.change(form.getByRole('combobox', { name: 'Duration' }), { target: { value: '30000' } });
+    await scripted.advance(0);
     form.getByText(/Heals automatically after 30 s. Healing it restores normal disk speed./);
     fireEvent.change(form.getByRole('textbox', { name: 'Delay' }), { target: { value: '700' } });
     fireEvent.change(form.getByRole('textbox', { name: 'Seed' }), { target: { value: 'abc' } });
@@ -73,7 +76,7 @@ describe('faults', () => {
     await scripted.advance(0);
     const request = { ...slowDisk, fault: { kind: 'slowDisk', delayMs: 700 } };
     expect(sent('fault.inject')).toEqual([{ name: 'fault.inject', input: request }]);
-    form.getByText('Injected f1; affected members: 2');
+    expect(location.hash).toBe('#/overview');
   });
 
   it('rejects out-of-range values', async () => {

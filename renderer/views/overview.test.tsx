@@ -122,9 +122,8 @@ describe('Overview screen', () => {
     screen.getByText('Kill member 2');
   });
 
-  it('offers to heal everything while a link is cut', async () => {
-    await open();
-    expect(screen.queryByRole('button', { name: 'Heal everything' })).toBeNull();
+  it('offers to heal everything on the Faults tab while a link is cut', async () => {
+    await open('#/faults');
     await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [2], from: [] } }));
     scripted.server.responses.set('fault.heal', {
       healed: ['f1'],

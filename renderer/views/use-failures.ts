@@ -29,3 +29,6 @@ export function useFailures(): readonly FailureExplanation[] {
   }, [lastEvent, refetch]);
   return query.last?.value ?? [];
 }
+
+export const hasLostData = ({ account }: FailureExplanation) =>
+  account?.data.some(({ kind }) => kind !== 'discarded') === true;

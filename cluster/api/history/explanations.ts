@@ -78,7 +78,15 @@ const dataChange = z.object({
   text: displayText,
   /** The writes by client. `path` is the smallest subtree that contains those of a group. */
   writes: z
-    .array(z.object({ session: z.string(), client: displayText, path: z.string(), count: z.number() }))
+    .array(
+      z.object({
+        session: z.string(),
+        client: displayText,
+        role: observedClient.shape.role,
+        path: z.string(),
+        count: z.number(),
+      }),
+    )
     .readonly(),
   /** The place in the log. For lost writes, it is the last entry that was kept. */
   index: z.number().nullable(),

@@ -14,7 +14,7 @@ import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.t
 const clientsListedMax = 1_000;
 
 const help = `
-Without a number, it prints the latest failure, and every earlier one with a loss that you have not dismissed.
+Without a number, it prints the latest failure, and the summary of each earlier one with an undismissed loss.
 During a drill, the account is withheld until the debrief.
 
 Examples:
@@ -51,7 +51,9 @@ function explain(id: number | undefined, options: Options): Promise<void> {
     }
     const blocks = [
       ...(failures.length === 0 ? [['Muster has observed no failure since the ensemble was started.']] : []),
-      ...failures.flatMap((failure) => accountBlocks(failure, options)),
+      ...failures.flatMap((failure) =>
+        accountBlocks(failure, options).slice(0, options.all || failure === failures.at(-1) ? undefined : 1),
+      ),
       step.value === null ? [] : nextStepLines(step.value),
     ];
     printResult(formatOf(options), {
@@ -98,10 +100,10 @@ function accountBlocks(
   ];
 }
 
-function changeLines({ text, writes, restore }: DataChange, options: Options): readonly string[] {
+function changeLines({ kind, text, writes, restore }: DataChange, options: Options): readonly string[] {
   return [
     String(text),
-    ...writes.map((group) => `  ${accountMessages.writeGroup(group)}`),
+    ...(kind === 'deleted' ? [] : writes).map((group) => `  ${accountMessages.writeGroup(group)}`),
     ...(restore === null ? [] : [`  To restore: muster ${restore.command}${dataOption(options)}`]),
   ];
 }

@@ -87,7 +87,8 @@ export class ClientService {
   }
 
   ended(count: number): { readonly total: number; readonly sessions: readonly EndedSession[] } {
-    const rank = ({ end }: ObservedSession) => Number(end?.kind === 'closed');
+    const rank = ({ end, role }: ObservedSession) =>
+      2 * Number(end?.kind === 'closed') + Number(role !== 'application');
     const all = this.sessions
       .ended(this.#source.nowMs())
       .filter(isListed)

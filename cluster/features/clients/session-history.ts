@@ -34,6 +34,8 @@ export interface Interruption extends WaitStart {
   readonly move: { readonly from: number; readonly to: number } | null;
 }
 
+export type IdentifySession = (id: string) => Pick<ObservedSession, 'name' | 'role'>;
+
 interface HistoryOptions {
   /** The time of the last report of a member that has stopped responding, or null. */
   silentSinceMs(member: number): number | null;
@@ -67,9 +69,8 @@ export class SessionHistory {
     return this.#live.get(id) ?? this.#expired.get(id) ?? this.#closed.get(id);
   }
 
-  nameOf(id: string): DisplayText {
-    return this.get(id)?.name ?? messages.application({ id: hexId(id) });
-  }
+  readonly identify: IdentifySession = (id) =>
+    this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
 
   add({ member, connections, writes }: TrafficReport): void {
     const sessions = connections.map((connection) => this.#update(member, connection));

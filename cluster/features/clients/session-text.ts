@@ -33,11 +33,13 @@ function lostItems({ ephemerals, locks, watches }: SessionLoss): readonly Displa
     paths: ephemerals.paths.filter((path) => !isContender(path)),
     count: ephemerals.count - locks.length,
   };
+  // The watch on the predecessor is part of the place in a queue.
+  const watched = watches.paths.filter((path) => !isContender(path) || locks.length === 0);
   const kinds = [
     [messages.locks, lockPaths(true)],
     [messages.queues, lockPaths(false)],
     [messages.ephemerals, others],
-    [messages.watches, watches],
+    [messages.watches, { paths: watched, count: watches.count - watches.paths.length + watched.length }],
   ] as const;
   return kinds.flatMap(([message, { paths, count }]) =>
     count === 0 ? [] : message({ count, paths: shortList(paths, count) }),

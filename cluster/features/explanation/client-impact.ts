@@ -127,10 +127,13 @@ function impactText(impact: Impact): DisplayText {
   const sentences: DisplayText[] = [];
   if (reconnections > 0)
     sentences.push(from === to ? messages.reconnected({ to }) : messages.moved({ from, to }));
-  if (isWaiting) sentences.push(messages.isWaiting);
-  if (withoutServiceMs > 0) sentences.push(messages.longestWait({ duration: waitText(impact) }));
   if (end !== null) sentences.push(endText(end));
-  else if (!isWaiting) sentences.push(messages.keptSession);
+  if (isWaiting) sentences.push(messages.isWaiting);
+  if (withoutServiceMs > 0)
+    sentences.push(
+      (end === null ? messages.longestWait : messages.longestWaitBefore)({ duration: waitText(impact) }),
+    );
+  if (end === null && !isWaiting) sentences.push(messages.keptSession);
   return joinText(sentences, ' ');
 }
 

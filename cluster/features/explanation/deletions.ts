@@ -62,7 +62,7 @@ export class Deletions {
 
   #begin(data: DataOutcome, { session, zxid, path }: Write): Deletion | null {
     if (data.deletions.length >= deletionsMax) return null;
-    const writes = new WriteGroups((id) => this.#clients.sessions.nameOf(id));
+    const writes = new WriteGroups(this.#clients.sessions.identify);
     const deletion: Deletion = { session, firstZxid: zxid, writes, index: null, state: 'unknown' };
     data.deletions.push(deletion);
     this.#source.run(async () => {

@@ -1,141 +1,37 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineName } from '../../api/engine/engines.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
-import {
-  type Fault,
-  type FaultKind,
-  type FaultRecord,
-  faultRequest,
-  fault as faultSchema,
-} from '../../api/faults/faults.ts';
-import type { TimelineEvent } from '../../api/history/timeline.ts';
-import type { WorkloadSecond } from '../../api/workload/workload.ts';
-import { FakeSupervisor, noDrills } from '../../app/testing/fake-supervisor.ts';
+import { type FaultKind, faultRequest, fault as faultSchema } from '../../api/faults/faults.ts';
+import { noDrills } from '../../app/testing/fake-supervisor.ts';
 import { ok } from '../../base/result.ts';
-import {
-  crashedWith,
-  follows,
-  leads,
-  type SampleMember,
-  sampleMembers,
-  stopped,
-} from '../../control/supervisor/testing/sample-ensemble.ts';
+import { follows, leads, stopped } from '../../control/supervisor/testing/sample-ensemble.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
-import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import { inChinese } from '../../i18n/chinese.ts';
-import { idleView } from '../workload/workload-service.ts';
-import { ExplanationService } from './explanation-service.ts';
 import { explanationHandlers } from './handlers.ts';
+import { down, ledIn, Scene } from './testing/scene.ts';
 
 const faultKinds = Object.keys(faultCatalogue) as FaultKind[];
-const down = crashedWith();
-const ledIn = (term: number): SampleMember => ({ report: { role: 'leader', term } });
-
-/** An ensemble of three that member 1 leads in term 2, with a clock that the test advances. */
-class Scene {
-  nowMs = 100_000;
-  view = new FakeSupervisor().view();
-  hasWorkload = true;
-  suspendedPid = 0;
-  injecting: readonly FaultRecord[] = [];
-  logLines: readonly (readonly [member: number, text: string])[] = [];
-  readonly #seconds: WorkloadSecond[] = [];
-  readonly service = new ExplanationService({
-    nowMs: () => this.nowMs,
-    monotonicMs: () => this.nowMs,
-    view: () => this.view,
-    workload: () => (this.hasWorkload ? { ...idleView, state: 'running', seconds: this.#seconds } : idleView),
-    isSuspended: (pid) => pid === this.suspendedPid,
-    injecting: () => this.injecting,
-    readLogs: async () => {
-      const entries = this.logLines.map(([member, text], i) => ({
-        id: `${i}`,
-        member,
-        at: 100_001 + i,
-        level: 'info' as const,
-        text,
-      }));
-      return ok({ entries, older: {}, newer: {}, hasMore: false, members: [1, 2, 3] });
-    },
-  });
-
-  constructor(engine: EngineName = 'raft') {
-    this.view = { ...this.view, engine };
-    this.set([ledIn(2), follows, follows], 'healthy');
-    this.event('leaderElected', 1, { term: 2 });
-  }
-
-  set(members: readonly SampleMember[], level: EnsembleView['health']['level']): this {
-    const views = sampleMembers(members, this.nowMs);
-    const leader = views.find(({ report }) => report?.role === 'leader')?.id ?? null;
-    this.view = { ...this.view, members: views, leader, health: { ...this.view.health, level, total: 3 } };
-    return this;
-  }
-
-  event(kind: TimelineEvent['kind'], member: number, facts: TimelineEvent['facts'] = {}, more = {}): this {
-    this.service.addEvent({ sequence: 0, atMs: this.nowMs, level: 'info', kind, member, facts, ...more });
-    this.service.update();
-    return this;
-  }
-
-  fault(fault: Fault, member: number, state: 'active' | 'healed' = 'active'): this {
-    const request = faultRequest.parse({ fault, target: `${member}` });
-    const times = { injectedAtMs: this.nowMs, endsAtMs: null, healedAtMs: null };
-    this.service.faultChanged({ id: 'f1', request, members: [member], state, done: [], undo: [], ...times });
-    return this;
-  }
-
-  wait(ms: number): this {
-    this.nowMs += ms;
-    return this;
-  }
-
-  /** Lets whole seconds pass, in each of which the clients see this. */
-  run(count: number, { gapMs = 40, latencyMs = 5, acknowledged = 20, unknown = 0 } = {}): this {
-    for (let done = 0; done < count; done += 1) {
-      const writes = { ok: acknowledged, failed: 0, unknown, p50Ms: 1, p99Ms: latencyMs, p999Ms: null };
-      const toMs = this.nowMs + 1_000;
-      const probe = acknowledged === 0 ? 'bad' : 'good';
-      const common = { expiredSessions: 0, skipped: 0, reads: { ...writes, unknown: 0 } };
-      this.#seconds.push({ ...common, atMs: this.nowMs, writes, probe, gap: { fromMs: toMs - gapMs, toMs } });
-      this.wait(1_000).service.update();
-    }
-    return this;
-  }
-
-  killLeader(): this {
-    this.set([down, follows, follows], 'noQuorum').event('memberKilled', 1).event('leaderLost', 1);
-    return this.wait(93)
-      .set([down, ledIn(3), follows], 'degraded')
-      .event('leaderElected', 2, { term: 3 });
-  }
-
-  get texts(): readonly (readonly string[])[] {
-    return this.service.list().map(({ sentences }) => sentences.map(String));
-  }
-}
 
 describe('the explanation of a failure', () => {
-  it('names the cause, the new leader, its term and the gap that clients saw', () => {
-    const scene = new Scene().killLeader().run(1, { gapMs: 120 }).run(1);
+  it('names the cause, the new leader and its term', () => {
+    const scene = new Scene().killLeader().run(1);
     expect(scene.texts).toEqual([
       [
         'The leader (member 1) was killed with SIGKILL.',
         'A majority (2 of 3 voters) was still available and elected member 2 in term 3 after 93 ms, so the service could continue.',
-        'For clients, the longest gap between acknowledged writes was 120 ms, and no request failed.',
+        'No client was connected.',
       ],
     ]);
     expect(scene.service.list()[0]?.sentences.map(inChinese)[0]).toBe('领导者（成员 1）被 SIGKILL 终止。');
   });
 
-  it('keeps its figures while the member stays down, and is over once the ensemble is healthy', () => {
-    const scene = new Scene().killLeader().run(5).run(1, { gapMs: 900 });
-    expect(scene.texts[0]?.[2]).toContain('was 40 ms');
+  it('keeps its figures while the member stays down, and is over once the ensemble is healthy', async () => {
+    const scene = new Scene().killLeader().run(5);
+    expect(scene.texts[0]?.[1]).toContain('after 93 ms');
     expect(scene.service.list()[0]?.isOver).toBe(false);
-    scene
+    await scene
       .set([follows, ledIn(3), follows], 'healthy')
       .event('memberStarted', 1)
-      .run(2);
+      .settle();
     expect(scene.service.list()).toMatchObject([{ isOver: true }]);
   });
 
@@ -150,7 +46,7 @@ describe('the explanation of a failure', () => {
     expect(scene.texts.map(([cause]) => cause)).toEqual([
       'The process of the leader (member 1) was ended by SIGKILL.',
     ]);
-    expect(scene.texts[0]?.[1]).toContain('elected member 2 in term 3');
+    expect(scene.texts[0]?.[1]).toContain('Member 2 was elected in term 3');
   });
 
   it('has the time of the last cause that has joined a failure', () => {
@@ -159,9 +55,9 @@ describe('the explanation of a failure', () => {
     expect(times).toEqual([700]);
   });
 
-  it('starts a new failure with a cause that follows a repair at once', () => {
+  it('starts a new failure with a cause that follows the return of health', () => {
     const scene = new Scene().event('memberKilled', 2).wait(300).event('memberStarted', 2);
-    scene.wait(300).event('memberKilled', 3);
+    scene.run(1).event('memberKilled', 3);
     expect(scene.texts.map(([cause]) => cause)).toEqual([
       'Member 2 was killed with SIGKILL.',
       'Member 3 was killed with SIGKILL.',
@@ -173,12 +69,12 @@ describe('the explanation of a failure', () => {
       .set([leads, down, down], 'noQuorum')
       .event('memberKilled', 2)
       .event('memberKilled', 3);
-    scene.run(10, { acknowledged: 0, unknown: 2, gapMs: 10_000 });
+    scene.run(10);
     expect(scene.texts).toEqual([
       [
         'Member 2 was killed with SIGKILL, and member 3 was killed with SIGKILL.',
         'Only 1 of 3 voters can respond and a write needs 2, so the service has stopped.',
-        'Clients have had no write acknowledged for 10 s, and 20 requests failed or timed out.',
+        'No client was connected.',
       ],
     ]);
     scene
@@ -199,10 +95,10 @@ describe('the explanation of a failure', () => {
     expect(scene.fault({ kind: 'partition' }, 1).texts[0]?.[1]).toContain('cannot reach a majority');
   });
 
-  it('measures a slow disk until it is healed', () => {
+  it('lasts until a slow disk is healed', () => {
     const slowDisk = { kind: 'slowDisk', delayMs: 300 } as const;
-    const scene = new Scene().fault(slowDisk, 2).run(10).run(1, { latencyMs: 610 });
-    expect(scene.texts[0]?.[2]).toContain('write latency (p99) peaked at 610 ms');
+    const scene = new Scene().fault(slowDisk, 2).run(10);
+    expect(scene.service.list()).toMatchObject([{ isOver: false }]);
     expect(scene.fault(slowDisk, 2, 'healed').run(5).service.list()).toMatchObject([{ isOver: true }]);
   });
 
@@ -219,12 +115,12 @@ describe('the explanation of a failure', () => {
 
   it('invents neither a cause nor a measurement', () => {
     const scene = new Scene();
-    scene.hasWorkload = false;
+
     const [cause, , clients] =
       scene.set([follows, ledIn(3), follows], 'healthy').event('leaderElected', 2, { term: 3 }).texts[0] ??
       [];
     expect(cause).toBe('The leader (member 1) lost its role, and Muster observed no cause.');
-    expect(clients).toContain('was not measured');
+    expect(clients).toBe('No client was connected.');
   });
 
   it('forgets a finding that has passed without any effect', () => {
@@ -283,26 +179,31 @@ describe('the explanation of a failure', () => {
     expect(String(scene.service.list()[0]?.state)).toMatch(/none may become the leader/);
   });
 
-  it('says what a member received and discarded, and claims no loss before it is verified', () => {
-    const at = (commit: number, role: 'leader' | 'follower' = 'follower') => ({
-      report: { role, commit, leader: 2, term: scene.view.term },
-    });
-    const scene = new Scene().killLeader().run(1);
-    const removed = [101, 117].map((index) => ({ index }));
-    scene.service.addSteps([{ member: 1, input: { kind: 'received' }, removed } as unknown as RecordedStep]);
+  it('is one failure until the ensemble is healthy, however much time passes between its causes', () => {
+    const scene = new Scene()
+      .killLeader()
+      .run(60)
+      .set([down, ledIn(3), down], 'noQuorum')
+      .event('memberKilled', 3);
     scene
-      .set([at(800), at(800, 'leader'), at(800)], 'healthy')
+      .run(5)
+      .set([follows, ledIn(4), down], 'degraded')
       .event('memberStarted', 1)
-      .run(6);
-    const recovery = () => scene.service.list()[0]?.recovery?.map(String);
-    expect(recovery()).toEqual([
-      'Member 1 discarded 17 uncommitted entries.',
-      'Member 1 received about 700 entries that it had missed.',
-      expect.stringContaining('is unknown until'),
+      .event('leaderElected', 2, { term: 4 });
+    expect(scene.service.list()).toHaveLength(1);
+    expect(scene.account?.events.map(({ kind }) => kind)).toEqual([
+      'cause',
+      'election',
+      'cause',
+      'repair',
+      'election',
     ]);
-    scene.event('workloadStopped', 1, { acknowledged: 90, unverified: 90 });
-    expect(recovery()?.at(-1)).toContain('90 could not be verified');
-    expect(scene.killLeader().service.list()[1]?.recovery).toEqual([]);
+    expect(scene.texts[0]?.[1]).toContain('stopped 2 times, for 5.1 s in total');
+  });
+
+  it("adds the workload's verdict, and claims nothing that it has not verified", () => {
+    const scene = new Scene().killLeader().event('workloadStopped', 1, { acknowledged: 90, unverified: 90 });
+    expect(String(scene.service.list()[0]?.recovery?.at(-1))).toContain('90 could not be verified');
   });
 
   it('keeps only the latest failures', () => {
@@ -313,11 +214,15 @@ describe('the explanation of a failure', () => {
 
   it('is withheld while a drill runs', async () => {
     const handlers = explanationHandlers(
-      { drill: {}, explanations: new Scene().killLeader().service },
+      { drill: {}, explanations: new Scene().client(1, 1).killLeader().service },
       noDrills,
     );
     expect(await handlers['explanation.list']({ run: null })).toEqual(ok([]));
     expect(await handlers['explanation.show']({ run: null, id: 1 })).toEqual(ok(null));
+    expect(await handlers['explanation.read']({ id: null, all: true, count: 1 })).toMatchObject({
+      ok: false,
+    });
+    expect(await handlers['session.byMember']()).toEqual(ok([]));
   });
 });
 

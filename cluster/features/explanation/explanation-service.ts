@@ -283,7 +283,14 @@ export class ExplanationService {
   }
 
   #addCause(cause: Cause): void {
-    if (cause.kind !== 'pause' || this.#registerPause(cause)) this.#record(cause);
+    if (cause.kind !== 'pause') {
+      this.#record(cause);
+      return;
+    }
+    // A fault can also name members that have no process to suspend.
+    for (const { id, process } of this.#source.view().members)
+      if (cause.members.includes(id) && 'pid' in process && this.#registerPause(id, cause.atMs))
+        this.#record({ ...cause, members: [id] });
   }
 
   #record(cause: Cause): Failure {
@@ -294,9 +301,9 @@ export class ExplanationService {
   }
 
   /** One pause can be reported as an event, as a fault and as a suspended process. Returns whether it is new. */
-  #registerPause({ members, atMs }: Cause): boolean {
-    const isKnown = members.every((id) => atMs <= (this.#pausedAtMs.get(id) ?? 0) + lateReportMs);
-    if (!isKnown) for (const id of members) this.#pausedAtMs.set(id, atMs);
+  #registerPause(id: number, atMs: number): boolean {
+    const isKnown = atMs <= (this.#pausedAtMs.get(id) ?? 0) + lateReportMs;
+    if (!isKnown) this.#pausedAtMs.set(id, atMs);
     return !isKnown;
   }
 
@@ -308,9 +315,9 @@ export class ExplanationService {
   #begin(cause: Cause): Failure {
     this.#lastId += 1;
     const clockOffsetMs = this.#source.nowMs() - this.#source.monotonicMs();
-    const nameOf = (session: string) => this.clients.sessions.nameOf(session);
+    const { identify } = this.clients.sessions;
     const failure = new Failure(
-      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, nameOf },
+      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, identify },
       this.#source.view(),
     );
     for (const step of this.#unassignedSteps.splice(0))

@@ -5,14 +5,13 @@ import type { FailureAccount, FailureExplanation } from '../../api/history/expla
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import type { ObservedSession } from '../clients/session-history.ts';
+import type { IdentifySession, ObservedSession } from '../clients/session-history.ts';
 import { type Cause, describeCauses, isObservedCause, namedCauses } from './causes.ts';
 import { ClientImpact } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
 import { describeState, ServiceOutcome } from './service-outcome.ts';
 import { type Note, Synchronizations } from './synchronizations.ts';
-import type { NameSession } from './write-groups.ts';
 
 const causesMax = 50;
 
@@ -50,7 +49,7 @@ export class Failure {
   constructor(
     start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & {
       readonly cause: Cause;
-      readonly nameOf: NameSession;
+      readonly identify: IdentifySession;
     },
     view: EnsembleView,
   ) {
@@ -63,7 +62,7 @@ export class Failure {
     this.#affected = new Set(this.downBefore);
     this.#view = view;
     this.outcome = new ServiceOutcome(start.leaderBefore);
-    this.synchronizations = new Synchronizations(this.data, start.nameOf);
+    this.synchronizations = new Synchronizations(this.data, start.identify);
   }
 
   /** The time of the first cause. */

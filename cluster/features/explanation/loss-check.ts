@@ -145,7 +145,7 @@ export class LossCheck {
     const lost: DataOutcome['lost'] =
       found.length === 0
         ? null
-        : { writes: new WriteGroups((id) => sessions.nameOf(id)).add(found), index: null, backup: null };
+        : { writes: new WriteGroups(sessions.identify).add(found), index: null, backup: null };
     data.lost = lost;
     const [gap] = data.gaps;
     if (lost === null || gap === undefined || gap.member !== undefined) return;

@@ -1,4 +1,4 @@
-/** Describes the timeline events with which a repair changes the data, and the verdict of the workload. */
+/** Describes the timeline events that show damage to the data or its repair, and the verdict of the workload. */
 
 import type { EngineName } from '../../api/engine/engines.ts';
 import { eventText } from '../../api/history/events.ts';
@@ -7,10 +7,12 @@ import { hexId } from '../../base/ids.ts';
 import { asSentence, type DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
 
+const dataEvents: readonly TimelineEvent['kind'][] = ['tailCut', 'repaired', 'fenced', 'treeRestored'];
+
 /** Null for any other event. */
 export function repairText(event: TimelineEvent, engine: EngineName): DisplayText | null {
   const { kind, member, facts } = event;
-  if (kind === 'tailCut' || kind === 'repaired' || kind === 'treeRestored')
+  if (dataEvents.includes(kind) || (kind === 'troubleFound' && event.finding?.kind === 'directoryRefused'))
     return asSentence(eventText(event, engine));
   if (kind === 'changeFinished' && facts['change'] === 'replace') return messages.replaced({ member });
   if (kind === 'refoundingFinished') return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });

@@ -7,9 +7,10 @@ import type { LogChange } from '../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { accountMessages as messages } from '../../i18n/messages/account.en.ts';
 import type { HistoryGap } from '../clients/acknowledged-writes.ts';
+import type { IdentifySession } from '../clients/session-history.ts';
 import type { DataOutcome } from './data-outcome.ts';
 import type { ExplanationSource } from './explanation-source.ts';
-import { type NameSession, WriteGroups } from './write-groups.ts';
+import { WriteGroups } from './write-groups.ts';
 import { readVotes } from './zookeeper-votes.ts';
 
 export interface Note {
@@ -23,14 +24,14 @@ const leaderLine = /Synchronizing with Learner sid: (\d+) .*lastProcessedZxid=(0
 
 export class Synchronizations {
   readonly #data: DataOutcome;
-  readonly #nameOf: NameSession;
+  readonly #identify: IdentifySession;
   readonly #notes = new Map<string, Note & { readonly member: number; readonly count?: number }>();
   /** The transactions of each ZooKeeper server that the leader lacks. The server deletes them when it rejoins. */
   readonly #uncommitted = new Map<number, LogChange>();
 
-  constructor(data: DataOutcome, nameOf: NameSession) {
+  constructor(data: DataOutcome, identify: IdentifySession) {
     this.#data = data;
-    this.#nameOf = nameOf;
+    this.#identify = identify;
   }
 
   get notes() {
@@ -43,7 +44,10 @@ export class Synchronizations {
     const count = (known?.count ?? 0) + to - from + 1;
     this.#notes.set(key, { member, count, atMs, text: messages[kind]({ member, count }) });
     if (kind !== 'discarded') return;
-    const change = this.#data.discarded.get(member) ?? { writes: new WriteGroups(this.#nameOf), index: from };
+    const change = this.#data.discarded.get(member) ?? {
+      writes: new WriteGroups(this.#identify),
+      index: from,
+    };
     change.writes.add(writes);
     this.#data.discarded.set(member, { ...change, entries: count });
   }

@@ -2,26 +2,26 @@
 
 import type { DataChange } from '../../api/history/explanations.ts';
 import { isWithin, parentPath, rootPath } from '../../base/path.ts';
-import type { DisplayText } from '../../i18n/message.ts';
+import type { IdentifySession } from '../clients/session-history.ts';
 
 const groupsMax = 1_000;
 
-export type NameSession = (session: string) => DisplayText;
-
 export class WriteGroups {
   readonly #groups = new Map<string, DataChange['writes'][number]>();
-  readonly #nameOf: NameSession;
+  readonly #identify: IdentifySession;
   count = 0;
   /** The smallest subtree that contains all the writes. */
   path = rootPath;
 
-  constructor(nameOf: NameSession) {
-    this.#nameOf = nameOf;
+  constructor(identify: IdentifySession) {
+    this.#identify = identify;
   }
 
-  /** The largest groups come first. */
+  /** The applications come first, and among them the largest groups. */
   get groups(): DataChange['writes'] {
-    return [...this.#groups.values()].sort((a, b) => b.count - a.count);
+    return [...this.#groups.values()].sort(
+      (a, b) => Number(b.role === 'application') - Number(a.role === 'application') || b.count - a.count,
+    );
   }
 
   add(writes: readonly { readonly session: string; readonly path: string }[]): this {
@@ -29,7 +29,8 @@ export class WriteGroups {
       this.path = this.count === 0 ? path : commonAncestor(this.path, path);
       this.count += 1;
       const key = `${session} ${parentPath(path) === rootPath ? '' : topLevelName(path)}`;
-      const group = this.#groups.get(key) ?? { session, client: this.#nameOf(session), path, count: 0 };
+      const { name: client, role } = this.#identify(session);
+      const group = this.#groups.get(key) ?? { session, client, role, path, count: 0 };
       if (group.count > 0 || this.#groups.size < groupsMax)
         this.#groups.set(key, { ...group, path: commonAncestor(group.path, path), count: group.count + 1 });
     }

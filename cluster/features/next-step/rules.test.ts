@@ -81,7 +81,7 @@ describe('the next step', () => {
     [
       'a full disk',
       situation([up, up, down], { components: [{ what: 'disk', members: [3] }] }),
-      'repair disk 3',
+      'fault repair disk 3',
     ],
     ['unread directories', situation([up, up, down], { inspect: () => null }), 'inspect'],
     ['a member that is down', situation([up, lost, down]), 'start 3'],

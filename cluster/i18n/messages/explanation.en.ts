@@ -30,7 +30,7 @@ export const explanationMessages = defineMessages('explanation', {
   connectionsReset: 'the connections of {who} to its peers were reset again and again',
   connectionsHalfOpen:
     'the connections of {who} stayed open but delivered nothing, which only a timeout reveals',
-  clientsCut: 'some clients could no longer reach {who}, although its peers could',
+  clientsCut: 'some clients could no longer reach {who}, although the members could reach each other',
   clientsDelayed: 'the requests of some clients reached {who} {delay} late',
   diskFull: 'the disk of {who} ran out of space, so no new entry could be stored there',
   diskFailing: 'the disk of {who} returned I/O errors, so no new entry could be stored there',

@@ -18,7 +18,6 @@ import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
 
 const seed = process.env['TEST_SEED'] ?? '1';
 const patiently = { timeout: 90_000, interval: 200 };
-const gapPattern = /was ([\d.]+) (ms|s)\b/;
 
 interface Scenario {
   /** Selects from the members, of which the leader is the first. */
@@ -145,12 +144,10 @@ async function check(
   }
   await expect
     .poll(service, patiently)
-    .toMatch(name === 'killFollower' ? /remained the leader/ : /elected member/);
+    .toMatch(name === 'killFollower' ? /remained the leader/ : /elected member|was elected/);
   const servedAtMs = Date.now();
-  // The explanation stops measuring a few seconds after the service has returned.
+  // The workload writes its history with a delay.
   await sleep(4_000);
-  // Clients of a suspended member wait for their timeout, and the gap has no length until then.
-  await expect.poll(async () => String((await explained())?.sentences[2]), patiently).toMatch(gapPattern);
   const after = leaderOf(await readEnsemble(instance));
   const failure = await explained();
   const shown = await sendCommand(instance, 'explanation.show', { run: null, id: failure?.id ?? 0 });
@@ -158,14 +155,13 @@ async function check(
   if (name !== 'loseQuorum') await each(repair);
 
   const [what = '', why = '', clients = ''] = failure?.sentences.map(String) ?? [];
-  const [, figure, unit] = gapPattern.exec(clients) ?? [];
-  const gapMs = Number(figure) * (unit === 's' ? 1_000 : 1);
-  const realGapMs = {
-    least: longestGapMs(times, injectedAtMs, servedAtMs),
-    most: longestGapMs(times, injectedAtMs - 1_000, Date.now()),
-  };
+  const waitMs = Math.max(
+    0,
+    ...(failure?.account?.clients ?? []).map(({ withoutServiceMs }) => withoutServiceMs),
+  );
+  const realGapMs = longestGapMs(times, injectedAtMs, servedAtMs);
   console.log(
-    `${name}: ${what} ${why} ${clients} History: ${Math.round(realGapMs.least)} ms. ${shown?.diagram.rows.length} rows.`,
+    `${name}: ${what} ${why} ${clients} History: ${Math.round(realGapMs)} ms. ${shown?.diagram.rows.length} rows.`,
   );
   for (const member of selected)
     expect
@@ -176,11 +172,14 @@ async function check(
   expect
     .soft(why)
     .toMatch(
-      new RegExp(`[Mm]ember ${after.id} (remained the leader )?in (term|ballot|epoch) ${after.term}\\b`),
+      new RegExp(
+        `[Mm]ember ${after.id} (remained the leader |was elected )?in (term|ballot|epoch) ${after.term}\\b`,
+      ),
     );
-  // The figure has two significant digits, and the history omits some writes, which lengthens its gaps.
-  expect.soft(gapMs).toBeLessThanOrEqual(realGapMs.most * 1.05 + 20);
-  expect.soft(gapMs).toBeGreaterThanOrEqual(realGapMs.least * 0.9 - 400);
+  // While no write succeeded, some client must have waited. The history omits some writes, which lengthens its gaps.
+  expect.soft(waitMs).toBeGreaterThanOrEqual(realGapMs * 0.9 - 400);
+  expect.soft(waitMs).toBeLessThanOrEqual(Date.now() - injectedAtMs + 1_000);
+  expect.soft(String(failure?.account?.answers.data)).toBe('No acknowledged write was lost.');
   const { members = [], rows = [] } = shown?.diagram ?? {};
   expect.soft(rows.at(-1)?.roles[members.indexOf(after.id ?? 0)]).toBe('leader');
   if (name !== 'killFollower')

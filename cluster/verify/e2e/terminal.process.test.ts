@@ -45,3 +45,11 @@ it('gives a shell for the printed address, but not for the token, a remote conne
   for (const name of Object.keys(terminalCommands))
     expect(await send(name, { text: '' })).toContain('"code":"readOnly"');
 });
+
+it('ends the shells at a reset, so that none works in the archive', { tags: ['posix'] }, async () => {
+  const { ready } = await home.up('--members', '1', '--terminal');
+  const { expectOutput } = await connectTerminalClient(ready.console);
+  await expectOutput('touch before; echo $((6 * 7))x', '42x');
+  await home.json('reset', '--yes');
+  await expectOutput('test -d data && test ! -e before && echo $((6 * 8))x', '48x');
+});

@@ -96,8 +96,10 @@ function compareWait(
   const waits = events.flatMap(({ kind, atMs, fromMs = atMs }, index) => {
     if (kind !== 'answered' && kind !== 'failed' && kind !== 'disconnected') return [];
     const state = events.slice(0, index + 1).findLast((event) => /connected|expired/.test(event.kind));
+    // Kazoo fails the outstanding requests just before it announces the lost connection.
+    const next = events.slice(index).find((event) => event.kind !== 'failed' && event.kind !== 'error');
     const toMs =
-      state?.kind === 'connected'
+      state?.kind === 'connected' && next?.kind !== 'disconnected'
         ? atMs
         : (events.slice(index).find((event) => event.kind === 'connected')?.atMs ?? endMs);
     const isInFailure = failures.some((it) => toMs >= it.atMs && fromMs <= (it.account?.endedAtMs ?? toMs));

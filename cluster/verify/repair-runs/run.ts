@@ -18,6 +18,7 @@ import { createSeededRandom } from '../../base/seeded-random.ts';
 import { createPart, createZkClient } from '../../client/client.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';
 import { breakEnsemble } from './break-ensemble.ts';
+import { measureCatchUp } from './compare-catch-up.ts';
 import { compareClients } from './compare-clients.ts';
 import { type Breakage, deletableTree, type Scenario } from './scenario.ts';
 import { startWitnesses, type WitnessEvent } from './witnesses.ts';
@@ -130,6 +131,7 @@ async function repair(
 ): Promise<readonly NextStep[]> {
   const taken: NextStep[] = [];
   let shown = '';
+  let compareCatchUp: (() => Promise<string>) | null = null;
   let healthySinceMs: number | null = null;
   for (const untilMs = performance.now() + repairTimeoutMs; performance.now() < untilMs; await sleep(400)) {
     const step = await send(run, 'recovery.next', {});
@@ -141,10 +143,18 @@ async function repair(
       throw new Error(`the membership change failed: ${change.error?.what}`);
     healthySinceMs =
       step === null && health.level === 'healthy' ? (healthySinceMs ?? performance.now()) : null;
-    if (healthySinceMs !== null && performance.now() - healthySinceMs >= holdMs) return taken;
+    if (healthySinceMs !== null && performance.now() - healthySinceMs >= holdMs) {
+      if (compareCatchUp !== null) run.log(await compareCatchUp());
+      return taken;
+    }
     if (step === null || step.calls.length === 0) continue;
     if (step.kind === 'reset') throw new Error('only "Start again" is left');
     if (taken.push(step) > stepsMax) throw new Error(`${stepsMax} steps did not repair the ensemble`);
+    // The files give the number only if the start is the last thing that happens.
+    const isMeasured = step.kind === 'start' && (taken.length > 1 || run.scenario.duringRepair === null);
+    compareCatchUp = isMeasured
+      ? await measureCatchUp((name, input) => send(run, name, input), step.member ?? 0)
+      : null;
     await (run.takeStep?.(step, run.address) ?? takeStep(run, step));
     if (taken.length === 1) await afterFirstStep?.();
   }

@@ -23,13 +23,15 @@ class Witness(KazooClient):
     def __init__(self, name, timeout, locks=False, writes=False):
         retry = {"max_tries": -1, "delay": 0.1, "max_delay": 0.5}
         super().__init__(sys.argv[1], timeout=timeout, connection_retry=retry)
-        self.name, self.locks, self.writes = name, locks, writes
+        self.name, self.writes = name, writes
         self.session = self.registered = None
         self.is_watching = False
         self.add_listener(self.state_changed)
         self.start(60)
         self.thread = threading.Thread(target=self.work, daemon=True)
         self.thread.start()
+        if locks:
+            threading.Thread(target=self.hold_lock, daemon=True).start()
 
     def record(self, kind, **fields):
         with output:
@@ -67,11 +69,14 @@ class Witness(KazooClient):
         return super()._call(request, result)
 
     def hold_lock(self):
-        try:
-            if self.Lock("/witness/lock", self.name).acquire():
-                self.record("locked")
-        except KazooException as error:
-            self.record("error", path=repr(error))
+        holder = None
+        while not stopping.wait(0.1):
+            try:
+                if self.connected and holder != self.session and self.Lock("/witness/lock", self.name).acquire():
+                    holder = self.session
+                    self.record("locked")
+            except KazooException as error:
+                self.record("error", path=repr(error))
 
     def work(self):
         serial = 0
@@ -82,8 +87,6 @@ class Witness(KazooClient):
                 if self.registered != self.session:
                     self.registered = self.session
                     self.create(f"/witness/{self.name}-{self.session}", ephemeral=True)
-                    if self.locks:
-                        threading.Thread(target=self.hold_lock, daemon=True).start()
                 if not self.is_watching:
                     self.is_watching = True
                     self.exists("/witness/config", watch=lambda event: None)

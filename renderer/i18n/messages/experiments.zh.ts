@@ -56,6 +56,8 @@ export const zh = {
   'account.restore': '还原 {path}…',
   'account.moreClients': '另有 {count} 个客户端受到影响。',
   'account.undismissed': '其他故障中的损失',
+  'account.dataLost': '有数据丢失',
+  'account.sessionLost': '有会话丢失',
   'account.dismiss': '不再提示',
   'account.others': '其他故障',
   'account.earlier': '上一次故障',

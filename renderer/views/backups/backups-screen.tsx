@@ -100,13 +100,13 @@ function BackupsOverview(props: {
             }
             onChanged={onChanged}
           />
-          <ArchivePanel />
         </div>
         <div className="flex min-w-0 flex-col gap-2.5">
           {selected !== null && (
             <BackupPanel key={selected.name} backup={selected} coverage={coverage} onChanged={onChanged} />
           )}
           <ImportPanel onDone={onChanged} />
+          <ArchivePanel />
         </div>
       </div>
     </>

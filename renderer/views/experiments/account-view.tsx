@@ -1,4 +1,5 @@
 /** The account of one failure: its three answers, and the details of its data, its clients and its events. */
+
 import type { ReactNode } from 'react';
 import type {
   DataChange,
@@ -7,20 +8,23 @@ import type {
 } from '../../../cluster/api/history/explanations.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { clockTime } from '../../../cluster/base/timestamp.ts';
+import { joinText } from '../../../cluster/i18n/message.ts';
 import { accountMessages } from '../../../cluster/i18n/messages/account.en.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, type Route, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { CommandText } from '../host-context.tsx';
+import { hasLostData } from '../use-failures.ts';
 
 /** Only the cause is announced to screen readers, because the figures change every second. */
-export function Answers({ failure: { sentences, account } }: { readonly failure: FailureExplanation }) {
+export function Answers({ failure }: { readonly failure: FailureExplanation }) {
   const t = useTranslate();
   const localize = useLocalize();
+  const { sentences, account, state } = failure;
   const [cause = '', service, clients] = sentences;
   const rows = [
-    ['account.service', service, false],
-    ['account.data', account?.answers.data, account?.data.some(({ kind }) => kind !== 'discarded')],
+    ['account.service', state === undefined ? service : joinText([service, state], ' '), false],
+    ['account.data', account?.answers.data, hasLostData(failure)],
     ['account.clients', clients, account?.clients.some(({ end }) => end !== null)],
   ] as const;
   return (
@@ -40,10 +44,7 @@ export function Answers({ failure: { sentences, account } }: { readonly failure:
   );
 }
 
-export function AccountDetails(props: {
-  readonly account: FailureAccount;
-  readonly state: FailureExplanation['state'];
-}) {
+export function AccountDetails(props: { readonly account: FailureAccount }) {
   const t = useTranslate();
   const localize = useLocalize();
   const { data, clients, clientCount, events } = props.account;
@@ -72,7 +73,6 @@ export function AccountDetails(props: {
         ))}
       </AccountSection>
       <p className="text-xs">
-        {props.state !== undefined && localize(props.state)}{' '}
         <Link to={entryRoutes.log}>{t('account.compareLogs')}</Link>
       </p>
       <AccountSection title={t('account.discarded')}>{changeRows(true)}</AccountSection>

@@ -72,7 +72,7 @@ describe('the next step', () => {
     const preview = ['At least 7 later entries are lost.'];
     scripted.server.responses.set('recovery.next', { ...startStep, title: 'Recover', calls, preview });
     await open();
-    await click('Recover…');
+    fireEvent.click(within(screen.getByRole('main')).getByRole('button', { name: 'Recover…' }));
     within(screen.getByRole('dialog')).getByText('At least 7 later entries are lost.');
     expect(sent(/^recovery.run/)).toEqual([]);
     await click('Recover');
@@ -200,6 +200,69 @@ it('explains a failure from any source, steps through it and offers its repair',
   await scripted.advance(0);
   await click('Next event');
   screen.getByRole('option', { name: '2. Election timeout. Election timeout happened.', selected: true });
+});
+
+it('injects any fault from the Overview, after starting traffic and without a duration', async () => {
+  await open();
+  await click('More faults');
+  fireEvent.click(await screen.findByRole('radio', { name: 'Pause' }));
+  await click('Inject');
+  expect(sent(/^workload.start|^fault.inject/)).toMatchObject([
+    { name: 'workload.start' },
+    { input: { fault: { kind: 'pause' }, durationMs: null } },
+  ]);
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+it('offers the next step in the top bar of every screen', async () => {
+  scripted.server.responses.set('recovery.next', startStep);
+  await open('#/log');
+  await click('Start member 2');
+  expect(sent(/^member.start/)).toMatchObject([{ input: { member: 2 } }]);
+});
+
+it('keeps an earlier loss in view, with its account one click away', async () => {
+  const text = '54 writes were lost.';
+  const lost = {
+    kind: 'lost',
+    count: 54,
+    text,
+    isLowerBound: false,
+    member: null,
+    index: 7,
+    writes: [],
+    restore: null,
+  } as const;
+  const account = {
+    endedAtMs: noon,
+    answers: { service: '', data: text, clients: '' },
+    events: [],
+    data: [lost],
+    clients: [],
+    clientCount: 0,
+    hasUndismissedLoss: true,
+    isChanging: false,
+  };
+  scripted.server.responses.set('explanation.dismiss', null).set('explanation.list', [
+    { id: 1, atMs: noon, isOver: true, sentences: ['The disks failed.'], account },
+    { id: 2, atMs: noon, isOver: true, sentences: ['A member stalled.'] },
+  ]);
+  await open();
+  screen.getByRole('link', { name: 'Data was lost' });
+  await click(/54 writes were lost/);
+  expect(screen.getByRole('link', { name: /in the log/ }).getAttribute('href')).toBe('#/log?index=7');
+  await click('Dismiss loss');
+  expect(sent(/dismiss/)).toMatchObject([{ input: { id: 1 } }]);
+});
+
+it('moves the element of a client to its new member, and groups many clients', async () => {
+  const clients = [{ session: '5', name: 'worker-a', role: 'application', isServed: true }] as const;
+  scripted.server.responses.set('session.byMember', [{ member: 1, total: 1_000, unserved: 1, clients }]);
+  await open();
+  const client = await screen.findByRole('img', { name: 'worker-a, on member 1' });
+  screen.getByTitle(/^1,?000 clients on member 1/);
+  scripted.server.responses.set('session.byMember', [{ member: 3, total: 1, unserved: 0, clients }]);
+  expect(await screen.findByRole('img', { name: 'worker-a, on member 3' })).toBe(client);
 });
 
 it("begins a member's menu with what its process can do", async () => {

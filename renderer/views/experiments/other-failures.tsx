@@ -7,6 +7,7 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { hasLostData } from '../use-failures.ts';
 import { AccountSection } from './account-view.tsx';
 
 interface Props {
@@ -14,14 +15,11 @@ interface Props {
   readonly onShow: (id: number) => void;
 }
 
-const hasLostData = ({ account }: FailureExplanation) =>
-  account?.data.some(({ kind }) => kind !== 'discarded') === true;
-
 /** Lost data comes before lost sessions. */
 export function UndismissedLosses({ failures, onShow }: Props) {
   const t = useTranslate();
   const localize = useLocalize();
-  const { read } = useOperations();
+
   const losses = failures
     .filter(({ account }) => account?.hasUndismissedLoss)
     .sort((a, b) => Number(hasLostData(b)) - Number(hasLostData(a)));
@@ -41,14 +39,7 @@ export function UndismissedLosses({ failures, onShow }: Props) {
             {clockTime(failure.atMs)}{' '}
             {localize(failure.account?.answers[hasLostData(failure) ? 'data' : 'clients'] ?? '')}
           </button>
-          <CommandButton
-            name="explanation.dismiss"
-            input={{ id: failure.id }}
-            tone="quiet"
-            onDone={() => void read('explanation.list', { run: null })}
-          >
-            {t('account.dismiss')}
-          </CommandButton>
+          <DismissButton failure={failure} />
         </li>
       ))}
     </ul>
@@ -90,5 +81,19 @@ export function Neighbours({ failures, shown, onShow }: Props & { readonly shown
           <Icon size="1rem" aria-hidden />
         </IconButton>
       ),
+  );
+}
+
+export function DismissButton({ failure }: { readonly failure: FailureExplanation }) {
+  const t = useTranslate();
+  const { read } = useOperations();
+  return (
+    <CommandButton
+      name="explanation.dismiss"
+      input={{ id: failure.id }}
+      onDone={() => void read('explanation.list', { run: null })}
+    >
+      {t('account.dismiss')}
+    </CommandButton>
   );
 }

@@ -12,7 +12,7 @@ import { useNextStep } from '../next-step/use-next-step.ts';
 import { useAge } from '../use-age.ts';
 import { useFailures } from '../use-failures.ts';
 import { AccountDetails, Answers } from './account-view.tsx';
-import { Neighbours, OtherFailures, UndismissedLosses } from './other-failures.tsx';
+import { DismissButton, Neighbours, OtherFailures, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
 import { TrafficStep } from './traffic-step.tsx';
@@ -68,10 +68,11 @@ export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
         {shown !== undefined && <Answers failure={shown} />}
         <Suspense>{shown !== undefined && !isBrief && <FailureChart failure={shown} />}</Suspense>
         {experiment !== null && shown === latest && <Lesson experiment={experiment} failure={latest} />}
-        {shown?.account !== undefined && <AccountDetails account={shown.account} state={shown.state} />}
+        {shown?.account !== undefined && <AccountDetails account={shown.account} />}
         {shown !== undefined && isBrief && (
           <StepThroughButton run={null} failures={failures} first={shown.id} />
         )}
+        {shown?.account?.hasUndismissedLoss && <DismissButton failure={shown} />}
         <OtherFailures {...others} />
       </div>
       {step !== null && <RepairSection step={step} />}

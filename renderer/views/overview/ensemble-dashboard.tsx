@@ -99,11 +99,11 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
               : 'min-h-[21rem] [@media(max-height:47rem)]:min-h-[18.5rem]',
             'grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5',
             '@[38rem]:grid-rows-[auto]',
-            hasSideColumn && '@[38rem]:grid-cols-[minmax(0,1fr)_15rem]',
+            hasSideColumn && showsDetails && '@[38rem]:grid-cols-[minmax(0,1fr)_15rem]',
             hasSideColumn &&
               showsDetails &&
               '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
-            !showsDetails && '@3xl:grid-cols-[minmax(0,1fr)_clamp(20rem,41%,36rem)]',
+            !showsDetails && '@[38rem]:grid-cols-[minmax(0,1fr)_clamp(21rem,41%,36rem)]',
           )}
         >
           <Panel title={t('overview.diagram')} aside={toolbar}>

@@ -41,3 +41,7 @@ it('folds errors that differ only in numbers, but not those about different peer
     '2×2',
   ]);
 });
+
+it.each(['sessionExpired session=', 'Expiring session 0x'])('keeps "%s" for each session', (text) => {
+  expect(fold('info', [`${text}1`, `${text}2`])).toHaveLength(2);
+});

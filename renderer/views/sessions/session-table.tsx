@@ -54,7 +54,7 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
     {
       key: 'name',
       label: t('sessions.name'),
-      track: 'minmax(9rem,3fr)',
+      track: 'minmax(7rem,3fr)',
       order: ({ name = '' }) => String(name),
       cell: ({ name = '', isOwn }) =>
         isOwn ? (
@@ -113,7 +113,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'address',
       label: t('sessions.address'),
-      track: 'minmax(9rem,1fr)',
+      track: 'minmax(8.5rem,1fr)',
       order: ({ client }) => (client.kind === 'connected' ? client.address : ''),
       cell: ({ client }) =>
         client.kind === 'connected' && <span className="font-mono text-xs">{client.address}</span>,
@@ -121,7 +121,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'timeout',
       label: t('sessions.timeout'),
-      track: '5rem',
+      track: '4.5rem',
       align: 'end',
       order: ({ timeoutMs }) => timeoutMs ?? 0,
       cell: ({ timeoutMs }) => (timeoutMs === null ? unknown : elapsed(timeoutMs)),
@@ -129,7 +129,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'heard',
       label: t('sessions.lastContact'),
-      track: '6.5rem',
+      track: '6rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? -(client.heardMs ?? 0) : 0),
       cell: ({ client }) =>
@@ -149,7 +149,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'watches',
       label: t('sessions.watches'),
-      track: '6rem',
+      track: '4.75rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? (client.watches ?? 0) : 0),
       cell: ({ client }) =>

@@ -1,0 +1,156 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { ByteWriter } from '../../base/bytes.ts';
+import { sessionId, zxid } from '../../base/ids.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
+import { openAcl } from '../store/acl.ts';
+import type { ClientRequest, ResponseBody } from '../store/requests.ts';
+import { encodeConnectResponse } from '../store/wire/connect.ts';
+import { type ClientRole, encodeConnectRequest, newSessionFor } from '../store/wire/connect-client.ts';
+import { encodeReply } from '../store/wire/reply.ts';
+import { appendRequest } from '../store/wire/request-client.ts';
+import { encodeWatchEvent } from '../store/wire/watch-event.ts';
+import { TrafficObserver } from './traffic-observer.ts';
+import type { TrafficReport } from './traffic-report.ts';
+import { WriteCursor, writeKinds } from './write-records.ts';
+
+/** A connection with the session 7, whose packets arrive in chunks of `chunkBytes`. */
+function connect({ chunkBytes = 1_000, role = 'application' as ClientRole } = {}) {
+  const clock = { nowMs: 1_000 };
+  const reports: TrafficReport[] = [];
+  const traffic = new TrafficObserver({
+    member: 1,
+    nowMs: () => clock.nowMs,
+    send: (report) => reports.push(report),
+  });
+  const connection = traffic.observe('client');
+  const deliver = (direction: 'fromClient' | 'toClient', bytes: Uint8Array) => {
+    for (let at = 0; at < bytes.length; at += chunkBytes)
+      connection[direction](bytes.subarray(at, at + chunkBytes));
+  };
+  deliver(
+    'fromClient',
+    encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs: 4_000, session: newSessionFor(role) }),
+  );
+  deliver(
+    'toClient',
+    encodeConnectResponse({
+      timeoutMs: 4_000,
+      sessionId: sessionId(7),
+      password: new Uint8Array(16),
+      readOnly: false,
+    }),
+  );
+  let xid = 0;
+  return {
+    clock,
+    traffic,
+    reports,
+    deliver,
+    exchange(request: ClientRequest, response: ResponseBody, latencyMs = 0) {
+      xid += 1;
+      const writer = new ByteWriter();
+      appendRequest(writer, { xid, request });
+      deliver('fromClient', writer.finish());
+      clock.nowMs += latencyMs;
+      deliver('toClient', encodeReply({ xid, zxid: zxid(2 ** 32 + xid), response }));
+    },
+    state() {
+      traffic.flush();
+      return reports.at(-1)?.connections[0];
+    },
+  };
+}
+
+const remove = { kind: 'delete', path: '/旧', version: -1 } as const;
+const lock = {
+  kind: 'create',
+  path: '/l/lock-',
+  data: encodeUtf8('worker-a'),
+  acl: openAcl,
+  mode: 'ephemeralSequential',
+  wantsStat: false,
+} as const;
+const locked = { kind: 'created', path: '/l/lock-0000000003', stat: null } as const;
+const missing = { kind: 'error', error: 'noNode' } as const;
+
+it.each([1, 3, 7, 30, 1_000])(
+  'records only the acknowledged writes, from chunks of %i bytes',
+  (chunkBytes) => {
+    const { exchange, state, reports } = connect({ chunkBytes });
+    exchange(lock, locked);
+    exchange(remove, missing);
+    exchange(
+      { kind: 'multi', parts: [lock, remove] },
+      { kind: 'multi', parts: [{ kind: 'rolledBack' }, missing] },
+    );
+    exchange(
+      { kind: 'multi', parts: [lock, remove] },
+      { kind: 'multi', parts: [locked, { kind: 'deleted' }] },
+    );
+    expect(state()).toMatchObject({ session: '7', writes: 2, label: 'worker-a', waiting: null });
+    const writes: unknown[] = [];
+    for (const write = new WriteCursor(reports[0]?.writes ?? new Uint8Array()); write.next(); )
+      writes.push([write.zxid - 2 ** 32, write.session, write.kind, write.path]);
+    expect(writes).toEqual([
+      [1, '7', writeKinds.createEphemeral, locked.path],
+      [4, '7', writeKinds.createEphemeral, locked.path],
+      [4, '7', writeKinds.delete, '/旧'],
+    ]);
+  },
+);
+
+it('does not name a client after data that an ACL protects', () => {
+  const { exchange, state } = connect({ role: 'workload' });
+  exchange({ ...lock, acl: [{ permissions: 31, scheme: 'digest', id: 'a:b' }] }, locked);
+  expect(state()).toMatchObject({ label: null, role: 'workload' });
+});
+
+it('keeps a watch until it fires, and a persistent watch after that', () => {
+  const { exchange, deliver, state } = connect();
+  for (const path of ['/fired', '/kept']) exchange({ kind: 'exists', path, watch: true }, missing);
+  exchange({ kind: 'getData', path: '/refused', watch: true }, missing);
+  exchange({ kind: 'addWatch', path: '/persistent', mode: 'persistent' }, { kind: 'watchAdded' });
+  for (const path of ['/fired', '/persistent'])
+    deliver('toClient', encodeWatchEvent({ kind: 'nodeCreated', path }, null));
+  expect(state()?.watches).toEqual({ count: 2, paths: ['/kept', '/persistent'] });
+});
+
+it('measures the wait for a response, but neither idle time nor a ping', () => {
+  const { exchange, state } = connect();
+  exchange({ kind: 'ping' }, { kind: 'empty' }, 5_000);
+  exchange(remove, missing, 10);
+  expect(state()?.waited).toBeNull();
+  exchange(remove, missing, 900);
+  expect(state()?.waited).toEqual({ fromMs: 6_010, toMs: 6_910, isUpperBound: false });
+});
+
+it('gives an upper bound for a request that arrived while the process was suspended', () => {
+  const { exchange, state, traffic, clock } = connect();
+  traffic.tick(200);
+  clock.nowMs += 3_000;
+  traffic.tick(200);
+  exchange(remove, missing);
+  expect(state()?.waited).toEqual({ fromMs: 1_000, toMs: 4_000, isUpperBound: true });
+});
+
+it('reports each write at once, and announces when it starts to batch them', async () => {
+  const { exchange, reports } = connect();
+  for (let count = 0; count < 500; count += 1) {
+    exchange(remove, { kind: 'deleted' });
+    await Promise.resolve();
+  }
+  expect(reports.map(({ isBatching }) => isBatching)).toEqual([...new Array(59).fill(false), true]);
+});
+
+it('survives any request that the server acknowledges', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: -11, max: 107 }), fc.uint8Array({ maxLength: 40 }), (opcode, body) => {
+      const { deliver, state } = connect();
+      deliver('fromClient', Uint8Array.of(0, 0, 0, 8 + body.length, 0, 0, 0, 1, 0, 0, 0, opcode, ...body));
+      deliver('toClient', encodeReply({ xid: 1, zxid: zxid(1), response: { kind: 'empty' } }));
+      deliver('fromClient', body);
+      expect(state()?.session).toBe('7');
+    }),
+  );
+});

@@ -1,0 +1,114 @@
+/** The account of a failure on real ensembles, compared with what the test's own clients did. */
+
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import { engineNames } from '../../api/engine/engines.ts';
+import { faultRequest } from '../../api/faults/faults.ts';
+import { createZkClient } from '../../client/client.ts';
+import { measureCatchUp } from '../repair-runs/compare-catch-up.ts';
+import { createZnode, readEnsemble, sendCommand, waitForHealth } from './testing/instance-console.ts';
+import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
+import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
+
+const patiently = { timeout: 90_000, interval: 200 };
+let home: MusterHome;
+beforeEach(() => {
+  home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+});
+afterEach(() => home.cleanUp());
+
+const explain = async () => String((await home.run(['explain', '--all'])).stdout);
+
+async function connect(instance: StartedInstance) {
+  const client = createZkClient({
+    servers: (await readEnsemble(instance)).connect,
+    requestTimeoutMs: 30_000,
+    sessionTimeoutMs: 30_000,
+  });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+/** Stops a follower, writes 12 znodes without it, and returns the members that have them. */
+async function writeWithoutFollower(instance: StartedInstance) {
+  await createZnode(instance, '/app');
+  const { members, leader } = await readEnsemble(instance);
+  const follower = members.find(({ id }) => id !== leader)?.id ?? 0;
+  await expect
+    .poll(
+      async () => new Set((await readEnsemble(instance)).members.map(({ report }) => report?.zxid)).size,
+      patiently,
+    )
+    .toBe(1);
+  await sendCommand(instance, 'member.stop', { member: follower });
+  const client = await connect(instance);
+  for (let i = 0; i < 12; i += 1)
+    expect(await client.create({ path: `/app/${i}` })).toMatchObject({ ok: true });
+  await client.close();
+  return { follower, others: members.filter(({ id }) => id !== follower) };
+}
+
+async function loseMajority(instance: StartedInstance, folder: string): Promise<void> {
+  for (const { id, dataFolder } of (await writeWithoutFollower(instance)).others) {
+    await sendCommand(instance, 'member.kill', { member: id });
+    rmSync(join(dataFolder, folder), { recursive: true });
+  }
+}
+
+async function forceRecovery(instance: StartedInstance): Promise<void> {
+  const next = () => sendCommand(instance, 'recovery.next', {});
+  await expect.poll(next, patiently).toMatchObject({ kind: 'recover' });
+  for (const { name, input } of (await next())?.calls ?? [])
+    await sendCommand(instance, name as 'recovery.run', input as never);
+}
+
+for (const engine of engineNames) {
+  const test = it.skipIf(engine === 'zookeeper' && isZooKeeperMissing);
+  const options = { tags: engine === 'raft' ? [] : ['exhaustive'] };
+
+  test(`counts the writes that a forced recovery loses on ${engine}`, options, async () => {
+    const instance = await home.up('--engine', engine);
+    await loseMajority(instance, engine === 'zookeeper' ? 'version-2' : '');
+    await forceRecovery(instance);
+    await expect.poll(explain, patiently).toContain('Data     12 acknowledged writes were lost, in /app.');
+    expect(await (await connect(instance)).getChildren('/app')).toMatchObject({ value: [] });
+  });
+
+  test(
+    `counts missed entries and deleted znodes, and prints a working restore on ${engine}`,
+    options,
+    async () => {
+      const instance = await home.up('--engine', engine);
+      const { follower: member } = await writeWithoutFollower(instance);
+      const compare = await measureCatchUp((name, input) => sendCommand(instance, name, input), member);
+      await sendCommand(instance, 'member.start', { member });
+      await waitForHealth(instance, 'healthy');
+      await expect.poll(async () => compare?.(), patiently).toMatch(/missed 1\d entries/);
+
+      const fault = { kind: 'load', how: 'deleteTree', path: '/app' };
+      await sendCommand(instance, 'fault.inject', faultRequest.parse({ fault, target: 'all' }));
+      await expect.poll(explain, patiently).toMatch(/deleted 13 znodes in \/app\.\n.*To restore/);
+      const [command = ''] = /backup restore .*/.exec(await explain()) ?? [];
+      expect(await home.run(command.split(' '))).toMatchObject({ code: 0 });
+      expect(await (await connect(instance)).exists('/app')).toMatchObject({ value: { numChildren: 12 } });
+      expect(await home.run(['explain', '99'])).toMatchObject({ code: 1 });
+    },
+  );
+}
+
+it.skipIf(isZooKeeperMissing)(
+  'does not start ZooKeeper servers without data when it is reopened',
+  async () => {
+    const flags = ['--engine', 'zookeeper', '--data', join(home.folder, 'data')];
+    const first = await home.up(...flags);
+    await loseMajority(first, 'version-2');
+    first.child.kill('SIGTERM');
+    await first.ended;
+    const instance = await home.up(...flags);
+    expect((await readEnsemble(instance)).members.filter(({ process }) => 'pid' in process)).toEqual([]);
+    await forceRecovery(instance);
+    expect(await explain()).toContain('Writes that Muster has no record of may be lost');
+  },
+);

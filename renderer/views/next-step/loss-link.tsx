@@ -1,0 +1,18 @@
+/** Healthy members do not mean that nothing was lost, so the top bar links to a loss until it is dismissed. */
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes, routeHash } from '../../store/route.ts';
+import { hasLostData, useFailures } from '../use-failures.ts';
+
+export function LossLink() {
+  const t = useTranslate();
+  const losses = useFailures().filter(({ account }) => account?.hasUndismissedLoss);
+  if (losses.length === 0) return null;
+  return (
+    <a
+      href={routeHash(entryRoutes.overview)}
+      className="h-7 shrink-0 rounded-md bg-bad-soft px-2 leading-7 font-medium text-bad"
+    >
+      {t(losses.some(hasLostData) ? 'account.dataLost' : 'account.sessionLost')}
+    </a>
+  );
+}
