@@ -144,6 +144,8 @@ export async function untilReady({ supervisor }: RunningInstance): Promise<void>
     const view = supervisor.view();
     const nowMs = performance.now();
     if (isQuorumImpossible(view) || nowMs - startedMs > readyTimeoutMs) return;
+    // A reopened ensemble starts no member if its data cannot form a quorum.
+    if (view.health.level === 'stopped' && nowMs - startedMs > othersReportTimeoutMs) return;
     const awaitsElection = awaitsManualElection(view);
     if (!hasServingLeader(view) && !awaitsElection) continue;
     leaderSinceMs ??= nowMs;

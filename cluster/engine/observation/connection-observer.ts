@@ -6,11 +6,10 @@
 import { int32At } from '../../base/frames.ts';
 import { contenderKind } from '../../base/lock-recipes.ts';
 import { nameOf, parentPath } from '../../base/path.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 import { permits } from '../store/acl.ts';
 import { zkErrorCodes } from '../store/errors.ts';
 import { permissions } from '../store/records.ts';
-import type { TreeWrite } from '../store/requests.ts';
 import { decodeConnectRequest } from '../store/wire/connect.ts';
 import {
   type ClientRole,
@@ -19,13 +18,13 @@ import {
   roleOf,
 } from '../store/wire/connect-client.ts';
 import { opcodes, reservedXids } from '../store/wire/opcodes.ts';
-import { decodeFrame, encodePacket } from '../store/wire/packet.ts';
-import { readResponseBody } from '../store/wire/reply-client.ts';
+import { decodeFrame } from '../store/wire/packet.ts';
 import { decodeRequest } from '../store/wire/request.ts';
 import { readWatchEvent } from '../store/wire/watch-event.ts';
 import { FrameScanner } from './frame-scanner.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
+import { recordWrite, replyHeaderBytes } from './write-packets.ts';
 import { type Field, type WriteRecorder, writeKinds } from './write-records.ts';
 
 export interface ObserverHost {
@@ -47,13 +46,10 @@ interface PendingRequest {
   next: PendingRequest | null;
 }
 
-/** A request starts with its xid and opcode, and a reply with its xid, zxid and error code. */
-const requestHeaderBytes = 8;
-const replyHeaderBytes = 16;
+/** A client's name is looked for in this many of its ephemeral znodes. */
+const labelAttemptsMax = 8;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
-/** The flags of the two ephemeral create modes. */
-const ephemeralFlags = [1, 3];
 
 export class ConnectionObserver {
   readonly #host: ObserverHost;
@@ -73,6 +69,7 @@ export class ConnectionObserver {
   #waited: ConnectionReport['waited'] = null;
   #reportedWaiting: WaitStart | null = null;
   #label: string | null = null;
+  #labelAttempts = 0;
   #writes = 0;
   #closedAtMs: number | null = null;
   #isClosing = false;
@@ -216,64 +213,26 @@ export class ConnectionObserver {
       case opcodes.removeWatches:
         this.#changeWatches(request);
         return;
-      case opcodes.create:
-      case opcodes.create2:
-      case opcodes.createContainer:
-      case opcodes.createTtl: {
-        const isEphemeral =
-          opcode !== opcodes.createTtl && ephemeralFlags.includes(int32At(request.bytes, request.end - 4));
-        if (isEphemeral) this.#label ??= lockIdentifier(request);
-        const path = { bytes, at: start + replyHeaderBytes };
-        this.#record(
-          isEphemeral ? writeKinds.createEphemeral : writeKinds.change,
-          { bytes, at: start + 4 },
-          path,
-        );
-        break;
-      }
-      case opcodes.delete:
-      case opcodes.setData:
-      case opcodes.setAcl: {
-        const path = { bytes: request.bytes, at: request.start + requestHeaderBytes };
-        this.#record(
-          opcode === opcodes.delete ? writeKinds.delete : writeKinds.change,
-          { bytes, at: start + 4 },
-          path,
-        );
-        break;
-      }
-      case opcodes.multi:
-        if (!this.#recordMulti(request, bytes.subarray(start))) return;
-        break;
       default:
-        return;
+        this.#recordWrite(request, { bytes, at: start });
+    }
+  }
+
+  #recordWrite(pending: PendingRequest, reply: Field): void {
+    const session = this.#session;
+    const request = { bytes: pending.bytes, at: pending.start };
+    const kind = session && recordWrite(this.#host.writes, { request, reply, session });
+    if (kind === null) return;
+    if (
+      kind === writeKinds.createEphemeral &&
+      this.#label === null &&
+      this.#labelAttempts < labelAttemptsMax
+    ) {
+      this.#labelAttempts += 1;
+      this.#label = lockIdentifier(pending);
     }
     this.#writes += 1;
     this.#changed();
-  }
-
-  /** Returns false if the `multi` has failed, which only the body of its reply shows. */
-  #recordMulti({ bytes, start, end }: PendingRequest, reply: Uint8Array): boolean {
-    const decoded = decodeRequest(bytes.subarray(start, end));
-    const request = decoded.ok ? decoded.value.request : null;
-    if (request?.kind !== 'multi' || int32At(reply, replyHeaderBytes) === opcodes.error) return false;
-    const body = decodeFrame(reply.subarray(replyHeaderBytes), (reader) => readResponseBody(reader, request));
-    const results = body.ok && body.value.kind === 'multi' ? body.value.parts : [];
-    for (const [index, part] of request.parts.entries()) {
-      if (part.kind === 'check') continue;
-      const result = results[index];
-      const path = encodeUtf8(result?.kind === 'created' ? result.path : part.path);
-      this.#record(
-        kindOf(part),
-        { bytes: reply, at: 4 },
-        { bytes: encodePacket((writer) => writer.writeBytes(path)), at: 0 },
-      );
-    }
-    return true;
-  }
-
-  #record(kind: number, zxid: Field, path: Field): void {
-    if (this.#session !== null) this.#host.writes.add(kind, { zxid, session: this.#session, path });
   }
 
   #changeWatches({ bytes, start, end }: PendingRequest): void {
@@ -281,13 +240,6 @@ export class ConnectionObserver {
     if (decoded.ok) this.#watches.apply(decoded.value.request);
     this.#changed();
   }
-}
-
-function kindOf(write: TreeWrite): number {
-  if (write.kind === 'delete') return writeKinds.delete;
-  const isEphemeral =
-    write.kind === 'create' && (write.mode === 'ephemeral' || write.mode === 'ephemeralSequential');
-  return isEphemeral ? writeKinds.createEphemeral : writeKinds.change;
 }
 
 /** Null unless the request joins a lock or an election. The result is empty if its data is no short public text. */

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { ByteWriter } from '../../base/bytes.ts';
 import { sessionId, zxid } from '../../base/ids.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { openAcl } from '../store/acl.ts';
 import type { ClientRequest, ResponseBody } from '../store/requests.ts';
+import { createStore } from '../store/store.ts';
 import { encodeConnectResponse } from '../store/wire/connect.ts';
 import { type ClientRole, encodeConnectRequest, newSessionFor } from '../store/wire/connect-client.ts';
 import { encodeReply } from '../store/wire/reply.ts';
@@ -99,6 +100,40 @@ it.each([1, 3, 7, 30, 1_000])(
     ]);
   },
 );
+
+it('finds every path of a multi', () => {
+  const stat = createStore().stat('/');
+  assert(stat !== null);
+  const operations = [
+    [lock, locked],
+    [
+      { ...lock, data: null, wantsStat: true, mode: { ttlMs: 5, isSequential: true } },
+      { ...locked, stat },
+    ],
+    [
+      { ...remove, kind: 'setData', data: lock.data },
+      { kind: 'stat', stat },
+    ],
+    [{ ...remove, kind: 'check' }, { kind: 'checked' }],
+    [remove, { kind: 'deleted' }],
+  ] as const;
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(...operations)), (chosen) => {
+      const { exchange, traffic } = connect();
+      exchange(
+        { kind: 'multi', parts: chosen.map(([part]) => part) },
+        { kind: 'multi', parts: chosen.map(([, result]) => result) },
+      );
+      const paths: string[] = [];
+      for (const write = new WriteCursor(traffic.writes.take()); write.next(); ) paths.push(write.path);
+      expect(paths).toEqual(
+        chosen.flatMap(([{ kind, path }]) =>
+          kind === 'check' ? [] : kind === 'create' ? locked.path : path,
+        ),
+      );
+    }),
+  );
+});
 
 it('does not name a client after data that an ACL protects', () => {
   const { exchange, state } = connect({ role: 'workload' });

@@ -106,7 +106,8 @@ it.skipIf(isZooKeeperMissing)(
     await loseMajority(first, 'version-2');
     first.child.kill('SIGTERM');
     await first.ended;
-    const instance = await home.up(...flags);
+    const started = await home.start('up', '--json', '--no-open', ...flags);
+    const instance = { ...started, ready: JSON.parse(started.line) };
     expect((await readEnsemble(instance)).members.filter(({ process }) => 'pid' in process)).toEqual([]);
     await forceRecovery(instance);
     expect(await explain()).toContain('Writes that Muster has no record of may be lost');

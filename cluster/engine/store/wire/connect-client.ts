@@ -39,6 +39,7 @@ export function newSessionFor(role: ClientRole): SessionCredentials {
 }
 
 export function roleOf(password: Uint8Array): ClientRole {
+  if (password[0] === 0) return 'application';
   return ownRoles.find((role) => sameBytes(newSessionFor(role).password, password)) ?? 'application';
 }
 
