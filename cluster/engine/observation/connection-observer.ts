@@ -100,12 +100,13 @@ export class ConnectionObserver {
     this.#phase = 'ignored';
     if (this.#session === null || this.#closedAtMs !== null) return;
     this.#closedAtMs = this.#host.nowMs();
+    this.#arrival = this.#host.arrival();
     this.#changed();
   }
 
   /** Returns null if nothing has changed since the last report. */
   takeReport(nowMs: number): ConnectionReport | null {
-    const oldest = this.#oldest?.arrival ?? null;
+    const oldest = this.#oldest?.arrival ?? (this.#closedAtMs === null ? null : this.#arrival);
     const isNotable =
       oldest !== null && (this.#closedAtMs !== null || nowMs - oldest.fromMs >= notableWaitMs);
     const waiting = isNotable ? oldest : null;

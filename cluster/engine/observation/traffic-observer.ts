@@ -10,8 +10,8 @@ import { WriteRecorder } from './write-records.ts';
 const batchMs = 200;
 /** Reports are batched while a period of `batchMs` has more changes than this. */
 const promptChangesMax = 60;
-/** After a suspension, the process reads the waiting requests within this time. */
-const backlogMs = 50;
+/** After a suspension, the process reads what has arrived meanwhile within this many ticks. */
+const backlogTicks = 5;
 
 interface TrafficOptions {
   readonly member: number;
@@ -32,7 +32,8 @@ export class TrafficObserver implements ObserverHost {
   #isScheduled = false;
   #tickedAtMs = 0;
   #tickDueMs = Number.POSITIVE_INFINITY;
-  #suspension = { fromMs: 0, untilMs: 0 };
+  #suspendedAtMs = 0;
+  #backlogTicksLeft = 0;
 
   constructor(options: TrafficOptions) {
     this.#options = options;
@@ -44,11 +45,16 @@ export class TrafficObserver implements ObserverHost {
   }
 
   /** Call periodically. If the next call does not come within `nextWithinMs`, the process was not running. */
-  tick(nextWithinMs: number): void {
+  tick(nextWithinMs = Number.POSITIVE_INFINITY): void {
     const nowMs = this.nowMs();
-    if (nowMs > this.#tickDueMs) this.#suspension = { fromMs: this.#tickedAtMs, untilMs: nowMs + backlogMs };
+    if (this.#backlogTicksLeft > 0) this.#backlogTicksLeft -= 1;
+    else if (nowMs > this.#tickDueMs) {
+      this.#suspendedAtMs = this.#tickedAtMs;
+      this.#backlogTicksLeft = backlogTicks;
+    }
     this.#tickedAtMs = nowMs;
     this.#tickDueMs = nowMs + nextWithinMs;
+    if (this.#logChanges.length > 0) this.flush();
     if (Math.abs(nowMs - this.#periodStartMs) < batchMs) return;
     this.#periodStartMs = nowMs;
     this.#isBatching = this.#changes > promptChangesMax;
@@ -58,9 +64,9 @@ export class TrafficObserver implements ObserverHost {
 
   arrival(): WaitStart {
     const nowMs = this.nowMs();
-    if (nowMs > this.#tickDueMs) return { fromMs: this.#tickedAtMs, isUpperBound: true };
-    const isUpperBound = nowMs < this.#suspension.untilMs;
-    return { fromMs: isUpperBound ? this.#suspension.fromMs : nowMs, isUpperBound };
+    if (this.#backlogTicksLeft > 0) return { fromMs: this.#suspendedAtMs, isUpperBound: true };
+    const isUpperBound = nowMs > this.#tickDueMs;
+    return { fromMs: isUpperBound ? this.#tickedAtMs : nowMs, isUpperBound };
   }
 
   activate(connection: ConnectionObserver): void {

@@ -23,7 +23,7 @@ export interface ConnectionReport {
   readonly closedAtMs: number | null;
   /** The client has asked to close its session. */
   readonly isClosing: boolean;
-  /** The oldest request without a response, if it is overdue or the connection is closed. */
+  /** The oldest overdue request. For a closed connection, it is the oldest outstanding request, or else the close. */
   readonly waiting: WaitStart | null;
   /** The longest notable wait that has ended since the last report. */
   readonly waited: (WaitStart & { readonly toMs: number }) | null;

@@ -206,6 +206,16 @@ describe('the explanation of a failure', () => {
     expect(String(scene.service.list()[0]?.recovery?.at(-1))).toContain('90 could not be verified');
   });
 
+  it('lasts until a restarted member has received what it missed', () => {
+    const scene = new Scene().set([ledIn(2), down, follows], 'degraded').event('memberKilled', 2);
+    scene
+      .set([ledIn(2), { report: { commit: 1 } }, follows], 'healthy')
+      .event('memberStarted', 2)
+      .run(2);
+    expect(scene.account?.endedAtMs).toBeNull();
+    expect(scene.set([ledIn(2), follows, follows], 'healthy').run(1).account?.endedAtMs).toBe(scene.nowMs);
+  });
+
   it('keeps only the latest failures', () => {
     const scene = new Scene();
     for (let count = 0; count < 15; count += 1) scene.event('memberKilled', 2).run(5);

@@ -42,6 +42,8 @@ export class Failure {
   /** The latest view during the failure. */
   #view: EnsembleView;
   #changedAtMs = 0;
+  /** The commit index when the ensemble became healthy. A member counts as healthy while it is still a little behind. */
+  #commitAtHealth = 0;
   #isRepaired = false;
   #answer: DisplayText | null = null;
   #dismissedLosses = 0;
@@ -87,11 +89,17 @@ export class Failure {
 
   /** The ensemble is healthy according to reports that are newer than the last cause and the last repair. */
   get hasRegainedHealth(): boolean {
-    const { health, members, change } = this.#view;
+    const { health, members, change, engine } = this.#view;
     const isCurrent = members.every(
       ({ process, reportedAtMs }) => !('pid' in process) || (reportedAtMs ?? 0) > this.#changedAtMs,
     );
-    return health.level === 'healthy' && isCurrent && change?.state !== 'running';
+    // A ZooKeeper server serves only after it has synchronized.
+    const hasCaughtUp =
+      engine === 'zookeeper' ||
+      members.every(
+        ({ process, report }) => process.kind !== 'up' || (report?.commit ?? 0) >= this.#commitAtHealth,
+      );
+    return health.level === 'healthy' && isCurrent && hasCaughtUp && change?.state !== 'running';
   }
 
   /** `count` limits the lists of clients. */
@@ -160,6 +168,7 @@ export class Failure {
 
   addRepair(mark: Mark): void {
     this.#isRepaired = true;
+    this.#commitAtHealth = 0;
     this.#changedAtMs = Math.max(this.#changedAtMs, mark.atMs);
     this.marks.add(mark);
     this.events.add({ kind: 'repair', atMs: mark.atMs, text: mark.sentence });
@@ -186,6 +195,8 @@ export class Failure {
   }
 
   update(view: EnsembleView, nowMs: number): void {
+    if (this.#view.health.level !== 'healthy' || this.#commitAtHealth === 0)
+      this.#commitAtHealth = view.members.find(({ id }) => id === view.leader)?.report?.commit ?? 0;
     this.#view = view;
     for (const { id } of view.members) this.members.add(id);
     // Stopping a member causes findings before its exit is reported. If they marked the member as affected, its exit

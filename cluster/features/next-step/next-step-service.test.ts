@@ -304,6 +304,16 @@ describe('the inspection of the data directories', () => {
     expect(await sample.steps()).toEqual(['replace 1']);
   });
 
+  it('is repeated if a member has restarted without some of its entries', async () => {
+    const { state, steps } = sampleService();
+    state.members[1] = stopped;
+    await steps();
+    state.process = { launches: 2 };
+    state.members[0] = { report: { repairing: true } };
+    await steps();
+    expect(state.inspections).toBe(2);
+  });
+
   it('is repeated if a running member reports a problem of its directory', async () => {
     const { state, steps } = sampleService();
     state.members[1] = stopped;

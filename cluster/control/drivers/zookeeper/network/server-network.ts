@@ -47,7 +47,7 @@ export class ServerNetwork {
     }
     const sendProbes = () => {
       for (const link of this.#links.values()) link.sendProbe();
-      for (const { traffic } of this.#clients.values()) traffic.tick(2 * probePeriodMs);
+      for (const { traffic } of this.#clients.values()) traffic.tick();
     };
     sendProbes();
     this.#stopProbes = dependencies.clock.every(probePeriodMs, sendProbes);
