@@ -48,6 +48,7 @@ interface PendingRequest {
 
 /** A client's name is looked for in this many of its ephemeral znodes. */
 const labelAttemptsMax = 8;
+const slowHandshakeMs = 1_000;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
 
@@ -73,6 +74,8 @@ export class ConnectionObserver {
   #writes = 0;
   #closedAtMs: number | null = null;
   #isClosing = false;
+  /** The client may have given up a slow handshake, so that connection counts only once the client uses it. */
+  #isUnconfirmed = false;
   #hasChanged = false;
 
   constructor(address: string, host: ObserverHost) {
@@ -132,6 +135,7 @@ export class ConnectionObserver {
   }
 
   #changed(): void {
+    if (this.#isUnconfirmed) return;
     if (!this.#hasChanged) this.#host.activate(this);
     this.#hasChanged = true;
     this.#host.reportSoon();
@@ -142,6 +146,10 @@ export class ConnectionObserver {
       const hello = decodeConnectRequest(bytes.subarray(start, end));
       this.#role = hello.ok ? roleOf(hello.value.password) : 'application';
       return;
+    }
+    if (this.#isUnconfirmed) {
+      this.#isUnconfirmed = false;
+      this.#changed();
     }
     const opcode = int32At(bytes, start + 4);
     // The responses to these requests can overtake others. A client that only sends pings waits for nothing.
@@ -189,6 +197,8 @@ export class ConnectionObserver {
     const { session } = hello.value;
     const id = String(exactSessionIdOf(session));
     this.#session = { id, bytes: Uint8Array.from(session.id), at: 0, openedAtMs: this.#host.nowMs() };
+    this.#isUnconfirmed =
+      this.#oldest === null && this.#session.openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
     this.#changed();
   }
 

@@ -16,7 +16,7 @@ import type { TrafficReport } from './traffic-report.ts';
 import { WriteCursor, writeKinds } from './write-records.ts';
 
 /** A connection with the session 7, whose packets arrive in chunks of `chunkBytes`. */
-function connect({ chunkBytes = 1_000, role = 'application' as ClientRole } = {}) {
+function connect({ chunkBytes = 1_000, handshakeMs = 0, role = 'application' as ClientRole } = {}) {
   const clock = { nowMs: 1_000 };
   const reports: TrafficReport[] = [];
   const traffic = new TrafficObserver({
@@ -33,6 +33,7 @@ function connect({ chunkBytes = 1_000, role = 'application' as ClientRole } = {}
     'fromClient',
     encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs: 4_000, session: newSessionFor(role) }),
   );
+  clock.nowMs += handshakeMs;
   deliver(
     'toClient',
     encodeConnectResponse({
@@ -167,6 +168,13 @@ it('gives an upper bound for a request that arrived while the process was suspen
   traffic.tick(200);
   exchange(remove, missing);
   expect(state()?.waited).toEqual({ fromMs: 1_000, toMs: 4_000, isUpperBound: true });
+});
+
+it('reports a connection with a slow handshake only once the client uses it', () => {
+  const { exchange, state } = connect({ handshakeMs: 2_000 });
+  expect(state()).toBeUndefined();
+  exchange({ kind: 'ping' }, { kind: 'empty' }, 500);
+  expect(state()).toMatchObject({ openedAtMs: 3_000 });
 });
 
 it('reports each write at once, and announces when it starts to batch them', async () => {

@@ -5,8 +5,8 @@ import { durationText } from '../../base/duration-text.ts';
 import { notableWaitMs, type WaitStart } from '../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { accountMessages as messages } from '../../i18n/messages/account.en.ts';
-import type { Interruption, ObservedSession } from '../clients/session-history.ts';
-import { endText, shortList } from '../clients/session-text.ts';
+import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
+import { endText, shortList } from '../client-history/session-text.ts';
 
 const sessionsMax = 10_000;
 

@@ -5,8 +5,8 @@ import { shellQuote } from '../../base/command-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { accountMessages as messages } from '../../i18n/messages/account.en.ts';
-import type { HistoryGap } from '../clients/acknowledged-writes.ts';
-import { shortList } from '../clients/session-text.ts';
+import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
+import { shortList } from '../client-history/session-text.ts';
 import type { WriteGroups } from './write-groups.ts';
 
 interface Change {

@@ -1,8 +1,8 @@
 /** Follows the clients that delete a subtree, and counts their acknowledged deletes. */
 
 import { parentPath } from '../../base/path.ts';
-import { deletesIn, type Write } from '../clients/acknowledged-writes.ts';
-import type { ClientService } from '../clients/client-service.ts';
+import { deletesIn, type Write } from '../client-history/acknowledged-writes.ts';
+import type { ClientService } from '../client-history/client-service.ts';
 import { isContender } from '../inspect/session-name.ts';
 import type { DataOutcome, Deletion } from './data-outcome.ts';
 import type { ExplanationSource } from './explanation-source.ts';

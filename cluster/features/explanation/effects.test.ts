@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fault } from '../../api/faults/faults.ts';
 import { follows } from '../../control/supervisor/testing/sample-ensemble.ts';
 import { inChinese } from '../../i18n/chinese.ts';
-import { endedSessionsMax } from '../clients/session-history.ts';
+import { endedSessionsMax } from '../client-history/session-history.ts';
 import { ledIn, Scene } from './testing/scene.ts';
 
 const restartLeader = (scene: Scene) =>

@@ -14,7 +14,7 @@ import type { TrafficReport } from '../../engine/observation/traffic-report.ts';
 import { termText } from '../../i18n/message.ts';
 import { accountErrors } from '../../i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import type { ClientService } from '../clients/client-service.ts';
+import type { ClientService } from '../client-history/client-service.ts';
 import { type Cause, describeCauses, faultCause, findingCause, processCause } from './causes.ts';
 import { buildDiagram, type Mark, markOfCause, stepEvent } from './diagram.ts';
 import { Effects } from './effects.ts';

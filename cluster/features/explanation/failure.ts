@@ -5,7 +5,7 @@ import type { FailureAccount, FailureExplanation } from '../../api/history/expla
 import type { RecordedStep } from '../../engine/observation/observed-step.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { explanationMessages as messages } from '../../i18n/messages/explanation.en.ts';
-import type { IdentifySession, ObservedSession } from '../clients/session-history.ts';
+import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
 import { type Cause, describeCauses, isObservedCause, namedCauses } from './causes.ts';
 import { ClientImpact } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';

@@ -2,8 +2,8 @@
 
 import type { EnsembleView, MemberView } from '../../api/ensemble/ensemble.ts';
 import { clipRanges, epochOf, epochZxids } from '../../api/history/log-ranges.ts';
-import type { HistoryGap } from '../clients/acknowledged-writes.ts';
-import type { ClientSource } from '../clients/client-service.ts';
+import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
+import type { ClientSource } from '../client-history/client-service.ts';
 
 type Storage = ClientSource['storage'];
 

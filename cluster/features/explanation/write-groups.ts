@@ -2,7 +2,7 @@
 
 import type { DataChange } from '../../api/history/explanations.ts';
 import { isWithin, parentPath, rootPath } from '../../base/path.ts';
-import type { IdentifySession } from '../clients/session-history.ts';
+import type { IdentifySession } from '../client-history/session-history.ts';
 
 const groupsMax = 1_000;
 
