@@ -23,8 +23,10 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('are on a first screen with few controls', async () => {
     await page.getByRole('button', { name: /Kill the leader/, disabled: false }).waitFor();
     await untilLoaded(page);
-    // An overloaded machine can cause an election, whose explanation adds this button.
-    const controls = (await visibleControls(page)).filter(({ name }) => !name.includes('Step through it'));
+    // An overloaded machine can cause an election, whose explanation adds these controls.
+    const controls = (await visibleControls(page)).filter(
+      ({ name }) => !/Step through it|Compare the members/.test(name),
+    );
     expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(26);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
@@ -47,7 +49,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
       .getByRole('img', { name: /^Workload client .* on member/ })
       .first()
       .waitFor();
-    const chart = await outcome().getByRole('figure').boundingBox();
+    const chart = await outcome().getByRole('figure').first().boundingBox();
     const step = await outcome().getByRole('region', { name: 'Next step' }).boundingBox();
     expect(chart && step && chart.y + chart.height <= step.y && step.y + step.height <= 720).toBe(true);
     expect(await clippedContent(page)).toEqual([]);

@@ -11,7 +11,7 @@ import { startAgain } from '../../api/recovery/start-again.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { asSentence, type DisplayText, joinText } from '../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../i18n/messages/next-step.en.ts';
-import type { Directory, Inspection, MemberFacts, Situation } from './situation.ts';
+import type { Component, Directory, Inspection, MemberFacts, Situation } from './situation.ts';
 import * as steps from './steps.ts';
 
 /** An election or a synchronization that makes no progress for this long does not finish by itself. */
@@ -33,7 +33,7 @@ const environmentRules: Readonly<Record<string, Rule>> = {
     members
       .filter(({ state }) => state === 'suspended')
       .map(({ id }) => steps.operate('resume', id, messages.resumeWhy)),
-  faultyComponent: ({ components }) => components.map(steps.repair),
+  faultyComponent: ({ components }) => combineLinks(components).map(steps.repair),
   wrongServerSetting: ({ ensemble, members }) =>
     members.flatMap((member) =>
       ensemble.engine === 'zookeeper' && !member.correction?.hasOwnHistory ? correctionStep(member, []) : [],
@@ -108,6 +108,13 @@ export function applicableSteps(situation: Situation): readonly NextStep[] {
   const { ensemble, members } = situation;
   const isWhole = ensemble.health.level === 'healthy' || members.every(({ isWorking }) => isWorking);
   return waits.length > 0 || isWhole ? waits : [inspection?.lastResort ?? startAgain(messages.resetStuck)];
+}
+
+/** A partition can consist of several cuts, which are repaired in one step. */
+function combineLinks(components: readonly Component[]): readonly Component[] {
+  const links = components.filter(({ what }) => what === 'links');
+  const members = [...new Set(links.flatMap((link) => link.members))].sort((a, b) => a - b);
+  return components.flatMap((it) => (it === links[0] ? { ...it, members } : links.includes(it) ? [] : it));
 }
 
 /** Reading every data directory is expensive, so it is done only if a row of `dataRules` could apply. */

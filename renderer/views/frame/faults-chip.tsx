@@ -1,14 +1,11 @@
 /** Top-bar count of active faults. */
 
 import { Zap } from 'lucide-react';
-import { lazy, useState } from 'react';
+import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Popover } from '../../ui/popover.tsx';
+import { FaultsChipDetails } from './faults-chip-details.tsx';
 import { useActiveFaults } from './use-active-faults.ts';
-
-const Details = lazy(async () => ({
-  default: (await import('./faults-chip-details.tsx')).FaultsChipDetails,
-}));
 
 export function FaultsChip() {
   const t = useTranslate();
@@ -34,7 +31,7 @@ export function FaultsChip() {
           </button>
         }
       >
-        <Details active={active} />
+        <FaultsChipDetails active={active} />
       </Popover>
     </div>
   );

@@ -29,9 +29,7 @@ import { AppearanceMenu } from './appearance-menu.tsx';
 import { ConnectionState } from './connection-state.tsx';
 import { EnsembleBadge } from './ensemble-badge.tsx';
 import { EnsembleMenu } from './ensemble-menu.tsx';
-import { FaultsChip } from './faults-chip.tsx';
 import { HealthSummary } from './health-summary.tsx';
-import { RecoveryMode } from './recovery-mode.tsx';
 import { drillNameOfRun, useLocalInstances } from './use-local-instances.ts';
 
 // Loaded lazily because only remote connections use them.
@@ -48,6 +46,9 @@ const CopiesStatus = lazy(async () => ({
   default: (await import('../copies/copies-status.tsx')).CopiesStatus,
 }));
 
+// The first screen of a healthy ensemble shows none of these.
+const FaultsChip = lazy(async () => ({ default: (await import('./faults-chip.tsx')).FaultsChip }));
+const RecoveryMode = lazy(async () => ({ default: (await import('./recovery-mode.tsx')).RecoveryMode }));
 const TopBarStep = lazy(async () => ({
   default: (await import('../next-step/top-bar-step.tsx')).TopBarStep,
 }));
@@ -88,7 +89,11 @@ export function TopBar() {
         </Suspense>
         <RunningDrillLink />
         <div className="ml-auto flex shrink-0 items-center gap-1">
-          {isLocal && otherSubject === null && !ensemble?.unassisted && showsRecoveryMode && <RecoveryMode />}
+          {isLocal && otherSubject === null && !ensemble?.unassisted && showsRecoveryMode && (
+            <Suspense>
+              <RecoveryMode />
+            </Suspense>
+          )}
           <PaletteButton />
           {/* Read-only mode also applies to remote connections, so it must be possible to turn it off. */}
           {(isLocal || readOnly) && <AccessSwitch />}
@@ -136,8 +141,10 @@ function LocalStatus({ otherSubject }: { readonly otherSubject: LabelKey | null 
         <>
           <LiveBadge />
           <HealthSummary />
-          <FaultsChip />
-          <Suspense>{isPractice && <TopBarStep />}</Suspense>
+          <Suspense>
+            <FaultsChip />
+            {isPractice && <TopBarStep />}
+          </Suspense>
         </>
       ) : (
         <OtherSubject label={otherSubject} />

@@ -58,8 +58,11 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const isPractice = useSelect(selectIsPractice) && !isPast;
   const toolbar = !isPast && (
     <div className="flex min-w-0 items-center gap-1.5 text-xs">
-      <ConnectString connect={ensemble.connect} />
-      {showsDetails && <DiagramToolbar />}
+      <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
+      <code title={`${t('overview.connect')} ${ensemble.connect}`} className="truncate font-mono select-all">
+        {ensemble.connect}
+      </code>
+      {showsDetails && <DiagramToolbar connect={ensemble.connect} />}
       {isPractice && <DetailsSwitch />}
     </div>
   );
@@ -169,29 +172,18 @@ function DetailsSwitch() {
   );
 }
 
-function ConnectString({ connect }: { readonly connect: string }) {
+function DiagramToolbar({ connect }: { readonly connect: string }) {
   const t = useTranslate();
-  const { copyText } = useOperations();
-  return (
-    <>
-      <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
-      <code className="truncate font-mono">{connect}</code>
-      <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
-        <Copy size="0.875rem" aria-hidden />
-      </IconButton>
-    </>
-  );
-}
-
-function DiagramToolbar() {
-  const t = useTranslate();
-  const { navigate } = useOperations();
+  const { copyText, navigate } = useOperations();
   const addButton = useRef<HTMLButtonElement>(null);
   const canAdd = useUnavailableReason('membership') === null;
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const [adding, setAdding] = useState(false);
   return (
     <>
+      <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
+        <Copy size="0.875rem" aria-hidden />
+      </IconButton>
       {!isDrill && (
         <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => navigate(entryRoutes.faults)}>
           {t('overview.injectFault')}
