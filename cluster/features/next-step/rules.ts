@@ -120,7 +120,8 @@ function combineLinks(components: readonly Component[]): readonly Component[] {
 /** Reading every data directory is expensive, so it is done only if a row of `dataRules` could apply. */
 function needsInspection(situation: Situation): boolean {
   const { ensemble, members, quietMs } = situation;
-  const isElectionOverdue = quietMs >= electionMs || ensemble.settings.elections === 'manual';
+  const mayAnyLead = members.some(({ view }) => view.report?.repairing !== true);
+  const isElectionOverdue = quietMs >= electionMs || !mayAnyLead || ensemble.settings.elections === 'manual';
   return (
     (!isEnsembleServing(ensemble) && isElectionOverdue) ||
     ensemble.health.reasons.some(({ kind }) => dataFindings.has(kind)) ||
