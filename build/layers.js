@@ -77,8 +77,8 @@ export const layers = [
   pureLayer('engine/consensus', [consensusPort]),
   pureLayer('engine/raft', [consensusPort, 'engine/consensus']),
   pureLayer('engine/paxos', [consensusPort, 'engine/consensus']),
-  pureLayer(observation, [consensusPort, ...algorithms, 'engine/store']),
   pureLayer('engine/store', [], ['@noble/hashes']),
+  pureLayer(observation, [consensusPort, ...algorithms, 'engine/store']),
   pureLayer('engine/wal', ['engine/ports']),
   pureLayer('engine/replica', ['api', ...replica]),
   // Fault injection decodes files and commands only to select what to corrupt.

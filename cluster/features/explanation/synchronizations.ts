@@ -72,20 +72,25 @@ export class Synchronizations {
 
   /** Reads how the ZooKeeper servers have synchronized from their process logs and the leader's transaction log. */
   async readServerLogs(source: ExplanationSource, fromMs: number): Promise<void> {
-    const [lines, votes] = await Promise.all([
+    // A search is much faster than reading every line of a long failure.
+    const readMethods = (search: string) =>
+      readVotes((query) => source.readLogs({ ...query, search }), { fromMs, toMs: source.nowMs() });
+    const [lines, transfers, truncations] = await Promise.all([
       source.readLogs({
         since: fromMs,
         search: 'Synchronizing with Learner',
         direction: 'newer',
         limit: notesMax,
       }),
-      readVotes(source.readLogs, { fromMs, toMs: source.nowMs() }),
+      readMethods('Getting a '),
+      readMethods('Truncating log'),
     ]);
     // The diagram reports a process log that cannot be read.
-    if (!lines.ok || !votes.ok) return;
+    if (!lines.ok || !transfers.ok || !truncations.ok) return;
+    const methods = [...transfers.value.events, ...truncations.value.events].sort((a, b) => a.atMs - b.atMs);
     for (const { member: leader, at: atMs, text: line } of lines.value.entries) {
       const [, member = 0, to = 0, last = 0] = leaderLine.exec(line)?.map(Number) ?? [];
-      const method = votes.value.events.find(
+      const method = methods.find(
         (event) => event.member === member && event.atMs >= atMs && event.outcome,
       )?.outcome;
       if (method === undefined || this.#notes.has(`${member} ${atMs}`)) continue;
