@@ -176,6 +176,8 @@ export class ConnectionObserver {
       if (request.next === null) this.#newest = null;
       // Of the requests that arrived together, the last one has waited longest.
       if (request.next?.arrival !== request.arrival) this.#measure(request.arrival);
+      // A finished request in the old generation would otherwise keep all later ones alive until a full collection.
+      request.next = null;
       const error = int32At(bytes, start + replyHeaderBytes - 4);
       const isExists = int32At(request.bytes, request.start + 4) === opcodes.exists;
       if (error === zkErrorCodes.ok || (isExists && error === zkErrorCodes.noNode))
