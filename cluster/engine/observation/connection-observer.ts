@@ -34,6 +34,8 @@ export interface ObserverHost {
   arrival(): WaitStart;
   /** The connection has a request outstanding, or something to report. */
   activate(connection: ConnectionObserver): void;
+  /** The watches or the number of writes of the connection have changed. Under load, that is reported later. */
+  defer(connection: ConnectionObserver): void;
   /** Something has happened that must not be lost if the process is killed. */
   reportSoon(): void;
 }
@@ -107,6 +109,12 @@ export class ConnectionObserver {
     this.#changed();
   }
 
+  /** Makes the next report include the deferred changes. */
+  markChanged(): void {
+    this.#host.activate(this);
+    this.#hasChanged = true;
+  }
+
   /** Returns null if nothing has changed since the last report. */
   takeReport(nowMs: number): ConnectionReport | null {
     const oldest = this.#oldest?.arrival ?? (this.#closedAtMs === null ? null : this.#arrival);
@@ -136,8 +144,7 @@ export class ConnectionObserver {
 
   #changed(): void {
     if (this.#isUnconfirmed) return;
-    if (!this.#hasChanged) this.#host.activate(this);
-    this.#hasChanged = true;
+    this.markChanged();
     this.#host.reportSoon();
   }
 
@@ -185,7 +192,7 @@ export class ConnectionObserver {
     } else if (xid === reservedXids.watchEvent) {
       const event = decodeFrame(bytes.subarray(start + replyHeaderBytes, end), readWatchEvent);
       if (event.ok) this.#watches.fired(event.value);
-      this.#changed();
+      if (!this.#isUnconfirmed) this.#host.defer(this);
     }
   }
 
@@ -245,13 +252,13 @@ export class ConnectionObserver {
       this.#label = lockIdentifier(pending);
     }
     this.#writes += 1;
-    this.#changed();
+    this.#host.defer(this);
   }
 
   #changeWatches({ bytes, start, end }: PendingRequest): void {
     const decoded = decodeRequest(bytes.subarray(start, end));
     if (decoded.ok) this.#watches.apply(decoded.value.request);
-    this.#changed();
+    this.#host.defer(this);
   }
 }
 

@@ -3,6 +3,7 @@
  * its acknowledgement leaves the process. Under a heavier load, the reports are batched. It has no timer of its own.
  */
 
+import { take } from '../../base/take.ts';
 import { ConnectionObserver, type ObserverHost } from './connection-observer.ts';
 import type { LogChange, TrafficReport, WaitStart } from './traffic-report.ts';
 import { WriteRecorder } from './write-records.ts';
@@ -24,6 +25,7 @@ export class TrafficObserver implements ObserverHost {
   readonly nowMs: () => number;
   readonly #options: TrafficOptions;
   readonly #active = new Set<ConnectionObserver>();
+  readonly #deferred = new Set<ConnectionObserver>();
   #logChanges: LogChange[] = [];
   #periodStartMs = 0;
   #changes = 0;
@@ -73,6 +75,11 @@ export class TrafficObserver implements ObserverHost {
     this.#active.add(connection);
   }
 
+  defer(connection: ConnectionObserver): void {
+    this.#deferred.add(connection);
+    this.reportSoon();
+  }
+
   reportSoon(): void {
     this.#changes += 1;
     if (this.#isBatching || this.#isScheduled) return;
@@ -95,9 +102,15 @@ export class TrafficObserver implements ObserverHost {
 
   flush(): void {
     const atMs = this.nowMs();
+    for (const connection of take(this.#deferred, promptChangesMax)) {
+      this.#deferred.delete(connection);
+      connection.markChanged();
+    }
     const connections = [...this.#active].flatMap((connection) => {
       if (!connection.hasPendingRequests) this.#active.delete(connection);
-      return connection.takeReport(atMs) ?? [];
+      const report = connection.takeReport(atMs);
+      if (report !== null) this.#deferred.delete(connection);
+      return report ?? [];
     });
     const isBatching = this.#isBatching;
     if (connections.length + this.#logChanges.length === 0 && isBatching === this.#wasBatching) return;
