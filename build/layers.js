@@ -78,8 +78,8 @@ export const layers = [
   pureLayer('engine/consensus', [consensusPort]),
   pureLayer('engine/raft', [consensusPort, 'engine/consensus']),
   pureLayer('engine/paxos', [consensusPort, 'engine/consensus']),
-  pureLayer(observation, [consensusPort, ...algorithms]),
   pureLayer('engine/store', [], ['@noble/hashes']),
+  pureLayer(observation, [consensusPort, ...algorithms, 'engine/store']),
   pureLayer('engine/wal', ['engine/ports']),
   pureLayer('engine/replica', ['api', ...replica]),
   // Fault injection decodes files and commands only to select what to corrupt.
@@ -98,7 +98,7 @@ export const layers = [
   // The control plane.
   nodeLayer(
     'control/supervisor',
-    [faultInjection, memberProtocol],
+    [faultInjection, memberProtocol, observation],
     ['@peculiar/x509', 'reflect-metadata', 'zod'],
   ),
   nodeLayer('control/console-server', ['control/supervisor'], ['ws', 'zod']),
@@ -111,6 +111,7 @@ export const layers = [
       ...inGroup('engine/runtime', ['clock.ts', 'random.ts']),
       faultInjection,
       memberProtocol,
+      observation,
       'client',
       'control/supervisor',
     ],

@@ -23,8 +23,10 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('are on a first screen with few controls', async () => {
     await page.getByRole('button', { name: /Kill the leader/, disabled: false }).waitFor();
     await untilLoaded(page);
-    // An overloaded machine can cause an election, whose explanation adds this button.
-    const controls = (await visibleControls(page)).filter(({ name }) => !name.includes('Step through it'));
+    // An overloaded machine can cause an election, whose explanation adds these controls.
+    const controls = (await visibleControls(page)).filter(
+      ({ name }) => !/Step through it|Compare the members/.test(name),
+    );
     expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(26);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
@@ -32,15 +34,24 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('kill the leader, explain the election step by step and end with the repair, by keyboard', async () => {
     await press(/Kill the leader/);
     await outcome()
+      .getByRole('status')
       .getByText(/^The leader \(member \d\) was killed/)
       .waitFor();
     await outcome()
       .getByText(/elected member \d in/)
       .waitFor();
     await outcome()
-      .getByText(/longest gap between acknowledged writes was \d/)
+      .getByText(/moved to another member/)
       .waitFor();
     await outcome().getByRole('figure').getByText('Cause', { exact: true }).waitFor();
+    await outcome().getByText('No acknowledged write was lost.').waitFor();
+    await page
+      .getByRole('img', { name: /^Workload client .* on member/ })
+      .first()
+      .waitFor();
+    const chart = await outcome().getByRole('figure').first().boundingBox();
+    const step = await outcome().getByRole('region', { name: 'Next step' }).boundingBox();
+    expect(chart && step && chart.y + chart.height <= step.y && step.y + step.height <= 720).toBe(true);
     expect(await clippedContent(page)).toEqual([]);
     await press('Step through it');
     await page.getByRole('option', { name: /^1\. /, selected: true }).waitFor();

@@ -93,6 +93,8 @@ async function up(options: UpOptions): Promise<void> {
     await signals.requested;
   }
   if (options.json !== true) process.stderr.write('Stopping the members…\n');
+  if (options.json !== true && instance.supervisor.faults.open.length > 0)
+    process.stderr.write('The injected faults are undone, including their deletions and damage of files.\n');
   await instance.close();
   signals.release();
 }
@@ -142,6 +144,8 @@ export async function untilReady({ supervisor }: RunningInstance): Promise<void>
     const view = supervisor.view();
     const nowMs = performance.now();
     if (isQuorumImpossible(view) || nowMs - startedMs > readyTimeoutMs) return;
+    // A reopened ensemble starts no member if its data cannot form a quorum.
+    if (view.health.level === 'stopped' && nowMs - startedMs > othersReportTimeoutMs) return;
     const awaitsElection = awaitsManualElection(view);
     if (!hasServingLeader(view) && !awaitsElection) continue;
     leaderSinceMs ??= nowMs;

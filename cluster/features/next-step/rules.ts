@@ -11,7 +11,7 @@ import { startAgain } from '../../api/recovery/start-again.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { asSentence, type DisplayText, joinText } from '../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../i18n/messages/next-step.en.ts';
-import type { Directory, Inspection, MemberFacts, Situation } from './situation.ts';
+import type { Component, Directory, Inspection, MemberFacts, Situation } from './situation.ts';
 import * as steps from './steps.ts';
 
 /** An election or a synchronization that makes no progress for this long does not finish by itself. */
@@ -33,7 +33,7 @@ const environmentRules: Readonly<Record<string, Rule>> = {
     members
       .filter(({ state }) => state === 'suspended')
       .map(({ id }) => steps.operate('resume', id, messages.resumeWhy)),
-  faultyComponent: ({ components }) => components.map(steps.repair),
+  faultyComponent: ({ components }) => combineLinks(components).map(steps.repair),
   wrongServerSetting: ({ ensemble, members }) =>
     members.flatMap((member) =>
       ensemble.engine === 'zookeeper' && !member.correction?.hasOwnHistory ? correctionStep(member, []) : [],
@@ -110,10 +110,18 @@ export function applicableSteps(situation: Situation): readonly NextStep[] {
   return waits.length > 0 || isWhole ? waits : [inspection?.lastResort ?? startAgain(messages.resetStuck)];
 }
 
+/** A partition can consist of several cuts, which are repaired in one step. */
+function combineLinks(components: readonly Component[]): readonly Component[] {
+  const links = components.filter(({ what }) => what === 'links');
+  const members = [...new Set(links.flatMap((link) => link.members))].sort((a, b) => a - b);
+  return components.flatMap((it) => (it === links[0] ? { ...it, members } : links.includes(it) ? [] : it));
+}
+
 /** Reading every data directory is expensive, so it is done only if a row of `dataRules` could apply. */
 function needsInspection(situation: Situation): boolean {
   const { ensemble, members, quietMs } = situation;
-  const isElectionOverdue = quietMs >= electionMs || ensemble.settings.elections === 'manual';
+  const mayAnyLead = members.some(({ view }) => view.report?.repairing !== true);
+  const isElectionOverdue = quietMs >= electionMs || !mayAnyLead || ensemble.settings.elections === 'manual';
   return (
     (!isEnsembleServing(ensemble) && isElectionOverdue) ||
     ensemble.health.reasons.some(({ kind }) => dataFindings.has(kind)) ||
@@ -220,13 +228,21 @@ function stopServersWithoutData(situation: Inspected): readonly NextStep[] {
   ];
 }
 
+/** Without a leader, a server with incomplete data could help to elect one that lacks acknowledged writes. */
+export function mayStartOn(
+  { state }: Directory,
+  { isServing, hasQuorum }: { readonly isServing: boolean; readonly hasQuorum: boolean },
+): boolean {
+  return isServing ? state !== 'unusable' : state === 'usable' && hasQuorum;
+}
+
 function start(member: MemberFacts, situation: Inspected): readonly NextStep[] {
   const { id, state, correction } = member;
   if (state !== 'down' || correction !== null || dataProblem(member, situation) !== null) return [];
   const isServing = isEnsembleServing(situation.ensemble);
-  if (!isUsable(member, situation))
-    return isServing ? [steps.operate('start', id, messages.startBehindWhy)] : [];
-  if (!isServing && !mayRegainQuorum(situation)) return [];
+  if (!mayStartOn(directoryOf(member, situation), { isServing, hasQuorum: mayRegainQuorum(situation) }))
+    return [];
+  if (!isUsable(member, situation)) return [steps.operate('start', id, messages.startBehindWhy)];
   return [steps.operate('start', id, isServing ? messages.startWhy : messages.startForQuorumWhy)];
 }
 

@@ -21,11 +21,14 @@ export function SessionTable(props: {
   // Apache ZooKeeper's session ids have 64 bits.
   const idWidth = rows.some(({ id }) => id.length > 15) ? '9.5rem' : '7rem';
   const columns = [...useClientColumns(idWidth), ...useColumns(atMs)];
+  const hasWrites = rows.some(({ writes }) => writes !== undefined);
   const hasLastContact = rows.some(({ client }) => client.kind === 'connected' && client.heardMs !== null);
   return (
     <DataTable
       label={t('sessions.title')}
-      columns={columns.filter(({ key }) => key !== 'heard' || hasLastContact)}
+      columns={columns.filter(
+        ({ key }) => (key !== 'heard' || hasLastContact) && (key !== 'writes' || hasWrites),
+      )}
       rows={rows}
       keyOf={({ id }) => id}
       selected={props.selected}
@@ -39,6 +42,7 @@ export function SessionTable(props: {
 function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
   const t = useTranslate();
   const localize = useLocalize();
+  const { count } = useFormats();
   return [
     {
       key: 'id',
@@ -50,7 +54,7 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
     {
       key: 'name',
       label: t('sessions.name'),
-      track: 'minmax(9rem,3fr)',
+      track: 'minmax(7rem,3fr)',
       order: ({ name = '' }) => String(name),
       cell: ({ name = '', isOwn }) =>
         isOwn ? (
@@ -60,6 +64,14 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
         ),
     },
     useRateColumn(),
+    {
+      key: 'writes',
+      label: t('sessions.writes'),
+      track: '4.5rem',
+      align: 'end',
+      order: ({ writes }) => writes ?? -1,
+      cell: ({ writes }) => (writes === undefined ? t('common.unknown') : count(writes)),
+    },
   ];
 }
 
@@ -101,7 +113,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'address',
       label: t('sessions.address'),
-      track: 'minmax(9rem,1fr)',
+      track: 'minmax(8.5rem,1fr)',
       order: ({ client }) => (client.kind === 'connected' ? client.address : ''),
       cell: ({ client }) =>
         client.kind === 'connected' && <span className="font-mono text-xs">{client.address}</span>,
@@ -109,7 +121,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'timeout',
       label: t('sessions.timeout'),
-      track: '5rem',
+      track: '4.5rem',
       align: 'end',
       order: ({ timeoutMs }) => timeoutMs ?? 0,
       cell: ({ timeoutMs }) => (timeoutMs === null ? unknown : elapsed(timeoutMs)),
@@ -117,7 +129,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'heard',
       label: t('sessions.lastContact'),
-      track: '6.5rem',
+      track: '6rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? -(client.heardMs ?? 0) : 0),
       cell: ({ client }) =>
@@ -137,7 +149,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'watches',
       label: t('sessions.watches'),
-      track: '6rem',
+      track: '4.75rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? (client.watches ?? 0) : 0),
       cell: ({ client }) =>
