@@ -38,6 +38,7 @@ export class Effects {
   #unassigned: Interruption[] = [];
   /** The ZooKeeper servers that served when their logs were last read, with their epochs. */
   #synchronized = '';
+  /** The running reads of the servers' logs. They can be slow, so a failure may end before them. */
   #serverReads = 0;
   #lastExitAtMs = 0;
   #workloadStartedAtMs = 0;
@@ -55,12 +56,7 @@ export class Effects {
 
   /** Whether the effects on the data are known. */
   isSettled(view: EnsembleView): boolean {
-    return (
-      !this.isRecovering &&
-      !this.#deletions.isInProgress &&
-      this.#serverReads === 0 &&
-      this.#losses.isChecked(view)
-    );
+    return !this.isRecovering && !this.#deletions.isInProgress && this.#losses.isChecked(view);
   }
 
   explain(failure: Failure, count: number): FailureExplanation {
@@ -71,7 +67,13 @@ export class Effects {
         this.#failureAt(session.unserved.fromMs) === failure,
     );
     const isChecked = failure.endedAtMs !== null || this.#losses.isChecked(this.#source.view());
-    return failure.explain({ nowMs: this.#source.nowMs(), waiting, isChecked, count });
+    return failure.explain({
+      nowMs: this.#source.nowMs(),
+      waiting,
+      isChecked,
+      isReadingLogs: this.#serverReads > 0,
+      count,
+    });
   }
 
   /** Gives a new failure the effects that were observed before its cause was reported. */

@@ -107,6 +107,7 @@ export class Failure {
     readonly nowMs: number;
     readonly waiting: readonly ObservedSession[];
     readonly isChecked: boolean;
+    readonly isReadingLogs: boolean;
     readonly count: number;
   }): FailureExplanation {
     const { id, atMs, endedAtMs } = this;
@@ -135,7 +136,10 @@ export class Failure {
         ...affected,
         hasUndismissedLoss: this.hasUndismissedLoss,
         isChanging:
-          !isOver || now.waiting.length > 0 || this.data.deletions.some((it) => it.state === 'unknown'),
+          !isOver ||
+          now.isReadingLogs ||
+          now.waiting.length > 0 ||
+          this.data.deletions.some((it) => it.state === 'unknown'),
       },
     };
   }

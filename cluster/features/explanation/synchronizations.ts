@@ -26,6 +26,7 @@ export class Synchronizations {
   readonly #data: DataOutcome;
   readonly #identify: IdentifySession;
   readonly #notes = new Map<string, Note & { readonly member: number; readonly count?: number }>();
+  readonly #linesRead = new Set<string>();
   /** The transactions of each ZooKeeper server that the leader lacks. The server deletes them when it rejoins. */
   readonly #uncommitted = new Map<number, LogChange>();
 
@@ -93,7 +94,8 @@ export class Synchronizations {
       const method = methods.find(
         (event) => event.member === member && event.atMs >= atMs && event.outcome,
       )?.outcome;
-      if (method === undefined || this.#notes.has(`${member} ${atMs}`)) continue;
+      if (method === undefined || this.#linesRead.has(`${member} ${atMs}`)) continue;
+      this.#linesRead.add(`${member} ${atMs}`);
       const uncommitted = this.#uncommitted.get(member);
       const isDiscarded = uncommitted?.to === last;
       if (isDiscarded && this.#uncommitted.delete(member)) this.add(member, uncommitted, atMs);
