@@ -27,10 +27,10 @@ import {
   type ServerTree,
 } from '../../../zookeeper-files/tree/server-tree.ts';
 import { examineCollections } from '../../outage/diagnosis/worker/diagnose.ts';
+import { collectShortfall } from '../../outage/diagnosis/worker/loaded-data.ts';
 import { readEntry, valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
 import { shortfallText } from '../../outage/repair-plan/shortfall.ts';
-import { collectShortfall } from '../../outage/runner/loaded-data.ts';
 
 interface ReadRequest {
   readonly folder: string;

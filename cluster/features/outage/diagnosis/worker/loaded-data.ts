@@ -1,15 +1,16 @@
 /** Checks that a serving server has loaded its files. It opens no session. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Outcome } from '../../../api/errors.ts';
-import { ok } from '../../../base/result.ts';
-import type { ServerStatus } from '../../../base/server-status.ts';
-import type { Host } from '../hosts/host.ts';
-import type { Shortfall } from '../repair-plan/situation.ts';
-import type { RunnerEnvironment } from './environment.ts';
+import type { Outcome } from '../../../../api/errors.ts';
+import { ok } from '../../../../base/result.ts';
+import type { ServerStatus } from '../../../../base/server-status.ts';
+import type { Host } from '../../hosts/host.ts';
+import type { Shortfall } from '../../repair-plan/situation.ts';
+import type { Examination } from '../analysis/analyze.ts';
 
-interface Workspace extends Pick<RunnerEnvironment, 'examineCollections'> {
-  readonly incident: Pick<RunnerEnvironment['incident'], 'folder' | 'collections'>;
+interface Workspace {
+  readonly incident: { readonly folder: string; readonly collections: readonly string[] };
+  readonly examineCollections: (folder: string) => Outcome<Examination>;
 }
 
 /** Collects the files that a start reads, and compares the server with them. */
