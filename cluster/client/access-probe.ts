@@ -1,7 +1,9 @@
 /** Finds out how far a client gets on one port of a server: a response, a TLS handshake, a session and a read. */
-import { connect, type SecureVersion } from 'node:tls';
+
+import { type ConnectionOptions, connect } from 'node:tls';
 import type { ServerAddress } from '../base/connect-string.ts';
 import { rootPath } from '../base/path.ts';
+import { tlsProbeName } from '../base/tls-probe-name.ts';
 import { sendFourLetterWord } from './four-letter-word.ts';
 import { inSession, type SessionTarget } from './short-session.ts';
 import type { ClientTls } from './socket.ts';
@@ -18,32 +20,43 @@ export const accessStages = [
 export type AccessStage = (typeof accessStages)[number];
 
 const timeoutMs = 15_000;
+const versions = { tls12: 'TLSv1.2', tls13: 'TLSv1.3' } as const;
 
 /**
  * Both sides have agreed on a version and a cipher once there is a key, even if the server then demands a certificate.
  * The probe sends only `srvr` and trusts no answer, so it does not verify the server's certificate.
  */
-function probeVersion(server: ServerAddress, stage: 'tls12' | 'tls13'): Promise<readonly AccessStage[]> {
+function handshake(options: ConnectionOptions): Promise<{ hasKey: boolean; hasResponse: boolean }> {
   return new Promise((resolve) => {
-    const reached = new Set<AccessStage>();
-    const version: SecureVersion = stage === 'tls12' ? 'TLSv1.2' : 'TLSv1.3';
-    const options = { ...server, minVersion: version, maxVersion: version, rejectUnauthorized: false };
-    const socket = connect(options, () => socket.write('srvr'));
+    const reached = { hasKey: false, hasResponse: false };
+    const socket = connect({ ...options, rejectUnauthorized: false }, () => socket.write('srvr'));
     const timer = setTimeout(() => socket.destroy(), timeoutMs);
-    socket.on('keylog', () => reached.add(stage));
-    socket.on('data', () => reached.add('anonymousTls'));
+    socket.on('keylog', () => {
+      reached.hasKey = true;
+    });
+    socket.on('data', () => {
+      reached.hasResponse = true;
+    });
     // The stages that were not reached are the result of an error.
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
       clearTimeout(timer);
-      resolve([...reached]);
+      resolve(reached);
     });
   });
 }
 
 /** Returns the stages that a TLS client without a certificate reaches. */
 export async function probeHandshakes(server: ServerAddress): Promise<readonly AccessStage[]> {
-  return [...new Set([...(await probeVersion(server, 'tls12')), ...(await probeVersion(server, 'tls13'))])];
+  const reached = new Set<AccessStage>();
+  for (const stage of ['tls12', 'tls13'] as const) {
+    const version = versions[stage];
+    const { hasKey, hasResponse } = await handshake({ ...server, minVersion: version, maxVersion: version });
+    if (hasKey) reached.add(stage);
+    if (hasResponse) reached.add('anonymousTls');
+    else await handshake({ ...server, servername: tlsProbeName });
+  }
+  return [...reached];
 }
 
 /** Opens a session, which the ensemble logs. `request` needs no permission, and `read` does. */

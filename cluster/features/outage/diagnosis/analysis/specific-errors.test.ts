@@ -1,6 +1,8 @@
 /** The cause follows from the specific error, whatever lines surround it. */
+
 import { expect, it } from 'vitest';
 import { sampleSize } from '../../../../../build/sample-size.ts';
+import { tlsProbeName } from '../../../../base/tls-probe-name.ts';
 import { excerpts, serverLine } from '../testing/excerpts.ts';
 import { withoutHeaders } from '../testing/forms.ts';
 import {
@@ -87,4 +89,18 @@ it.each([
 ])('answers only with %s', async (key, log) => {
   const { causes, notes } = await diagnoseFiles({ log });
   expect([...causes.map(({ fix }) => fix), ...notes.map(({ what }) => what)]).toMatchObject([{ key }]);
+});
+
+it.each([
+  { failedAt: [10, 11], expected: [] },
+  { failedAt: [10, 11, 20], expected: ['tlsHandshake'] },
+])('ignores only the failed handshakes of its own probe, among $failedAt', async ({ failedAt, expected }) => {
+  const entry = (second: number, exception: string) =>
+    `${serverLine('Exception caught', second, 'WARN').replace('QuorumPeer', 'NettyServerCnxnFactory')}javax.net.ssl.${exception}\n`;
+  const log = [
+    entry(10, `SSLProtocolException: Illegal server name, type=host_name(0), name=${tlsProbeName}`),
+    ...failedAt.map((second) => entry(second, 'SSLHandshakeException: Empty client certificate chain')),
+  ].join('');
+  const { causes } = await diagnoseFiles({ log });
+  expect(causes.map(({ cause }) => cause)).toEqual(expected);
 });

@@ -12,7 +12,14 @@ import { askCommand } from '../../repair-plan/steps/shell-script.ts';
 import type { Observation, Values } from '../input/evidence.ts';
 import { foreignFrame } from '../input/writers.ts';
 import type { Participant } from '../servers/ensemble.ts';
-import { dataOf, documentsOf, hasLogged, isServing, needsSnapshot } from '../servers/queries.ts';
+import {
+  dataOf,
+  documentsOf,
+  hasLogged,
+  isOutsideProbes,
+  isServing,
+  needsSnapshot,
+} from '../servers/queries.ts';
 import { address, electionPeer } from '../servers/signs.ts';
 import type { CauseRule } from './cause-rule.ts';
 import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
@@ -572,6 +579,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         isGeneric: true,
         pattern: allOf(inNetty, expiry),
         unless: new RegExp(`${tlsProbe.source}|${inClientCode.source}|closed already|Connection reset`),
+        holds: isOutsideProbes,
         isClearedBy: hasSign('authenticated'),
       }),
       // An exception without its log header does not show who logged it, but the fix is the same on both sides.

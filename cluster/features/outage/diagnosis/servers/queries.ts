@@ -57,6 +57,15 @@ export function signsOf(
   return observations.filter((observation) => kinds.some((kind) => signOf(observation)?.sign === kind));
 }
 
+const probeTimes = cached((server: Participant) =>
+  signsOf(server, 'probe').flatMap(({ entry }) => entry.at ?? []),
+);
+const probeDurationMs = 2_000;
+
+/** An application that fails keeps trying, so it also has entries at other times. */
+export const isOutsideProbes = (server: Participant, { entry: { at } }: Observation): boolean =>
+  at === null || probeTimes(server).every((time) => Math.abs(time - at) > probeDurationMs);
+
 export const hasLogged = cached(({ streams }: Participant, message: string): boolean =>
   streams.some(({ entries }) => entries.some(({ text }) => text.includes(message))),
 );

@@ -1,5 +1,7 @@
 /** Log messages that show what a server is doing. None of them is a cause of an outage. */
+
 import type { LoggedRole } from '../../../../api/outage/outage-diagnosis.ts';
+import { tlsProbeName } from '../../../../base/tls-probe-name.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
 
 /**
@@ -10,6 +12,7 @@ import type { Observation, Signature } from '../input/evidence.ts';
  * - `listening`: a standalone server has bound its port. Release 3.4 logs nothing after that.
  * - `contact`, `joined`, `unreachable`: the state of the connection to `peer`.
  * - `connected`: a client has a session. `authenticated`: the server has accepted a client's credentials.
+ * - `probe`: the preceding TLS handshake was Muster's own.
  * - `fact`: the message only supplies values.
  */
 type SignKind =
@@ -25,6 +28,7 @@ type SignKind =
   | 'unreachable'
   | 'connected'
   | 'authenticated'
+  | 'probe'
   | 'fact';
 
 export interface Sign extends Signature {
@@ -128,6 +132,7 @@ export const signs: readonly Sign[] = [
   },
   { sign: 'authenticated', keyword: 'Successfully authenticated client' },
   { sign: 'authenticated', keyword: 'Authenticated Id ' },
+  { sign: 'probe', keyword: tlsProbeName },
   connected('ession establishment complete'),
   connected('State change: ', /State change: (?:RE)?CONNECTED/),
   connected('SyncConnected', /state:SyncConnected|changed \(SyncConnected/),
