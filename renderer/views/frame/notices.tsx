@@ -1,14 +1,18 @@
 /** Toasts for recent operations. Successes disappear automatically; failures and warnings stay until dismissed. */
 
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
+import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Notice, Outcome } from '../../store/notices.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { TreeWarnings } from '../tree-warnings.tsx';
-import { WatchNotice } from '../znodes/changes/watch-notice.tsx';
 import { formatOperationTitle } from './operation-titles.ts';
+
+const WatchNotice = lazy(async () => ({
+  default: (await import('../znodes/changes/watch-notice.tsx')).WatchNotice,
+}));
 
 const icons = {
   pending: <LoaderCircle size="1rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />,
@@ -20,6 +24,7 @@ const icons = {
 export function Notices() {
   const t = useTranslate();
   const notices = useSelect((state) => state.notices);
+  const isWatching = useSelect(({ changeWatch }) => changeWatch !== null);
   return (
     <section
       aria-label={t('notice.region')}
@@ -29,7 +34,7 @@ export function Notices() {
       {notices.map((notice) => (
         <NoticeCard key={notice.id} notice={notice} />
       ))}
-      <WatchNotice />
+      <Suspense>{isWatching && <WatchNotice />}</Suspense>
     </section>
   );
 }

@@ -21,7 +21,6 @@ import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { KeyCaps } from '../../ui/key-caps.tsx';
 import { Tooltip } from '../../ui/tooltip.tsx';
-import { DrillClock } from '../drills/drill-clock.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
 import { useShortcut } from '../use-shortcut.ts';
@@ -47,6 +46,7 @@ const CopiesStatus = lazy(async () => ({
 }));
 
 // The first screen of a healthy ensemble shows none of these.
+const DrillClock = lazy(async () => ({ default: (await import('../drills/drill-clock.tsx')).DrillClock }));
 const FaultsChip = lazy(async () => ({ default: (await import('./faults-chip.tsx')).FaultsChip }));
 const RecoveryMode = lazy(async () => ({ default: (await import('./recovery-mode.tsx')).RecoveryMode }));
 const TopBarStep = lazy(async () => ({
@@ -149,7 +149,9 @@ function LocalStatus({ otherSubject }: { readonly otherSubject: LabelKey | null 
       ) : (
         <OtherSubject label={otherSubject} />
       )}
-      <DrillClock />
+      <Suspense>
+        <DrillClock />
+      </Suspense>
     </>
   );
 }
