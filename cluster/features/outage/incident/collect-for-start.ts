@@ -1,3 +1,5 @@
+/** Collects only the evidence that is needed to start stopped servers beside a serving leader. */
+
 import { join } from 'node:path';
 import { collectHosts } from '../hosts/collect-hosts.ts';
 import { readEntry, valuesOf } from '../hosts/collection-files.ts';
