@@ -484,7 +484,7 @@ outputFile=$output_file
 removedFiles=$removed
 renamedFile=$renamed
 unreadable=$unreadable
-unprivileged=$([ "$(id -u)" = 0 ] || echo yes)
+unprivileged=$([ "$(id -u 2>/dev/null)" = 0 ] || echo yes)
 readOnly=$read_only
 scriptUnused=$([ -n "$has_source" ] && is_script_unused && echo yes)
 freeKiB=$free_kib
