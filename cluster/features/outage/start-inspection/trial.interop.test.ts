@@ -25,13 +25,13 @@ it.skipIf(isZooKeeperMissing)(
     // The scripts have other commands too, which only a check before the edit can prove.
     expect((await check()).code).toBe(0);
     const edits = [
-      ` -Xloggc:${gcLog} -Dzookeeper.snapCount=500$&`,
-      ' -XX:+NoSuchOption$&',
-      ' -cp /absent.jar',
-    ];
-    for (const [index, folder] of folders.entries()) {
-      const script = join(folder, 'bin/zkServer.sh');
-      writeFileSync(script, readFileSync(script, 'utf8').replace(/ -cp \S+/, edits[index] ?? ''));
+      [/FLAGS=''/, `FLAGS='-Xloggc:${gcLog} -Dzookeeper.snapCount=500'`],
+      [/FLAGS=''/, 'FLAGS=-XX:+NoSuchOption'],
+      [/ -cp \S+/, ' -cp /absent.jar'],
+    ] as const;
+    for (const [index, [before, after]] of edits.entries()) {
+      const script = join(folders[index] ?? '', 'bin/zkServer.sh');
+      writeFileSync(script, readFileSync(script, 'utf8').replace(before, after));
     }
     const doctor = await check();
     const { servers } = restartCheck.parse(JSON.parse(String(doctor.stdout)));

@@ -21,7 +21,8 @@ const startScript = (command: readonly string[]) => `#!/bin/sh
 cd "$(dirname "$0")/.." || exit
 isRunning() { ps -ww -o args= -p "$(cat pid)" | grep -qF ${shellQuote(`${command.at(-1)}`)}; } 2>/dev/null
 if [ "$1" = stop ]; then while isRunning; do kill -9 "$(cat pid)"; sleep 0.1; done; exit 0; fi
-${command.map(shellQuote).join(' ')} >/dev/null 2>&1 </dev/null &
+EXTRA_FLAGS=''
+${command.map(shellQuote).join(' ').replace(' -cp ', ' $$EXTRA_FLAGS -cp ')} >/dev/null 2>&1 </dev/null &
 echo $! >pid
 [ "$1" = start ] || wait
 `;
