@@ -27,9 +27,9 @@ import {
   type ServerTree,
 } from '../../../zookeeper-files/tree/server-tree.ts';
 import { examineCollections } from '../../outage/diagnosis/worker/diagnose.ts';
-import { collectShortfall } from '../../outage/diagnosis/worker/loaded-data.ts';
 import { readEntry, valuesOf } from '../../outage/hosts/collection-files.ts';
 import type { Host } from '../../outage/hosts/host.ts';
+import { collectShortfall } from '../../outage/hosts/loaded-data.ts';
 import { shortfallText } from '../../outage/repair-plan/shortfall.ts';
 
 interface ReadRequest {
