@@ -15,7 +15,7 @@ import { statusOf, versionOf } from '../servers/queries.ts';
 import { collected, runsAtLeast } from '../servers/running-state.ts';
 import type { ServerData } from '../servers/server-data.ts';
 
-/** A leader is past the end of its files, and has fewer znodes than one deletion in each further transaction leaves. */
+/** Reports a leader that is ahead of its files and lacks more znodes than it has later transactions. */
 function unexplainedCount(
   { lastZxid, znodes: stored }: ServerData,
   server: Participant,
