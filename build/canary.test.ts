@@ -53,7 +53,7 @@ describe('layer check', () => {
       'cluster/engine/raft/imports-testing.ts imports cluster/engine/raft/testing/fake.ts, which is for tests only',
       'cluster/engine/raft/imports-type.ts imports cluster/engine/wal/segment.ts, but cluster/engine/raft may not import cluster/engine/wal',
       'cluster/engine/raft/imports-wal.ts imports cluster/engine/wal/segment.ts, but cluster/engine/raft may not import cluster/engine/wal',
-      'cluster/features/outage/incident/changes-host.ts imports cluster/features/outage/hosts/control.ts, but only the runner may change a host',
+      'cluster/features/production/outage/incident/changes-host.ts imports cluster/features/production/outage/hosts/control.ts, but only the runner may change a host',
       'cluster/misc/homeless.ts belongs to no layer of build/layers.js',
       'renderer/ui/reads-store.ts imports renderer/store/store.ts, but renderer/ui may not import renderer/store',
     ]);
@@ -67,7 +67,7 @@ describe('layer check', () => {
 
   it('reports folders that import each other', () => {
     expect(folderCycles(graph)).toEqual([
-      'folder cycle: cluster/features/backups → cluster/features/recovery → cluster/features/backups',
+      'folder cycle: cluster/features/practice/backups → cluster/features/practice/recovery → cluster/features/practice/backups',
     ]);
   });
 

@@ -120,7 +120,7 @@ export function importCycles(graph) {
 
 /** The folder in `cluster/` that holds the file, or in a group the subfolder. @param {string} file */
 const componentOf = (file) =>
-  /^cluster\/((engine|control|features\/outage|features)\/)?[^/]+(?=\/)/.exec(file)?.[0];
+  /^cluster\/((engine|control|features\/production\/outage|features\/[^/]+)\/)?[^/]+(?=\/)/.exec(file)?.[0];
 
 /** Finds folders that import each other although their files do not. @param {ModuleGraph} graph @returns {string[]} */
 export function folderCycles(graph) {

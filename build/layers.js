@@ -34,23 +34,23 @@ const zookeeperFormat = 'zookeeper-files/format';
 const storage = [...engine, 'zookeeper-files', zookeeperFormat];
 const control = inGroup('control', ['supervisor', 'console-server', 'jobs']);
 const services = [faultInjection, memberProtocol, ...storeTypes, 'client', ...control];
-const subtree = 'features/znodes/subtree';
-const undo = 'features/znodes/undo';
+const subtree = 'features/shared/znodes/subtree';
+const undo = 'features/shared/znodes/undo';
 const undoFiles = `${undo}/files`;
 const workers = [
-  'tree-files',
-  'backups',
-  'remote-backups',
-  'faults',
-  'recovery',
-  'znodes',
-  'workload',
-  'outage/diagnosis',
-  'file-browser',
-  'outage/incident',
+  'shared/tree-files',
+  'practice/backups',
+  'production/remote-backups',
+  'practice/faults',
+  'practice/recovery',
+  'shared/znodes',
+  'shared/workload',
+  'production/outage/diagnosis',
+  'production/file-browser',
+  'production/outage/incident',
 ]
   .map((name) => `features/${name}/worker`)
-  .concat('features/outage/copies');
+  .concat('features/shared/copies');
 
 /**
  * A folder of `cluster/` without Node APIs. It may always import `i18n` and `base`. Paths are relative to `cluster/`.
@@ -127,9 +127,9 @@ export const layers = [
   ),
 
   // The features.
-  pureLayer('features/checkers', ['api']),
-  pureLayer('features/lab', ['api', ...algorithms, observation]),
-  pureLayer('features/outage/diagnosis/report', ['api']),
+  pureLayer('features/shared/checkers', ['api']),
+  pureLayer('features/practice/lab', ['api', ...algorithms, observation]),
+  pureLayer('features/production/outage/diagnosis/report', ['api']),
   nodeLayer(
     'features',
     [
@@ -137,10 +137,10 @@ export const layers = [
       'control/drivers',
       ...inGroup('zookeeper-files', ['input', 'log']),
       // The explanation of a failure narrates the members' recorded steps as the Lab does.
-      'features/lab',
+      'features/practice/lab',
       observation,
       // A repair logs in with the credentials of a saved connection.
-      ...inGroup('features/remote', ['connection-store.ts', 'connection-target.ts']),
+      ...inGroup('features/production/remote', ['connection-store.ts', 'connection-target.ts']),
     ],
     ['unbash', 'yaml', 'zod'],
   ),
@@ -152,7 +152,7 @@ export const layers = [
         ...storage,
         ...services,
         ...workers,
-        'features/checkers',
+        'features/shared/checkers',
         'features',
         ...(folder.endsWith('/worker') ? [subtree] : []),
         ...inGroup('control/drivers/zookeeper', ['configuration.ts', 'properties.ts']),
@@ -163,7 +163,7 @@ export const layers = [
   // Undo files use the encodings of an export.
   nodeLayer(
     undoFiles,
-    [...services, 'engine/store', 'engine/runtime/text-file.ts', 'features/tree-files/worker'],
+    [...services, 'engine/store', 'engine/runtime/text-file.ts', 'features/shared/tree-files/worker'],
     ['zod'],
   ),
   // The subtree operations run in a worker for a local ensemble, and in the console's process for a remote one.
@@ -173,27 +173,27 @@ export const layers = [
     zookeeperFormat,
     'features',
     undoFiles,
-    ...inGroup('features', ['tree-files/worker', 'backups/worker']),
+    ...inGroup('features', ['shared/tree-files/worker', 'practice/backups/worker']),
   ]),
   // An undo is planned and written by the subtree operations.
   nodeLayer(undo, [
     ...services,
     'engine/store',
     'features',
-    'features/tree-files/worker',
+    'features/shared/tree-files/worker',
     subtree,
     undoFiles,
   ]),
   // Remote clusters reuse the ZooKeeper driver's parsers, the workers' export format and the subtree operations.
   nodeLayer(
-    'features/remote',
+    'features/production/remote',
     [
       ...services,
       'engine/runtime/text-file.ts',
       'engine/store',
       ...inGroup('control/drivers/zookeeper', ['queries', 'server-report.ts']),
       'features',
-      'features/tree-files/worker',
+      'features/shared/tree-files/worker',
       subtree,
       undo,
       undoFiles,
@@ -206,12 +206,12 @@ export const layers = [
     memberProtocol,
     'control/drivers',
     'features',
-    'features/remote/tree/session-operations.ts',
+    'features/production/remote/tree/session-operations.ts',
   ]),
   nodeLayer('app/worker', ['control/jobs', 'features', ...workers]),
 
   // A drill starts a whole instance, so drills are above `app`.
-  pureLayer('drills', ['api', 'engine/ports', faultInjection, 'features/checkers'], ['yaml', 'zod']),
+  pureLayer('drills', ['api', 'engine/ports', faultInjection, 'features/shared/checkers'], ['yaml', 'zod']),
   nodeLayer(
     'drills/service',
     [
@@ -232,10 +232,10 @@ export const layers = [
       ...storage,
       ...services,
       ...workers,
-      'features/checkers',
-      'features/outage/diagnosis/report',
+      'features/shared/checkers',
+      'features/production/outage/diagnosis/report',
       'features',
-      'features/remote',
+      'features/production/remote',
       'app',
       'drills',
       'drills/service',
@@ -244,7 +244,7 @@ export const layers = [
   ),
 
   // The verification tools are not shipped.
-  pureLayer('verify/simulator', ['api', ...replica, faultInjection, 'features/checkers']),
+  pureLayer('verify/simulator', ['api', ...replica, faultInjection, 'features/shared/checkers']),
   ...['verify', 'bin'].map((folder) => ({
     ...nodeLayer(folder, [], ['commander', 'ws', 'zod']),
     imports: ['cluster'],
@@ -330,8 +330,8 @@ export const layers = [
       'cluster/drills/answers',
       'cluster/drills/course',
       'cluster/engine/fault-injection/catalogue.ts',
-      'cluster/features/outage/diagnosis/report',
-      'cluster/features/lab',
+      'cluster/features/production/outage/diagnosis/report',
+      'cluster/features/practice/lab',
       'renderer/theme',
       'renderer/i18n',
       'renderer/format',
@@ -381,7 +381,7 @@ export const layers = [
   },
 ];
 
-const outage = 'cluster/features/outage';
+const outage = 'cluster/features/production/outage';
 /** The files with which a user's server can be changed, and the only product code that may import them. */
 export const hostChanges = {
   files: inGroup(`${outage}/hosts`, [

@@ -37,8 +37,8 @@ const clusterInPage = [
   'api',
   'engine',
   'drills/course',
-  'features/lab',
-  'features/outage/diagnosis/report',
+  'features/practice/lab',
+  'features/production/outage/diagnosis/report',
 ];
 /** Source folders per target. Test files are ignored because they are never bundled. */
 const targetInputs = {
@@ -353,7 +353,9 @@ async function buildTarget(target, mode) {
     const preload = join(scratch, 'preload/preload.cjs');
     if (existsSync(preload)) renameSync(preload, join(scratch, 'preload.cjs'));
     if (target === 'node') {
-      cpSync(join(repositoryRoot, 'cluster/features/runbook'), join(scratch, 'runbook'), { recursive: true });
+      cpSync(join(repositoryRoot, 'cluster/features/shared/runbook'), join(scratch, 'runbook'), {
+        recursive: true,
+      });
       await copyCatalogue(join(scratch, 'catalogue'));
     }
     const command = join(scratch, 'muster.js');

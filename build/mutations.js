@@ -11,7 +11,7 @@ import { repositoryRoot } from './make.js';
 const version = '9.6.1';
 const folder = join(repositoryRoot, '.cache/stryker');
 const packages = join(folder, 'node_modules/@stryker-mutator');
-const outage = 'cluster/features/outage';
+const outage = 'cluster/features/production/outage';
 
 /** The tests that drive `recover` and `restart` from the CLI and the console. */
 const entryTests = 'cluster/cli/recovery/refusals.test.ts';
@@ -36,9 +36,9 @@ const groups = {
   // It decides which inputs are foreign.
   inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
   start: { folders: [`${outage}/start-inspection`], tests: [] },
-  backups: { folders: ['cluster/features/remote-backups'], tests: [] },
-  undo: { folders: ['cluster/features/znodes/undo'], tests: [] },
-  steps: { folders: ['cluster/features/next-step'], tests: [] },
+  backups: { folders: ['cluster/features/production/remote-backups'], tests: [] },
+  undo: { folders: ['cluster/features/shared/znodes/undo'], tests: [] },
+  steps: { folders: ['cluster/features/practice/next-step'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
 };
 

@@ -7,7 +7,7 @@ import {
   brokenServers,
   orderCount,
   runningServers,
-} from '../cluster/features/outage/incident/testing/real-servers.ts';
+} from '../cluster/features/production/outage/incident/testing/real-servers.ts';
 import { isZooKeeperMissing } from '../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import {
   collectOutage,

@@ -6,7 +6,7 @@ import { EnsembleStore } from '../control/supervisor/ensemble-store.ts';
 import type { StartError } from '../control/supervisor/failures.ts';
 import { planAndSave, selectEngine } from '../control/supervisor/plan.ts';
 import type { SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
-import { finishRebuild } from '../features/recovery/install-rebuild.ts';
+import { finishRebuild } from '../features/practice/recovery/install-rebuild.ts';
 import { findDriver } from './drivers.ts';
 import { terminateOrphans } from './orphans.ts';
 import { type RehearsalOption, Supervisor } from './supervisor.ts';

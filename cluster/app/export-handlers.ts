@@ -5,7 +5,7 @@ import type { Outcome } from '../api/errors.ts';
 import type { ExportOutcome, ExportRequest } from '../api/recovery/backups.ts';
 import { ok } from '../base/result.ts';
 import type { Handlers } from '../control/console-server/handlers.ts';
-import type { SessionOperations } from '../features/znodes/handlers.ts';
+import type { SessionOperations } from '../features/shared/znodes/handlers.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export function exportHandlers(supervisor: Supervisor, session: SessionOperations) {

@@ -14,13 +14,13 @@ import type {
 } from '../control/console-server/ports.ts';
 import type { Feed, FeedSink } from '../control/console-server/subscription.ts';
 import { errorFeed, throttledFeed } from '../control/console-server/subscription.ts';
-import { openLogFeed } from '../features/inspect/log-feed.ts';
-import { openTimelineFeed } from '../features/inspect/timeline-feed.ts';
-import { openMetricsFeed } from '../features/metrics/feed.ts';
-import type { MetricRecorder } from '../features/metrics/recorder.ts';
-import type { EnsembleRecorder } from '../features/recording/recorder.ts';
-import { openWorkloadFeed } from '../features/workload/feed.ts';
-import { openZnodesFeed } from '../features/znodes/feeds.ts';
+import type { EnsembleRecorder } from '../features/practice/recording/recorder.ts';
+import { openLogFeed } from '../features/shared/inspect/log-feed.ts';
+import { openTimelineFeed } from '../features/shared/inspect/timeline-feed.ts';
+import { openMetricsFeed } from '../features/shared/metrics/feed.ts';
+import type { MetricRecorder } from '../features/shared/metrics/recorder.ts';
+import { openWorkloadFeed } from '../features/shared/workload/feed.ts';
+import { openZnodesFeed } from '../features/shared/znodes/feeds.ts';
 import { copiesErrors } from '../i18n/messages/copies.en.ts';
 import { serverMessages } from '../i18n/messages/server.en.ts';
 

@@ -16,16 +16,16 @@ import type {
 } from '../control/console-server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../control/console-server/server.ts';
 import type { SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
-import { MetricRecorder } from '../features/metrics/recorder.ts';
 import {
   drillRecordingLimits,
   EnsembleRecorder,
   type FinishedRecording,
   liveRecordingLimits,
-} from '../features/recording/recorder.ts';
-import { type TerminalAccess, TerminalService } from '../features/terminal/terminal-service.ts';
-import { supervisedEnsemble } from '../features/znodes/client/quorum.ts';
-import { createZnodes } from '../features/znodes/client/znodes.ts';
+} from '../features/practice/recording/recorder.ts';
+import { MetricRecorder } from '../features/shared/metrics/recorder.ts';
+import { type TerminalAccess, TerminalService } from '../features/shared/terminal/terminal-service.ts';
+import { supervisedEnsemble } from '../features/shared/znodes/client/quorum.ts';
+import { createZnodes } from '../features/shared/znodes/client/znodes.ts';
 import { errorText } from '../i18n/error.ts';
 import type { DisplayText } from '../i18n/message.ts';
 import { createSupervisor } from './create-supervisor.ts';

@@ -5,7 +5,7 @@ import { memberFolders, proxyFiles } from '../control/supervisor/data-folder.ts'
 import type { MemberRecord } from '../control/supervisor/ensemble-file.ts';
 import type { StartError } from '../control/supervisor/failures.ts';
 import { terminateAllOrphans } from '../control/supervisor/process-record.ts';
-import { killOrphanClients } from '../features/workload/clients-process.ts';
+import { killOrphanClients } from '../features/shared/workload/clients-process.ts';
 
 /** Fails if a remaining process might belong to Muster. */
 export async function terminateOrphans(

@@ -1,13 +1,13 @@
 /** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
 import { unreachable } from '../base/assert.ts';
 import { connectParent, type Parent } from '../engine/member/protocol/parent.ts';
+import { type Load, runLoad } from '../features/practice/faults/worker/loads/load.ts';
 import {
   type ClientsCommand,
   type ClientsMessage,
   parseClientsCommand,
-} from '../features/workload/messages.ts';
-import { type Load, runLoad } from '../features/workload/worker/loads/load.ts';
-import { launchWorkload, type Workload } from '../features/workload/worker/workload.ts';
+} from '../features/shared/workload/messages.ts';
+import { launchWorkload, type Workload } from '../features/shared/workload/worker/workload.ts';
 import { LocalizedError } from '../i18n/error.ts';
 import type { DisplayText } from '../i18n/message.ts';
 

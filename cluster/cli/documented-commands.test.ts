@@ -10,7 +10,7 @@ import { adviceWithCommands } from '../api/findings/actions.ts';
 import { remedyFor } from '../api/findings/findings.ts';
 import { sampleFindings } from '../api/testing/sample-findings.ts';
 import { emptyView } from '../app/testing/idle-ensemble.ts';
-import { parseSource } from '../features/outage/hosts/sources.ts';
+import { parseSource } from '../features/production/outage/hosts/sources.ts';
 import { LocalizedMessage } from '../i18n/message.ts';
 import { createProgram } from './program.ts';
 
@@ -55,7 +55,7 @@ function commandsInText(text: string): readonly string[] {
   return [...text.matchAll(/`(muster\s[^`\\]+)/g)].map(([, line = '']) => line);
 }
 
-const folders = ['features/runbook', 'api', 'control/supervisor', 'drills/catalogue', 'i18n/messages'];
+const folders = ['features/shared/runbook', 'api', 'control/supervisor', 'drills/catalogue', 'i18n/messages'];
 
 it('mentions only existing commands and options', () => {
   const files = folders.flatMap((folder) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { startApacheEnsemble } from '../../cluster/client/testing/apache.ts';
 import { expectSuccess } from '../../cluster/client/testing/outcomes.ts';
-import { connectTo } from '../../cluster/features/outage/copies/testing/record-outage.ts';
+import { connectTo } from '../../cluster/features/shared/copies/testing/record-outage.ts';
 import { isZooKeeperMissing } from '../../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { clippedContent } from '../testing/clipping.ts';

@@ -3,12 +3,12 @@ import { readdirSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readInstances } from '../../cluster/control/console-server/instance-file.ts';
-import { filesNamed } from '../../cluster/features/outage/copies/testing/damage-copies.ts';
+import { filesNamed } from '../../cluster/features/shared/copies/testing/damage-copies.ts';
 import {
   flatten,
   storedRecording,
   writeServers,
-} from '../../cluster/features/outage/copies/testing/recording.ts';
+} from '../../cluster/features/shared/copies/testing/recording.ts';
 import { sendCommand } from '../../cluster/verify/e2e/testing/instance-console.ts';
 import { readServerDirectory } from '../../cluster/zookeeper-files/tree/server-tree.ts';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';

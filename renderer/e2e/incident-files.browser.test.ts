@@ -5,16 +5,16 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
-import { storedRecording } from '../../cluster/features/outage/copies/testing/recording.ts';
-import { collected, serving } from '../../cluster/features/outage/diagnosis/testing/collected.ts';
-import { writeEvidence } from '../../cluster/features/outage/diagnosis/testing/outages.ts';
+import { collected, serving } from '../../cluster/features/production/outage/diagnosis/testing/collected.ts';
+import { writeEvidence } from '../../cluster/features/production/outage/diagnosis/testing/outages.ts';
+import { storedRecording } from '../../cluster/features/shared/copies/testing/recording.ts';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { clippedContent } from '../testing/clipping.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 const archive = join(
   repositoryRoot,
-  'cluster/features/outage/diagnosis/testing/fixtures/inconsistentEpochs-currentBelowZxid-3.4.14.tar.gz',
+  'cluster/features/production/outage/diagnosis/testing/fixtures/inconsistentEpochs-currentBelowZxid-3.4.14.tar.gz',
 );
 const markup = '<img src=x onerror=alert(1)>';
 

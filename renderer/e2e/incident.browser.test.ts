@@ -10,7 +10,7 @@ import {
   brokenServers,
   orderCount,
   runningServers,
-} from '../../cluster/features/outage/incident/testing/real-servers.ts';
+} from '../../cluster/features/production/outage/incident/testing/real-servers.ts';
 import { isZooKeeperMissing } from '../../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import { accessibilityViolations, buildFolder, hasChromium } from '../testing/chromium.ts';
 import { clippedContent } from '../testing/clipping.ts';

@@ -2,7 +2,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { runningServers } from '../../cluster/features/outage/incident/testing/real-servers.ts';
+import { runningServers } from '../../cluster/features/production/outage/incident/testing/real-servers.ts';
 import { isZooKeeperMissing } from '../../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { clippedContent } from '../testing/clipping.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { pageNames } from '../../cluster/api/runbook/runbook.ts';
 
-const english = fileURLToPath(new URL('../../cluster/features/runbook/', import.meta.url));
+const english = fileURLToPath(new URL('../../cluster/features/shared/runbook/', import.meta.url));
 const chinese = fileURLToPath(new URL('./runbook/', import.meta.url));
 
 const translatedHeadings: Readonly<Record<string, string>> = {

@@ -9,12 +9,12 @@ export const bugs = [
     breaks: 'a backup from the console needs the key of the terminal',
     edits: [
       {
-        file: 'cluster/features/remote-backups/connection-backups.ts',
+        file: 'cluster/features/production/remote-backups/connection-backups.ts',
         original: 'if (!access.ok) return access;',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/remote-backups/connection-backups.test.ts'],
+    tests: ['cluster/features/production/remote-backups/connection-backups.test.ts'],
   },
   {
     name: 'socket-accepts-any-token',
@@ -50,115 +50,115 @@ export const bugs = [
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/outage/diagnosis/upload-service.test.ts'],
+    tests: ['cluster/features/production/outage/diagnosis/upload-service.test.ts'],
   },
   {
     name: 'hosts-without-key',
     breaks: 'reaching a host needs the terminal’s key',
     edits: [
       {
-        file: 'cluster/features/terminal/host-access.ts',
+        file: 'cluster/features/shared/terminal/host-access.ts',
         original: 'sameToken(key, access.key)',
         replacement: 'true',
       },
     ],
-    tests: ['cluster/features/outage/incident/incident-service.test.ts'],
+    tests: ['cluster/features/production/outage/incident/incident-service.test.ts'],
   },
   {
     name: 'any-source-is-local',
     breaks: 'only the servers of a local ensemble are reached without the terminal’s key',
     edits: [
       {
-        file: 'cluster/features/outage/incident/incident-service.ts',
+        file: 'cluster/features/production/outage/incident/incident-service.ts',
         original: 'localEnsembleOf(sources) !== null',
         replacement: 'true',
       },
     ],
-    tests: ['cluster/features/outage/incident/incident-service.test.ts'],
+    tests: ['cluster/features/production/outage/incident/incident-service.test.ts'],
   },
   {
     name: 'tunnel-without-key',
     breaks: 'a new SSH destination needs the terminal’s key',
     edits: [
       {
-        file: 'cluster/features/remote/connection-service.ts',
+        file: 'cluster/features/production/remote/connection-service.ts',
         original: 'authorizeHosts(terminal, key)',
         replacement: 'saved',
       },
     ],
-    tests: ['cluster/features/remote/connection-service.test.ts'],
+    tests: ['cluster/features/production/remote/connection-service.test.ts'],
   },
   {
     name: 'host-test-without-key',
     breaks: 'a test of hosts needs the terminal’s key',
     edits: [
       {
-        file: 'cluster/features/remote/connection-service.ts',
+        file: 'cluster/features/production/remote/connection-service.ts',
         original: 'authorizeHosts(terminal, request.key)',
         replacement: 'ok(null)',
       },
     ],
-    tests: ['cluster/features/remote/connection-service.test.ts'],
+    tests: ['cluster/features/production/remote/connection-service.test.ts'],
   },
   {
     name: 'host-logs-without-key',
     breaks: 'the logs of hosts need the terminal’s key',
     edits: [
       {
-        file: 'cluster/features/remote/hosts/host-logs.ts',
+        file: 'cluster/features/production/remote/hosts/host-logs.ts',
         original: 'if (!access.ok) return access;',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/remote/hosts/host-logs.test.ts'],
+    tests: ['cluster/features/production/remote/hosts/host-logs.test.ts'],
   },
   {
     name: 'alias-without-protection',
     breaks: 'a server is protected under any name',
     edits: [
       {
-        file: 'cluster/features/outage/incident/admit-hosts.ts',
+        file: 'cluster/features/production/outage/incident/admit-hosts.ts',
         original: '!protection?.asksLater',
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/outage/incident/admit-hosts.test.ts'],
+    tests: ['cluster/features/production/outage/incident/admit-hosts.test.ts'],
   },
   {
     name: 'start-without-authentication',
     breaks: 'a server is not started without the authentication that it had',
     edits: [
       {
-        file: 'cluster/features/outage/repair-plan/steps/supervisors.ts',
+        file: 'cluster/features/production/outage/repair-plan/steps/supervisors.ts',
         original: 'flags.filter(isSecurityFlag)',
         replacement: '[]',
       },
     ],
-    tests: ['cluster/features/outage/runner/check-starts.test.ts'],
+    tests: ['cluster/features/production/outage/runner/check-starts.test.ts'],
   },
   {
     name: 'phase-without-name',
     breaks: 'a phase on a protected connection needs its name',
     edits: [
       {
-        file: 'cluster/features/outage/incident/incident-service.ts',
+        file: 'cluster/features/production/outage/incident/incident-service.ts',
         original: 'typed !== name.value',
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/outage/incident/incident-service.test.ts'],
+    tests: ['cluster/features/production/outage/incident/incident-service.test.ts'],
   },
   {
     name: 'foreign-incident-runs',
     breaks: 'an incident from another home reaches no host',
     edits: [
       {
-        file: 'cluster/features/outage/incident/incident-folder.ts',
+        file: 'cluster/features/production/outage/incident/incident-folder.ts',
         original: 'this.#state.owner === ownerOf(this.folder)',
         replacement: 'true',
       },
     ],
-    tests: ['cluster/features/outage/incident/incident-service.test.ts'],
+    tests: ['cluster/features/production/outage/incident/incident-service.test.ts'],
   },
   {
     name: 'read-only-lock-ignored',
@@ -191,7 +191,7 @@ export const bugs = [
     breaks: 'a page reads only the files of its transfers',
     edits: [
       {
-        file: 'cluster/features/tree-files/transfer-files.ts',
+        file: 'cluster/features/shared/tree-files/transfer-files.ts',
         original: 'if (!this.#lastAccessMs.delete(file)) return false;',
         replacement: '',
       },
@@ -202,7 +202,11 @@ export const bugs = [
     name: 'export-readable-by-all',
     breaks: 'only the owner can read an export',
     edits: [
-      { file: 'cluster/features/tree-files/worker/write-bundle.ts', original: '0o600', replacement: '0o644' },
+      {
+        file: 'cluster/features/shared/tree-files/worker/write-bundle.ts',
+        original: '0o600',
+        replacement: '0o644',
+      },
     ],
     tests: commandTests,
   },
@@ -211,7 +215,7 @@ export const bugs = [
     breaks: 'a read-only connection refuses writes',
     edits: [
       {
-        file: 'cluster/features/remote/remote-backend.ts',
+        file: 'cluster/features/production/remote/remote-backend.ts',
         original: 'isWrite && services',
         replacement: 'false && services',
       },
@@ -223,7 +227,7 @@ export const bugs = [
     breaks: 'writes to production need its name',
     edits: [
       {
-        file: 'cluster/features/remote/remote-ensemble.ts',
+        file: 'cluster/features/production/remote/remote-ensemble.ts',
         original: 'name !== expectedName',
         replacement: 'false',
       },
@@ -283,12 +287,12 @@ export const bugs = [
     breaks: 'file commands stay in the server directory',
     edits: [
       {
-        file: 'cluster/features/server-files/server-file-service.ts',
+        file: 'cluster/features/practice/server-files/server-file-service.ts',
         original: '?.isSymbolicLink()) return null;',
         replacement: '?.isSocket()) return null;',
       },
     ],
-    tests: ['cluster/features/server-files/server-file-service.test.ts'],
+    tests: ['cluster/features/practice/server-files/server-file-service.test.ts'],
   },
   {
     name: 'drill-restores-any-file',

@@ -7,55 +7,55 @@ export const bugs = [
     breaks: 'a branch with an answered request was committed',
     edits: [
       {
-        file: 'cluster/features/outage/copies/relate-histories.ts',
+        file: 'cluster/features/shared/copies/relate-histories.ts',
         original: '() => answered > 0',
         replacement: '() => false',
       },
     ],
-    tests: ['cluster/features/outage/copies/history-rules.test.ts'],
+    tests: ['cluster/features/shared/copies/history-rules.test.ts'],
   },
   {
     name: 'history-trusts-truncated-logs',
     breaks: 'a truncated log does not show that its server lacked a transaction',
     edits: [
       {
-        file: 'cluster/features/outage/copies/relate-histories.ts',
+        file: 'cluster/features/shared/copies/relate-histories.ts',
         original: '.filter(({ hasPadding }) => hasPadding)',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/outage/copies/history-rules.test.ts'],
+    tests: ['cluster/features/shared/copies/history-rules.test.ts'],
   },
   {
     name: 'history-lowers-majority',
     breaks: 'only a majority decides whether a branch was committed',
     edits: [
       {
-        file: 'cluster/features/outage/copies/relate-histories.ts',
+        file: 'cluster/features/shared/copies/relate-histories.ts',
         original: '>= majorityOf(size)',
         replacement: '>= majorityOf(size) - 1',
       },
     ],
-    tests: ['cluster/features/outage/copies/history-rules.test.ts'],
+    tests: ['cluster/features/shared/copies/history-rules.test.ts'],
   },
   {
     name: 'history-keeps-superseded-state',
     breaks: 'a server is judged by the snapshot that it loads',
     edits: [
       {
-        file: 'cluster/features/outage/copies/select-state.ts',
+        file: 'cluster/features/shared/copies/select-state.ts',
         original: 'Number(a.isSuperseded) - Number(b.isSuperseded)',
         replacement: '0',
       },
     ],
-    tests: ['cluster/features/outage/copies/history-rules.test.ts'],
+    tests: ['cluster/features/shared/copies/history-rules.test.ts'],
   },
   {
     name: 'confirmation-ignores-unread-input',
     breaks: 'a confirmation holds only for the same unread input',
     edits: [
       {
-        file: 'cluster/features/outage/copies/compare-copies.ts',
+        file: 'cluster/features/shared/copies/compare-copies.ts',
         original: 'unknownReasons(data).map(String)',
         replacement: '[]',
       },
@@ -67,7 +67,7 @@ export const bugs = [
     breaks: 'a result is not complete while input is unread',
     edits: [
       {
-        file: 'cluster/features/outage/copies/list-missing.ts',
+        file: 'cluster/features/shared/copies/list-missing.ts',
         original: 'of listUnread(scan.copies)',
         replacement: 'of []',
       },
@@ -120,30 +120,30 @@ export const bugs = [
         replacement: '',
       },
     ],
-    tests: ['cluster/features/recovery/worker/partial-multi.test.ts'],
+    tests: ['cluster/features/practice/recovery/worker/partial-multi.test.ts'],
   },
   {
     name: 'recovery-attributes-mismatches-to-gap',
     breaks: 'the loss of the end of an epoch is reported beside other losses',
     edits: [
       {
-        file: 'cluster/features/outage/copies/list-missing.ts',
+        file: 'cluster/features/shared/copies/list-missing.ts',
         original: 'hasGaps && end.isCertain',
         replacement: 'hasGaps',
       },
     ],
-    tests: ['cluster/features/outage/copies/compare-copies.test.ts'],
+    tests: ['cluster/features/shared/copies/compare-copies.test.ts'],
   },
   {
     name: 'recovery-joins-histories-at-gap',
     breaks: 'a log that may belong to another history is applied only with a warning',
     edits: [
       {
-        file: 'cluster/features/outage/copies/list-missing.ts',
+        file: 'cluster/features/shared/copies/list-missing.ts',
         original: '!isConnected(history, from)',
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/outage/copies/list-missing.test.ts'],
+    tests: ['cluster/features/shared/copies/list-missing.test.ts'],
   },
 ];

@@ -1,7 +1,7 @@
 // Seeded bugs in the commands that delete or overwrite data.
 
 const commandTests = ['cluster/verify/e2e/destructive-commands.test.ts'];
-const undoTests = ['cluster/features/znodes/undo/undo.test.ts'];
+const undoTests = ['cluster/features/shared/znodes/undo/undo.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [
@@ -9,76 +9,80 @@ export const bugs = [
     name: 'retention-deletes-manual-backups',
     breaks: 'retention deletes only scheduled backups',
     edits: [
-      { file: 'cluster/features/backups/schedule.ts', original: "why === 'scheduled' && ", replacement: '' },
+      {
+        file: 'cluster/features/practice/backups/schedule.ts',
+        original: "why === 'scheduled' && ",
+        replacement: '',
+      },
     ],
-    tests: ['cluster/features/backups/schedule.test.ts'],
+    tests: ['cluster/features/practice/backups/schedule.test.ts'],
   },
   {
     name: 'unconfirmed-backup-replaces-good-one',
     breaks: 'only a complete backup of a remote cluster replaces another',
     edits: [
       {
-        file: 'cluster/features/remote-backups/backup-folders.ts',
+        file: 'cluster/features/production/remote-backups/backup-folders.ts',
         original: ' || taken.incomplete !== undefined',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/remote-backups/worker/take-backup.test.ts'],
+    tests: ['cluster/features/production/remote-backups/worker/take-backup.test.ts'],
   },
   {
     name: 'retention-deletes-later-backup',
     breaks: 'a backup survives the loss of its data in the cluster',
     edits: [
       {
-        file: 'cluster/features/remote-backups/backup-folders.ts',
+        file: 'cluster/features/production/remote-backups/backup-folders.ts',
         original: ' && !later.includes(it)',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/remote-backups/worker/take-backup.test.ts'],
+    tests: ['cluster/features/production/remote-backups/worker/take-backup.test.ts'],
   },
   {
     name: 'backup-delete-takes-any-file',
     breaks: 'only backups can be deleted',
     edits: [
       {
-        file: 'cluster/features/backups/backup-store.ts',
+        file: 'cluster/features/practice/backups/backup-store.ts',
         original: 'if (!this.#names.includes(name)) return false;',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/backups/schedule.test.ts'],
+    tests: ['cluster/features/practice/backups/schedule.test.ts'],
   },
   {
     name: 'restore-without-confirmation',
     breaks: 'a destructive restore needs its plan id',
     edits: [
       {
-        file: 'cluster/features/backups/restorer.ts',
+        file: 'cluster/features/practice/backups/restorer.ts',
         original: 'plan.destroys && !isConfirmed',
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/backups/restorer.test.ts'],
+    tests: ['cluster/features/practice/backups/restorer.test.ts'],
   },
   {
     name: 'restore-after-failed-backup',
     breaks: 'a destructive restore needs its safety backup',
     edits: [
       {
-        file: 'cluster/features/backups/restorer.ts',
+        file: 'cluster/features/practice/backups/restorer.ts',
         original: 'if (backup?.ok === false) return backup;',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/backups/restorer.test.ts'],
+    tests: ['cluster/features/practice/backups/restorer.test.ts'],
   },
   {
     name: 'import-with-outdated-plan',
     breaks: 'an overwrite needs the current plan id',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/transfer.ts',
+        file: 'cluster/features/shared/znodes/subtree/transfer.ts',
         original: 'transfer.confirm !== id',
         replacement: 'transfer.confirm === null',
       },
@@ -90,7 +94,7 @@ export const bugs = [
     breaks: 'a recursive delete keeps what was written after its preview',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/delete-subtrees.ts',
+        file: 'cluster/features/shared/znodes/subtree/delete-subtrees.ts',
         original: 'stat.mzxid > Number(seen)',
         replacement: 'false',
       },
@@ -102,7 +106,7 @@ export const bugs = [
     breaks: 'an undo keeps what another client has written since',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        file: 'cluster/features/shared/znodes/undo/select-znodes.ts',
         original: '!setByOthers[part].has(path)',
         replacement: 'true',
       },
@@ -114,7 +118,7 @@ export const bugs = [
     breaks: 'a write stops first if its undo file cannot be saved',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/undo-log.ts',
+        file: 'cluster/features/shared/znodes/subtree/undo-log.ts',
         original: "rule === 'required'",
         replacement: 'false',
       },
@@ -125,7 +129,11 @@ export const bugs = [
     name: 'undo-file-readable-by-others',
     breaks: 'only its owner can read an undo file',
     edits: [
-      { file: 'cluster/features/znodes/undo/files/undo-folder.ts', original: '0o600', replacement: '0o644' },
+      {
+        file: 'cluster/features/shared/znodes/undo/files/undo-folder.ts',
+        original: '0o600',
+        replacement: '0o644',
+      },
     ],
     tests: undoTests,
   },
@@ -134,7 +142,7 @@ export const bugs = [
     breaks: 'an undo keeps a copy whose original is gone',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        file: 'cluster/features/shared/znodes/undo/select-znodes.ts',
         original: 'restored?.digest !== digest && !hasStayed',
         replacement: 'false',
       },
@@ -146,7 +154,7 @@ export const bugs = [
     breaks: 'an undo overwrites a later value only on request',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/select-znodes.ts',
+        file: 'cluster/features/shared/znodes/undo/select-znodes.ts',
         original: 'isChanged && !overwrites',
         replacement: 'false',
       },
@@ -158,7 +166,7 @@ export const bugs = [
     breaks: 'an undo deletes no undo file',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/undo-log.ts',
+        file: 'cluster/features/shared/znodes/subtree/undo-log.ts',
         original: " || subject.operation === 'undo'",
         replacement: '',
       },
@@ -170,7 +178,7 @@ export const bugs = [
     breaks: 'a preview names the undo files that its write pushes out',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/files/undo-space.ts',
+        file: 'cluster/features/shared/znodes/undo/files/undo-space.ts',
         original: 'surplus.map(describeFile)',
         replacement: '[]',
       },
@@ -182,7 +190,7 @@ export const bugs = [
     breaks: 'the file of a single write never pushes out that of a bulk write',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/single-writes.ts',
+        file: 'cluster/features/shared/znodes/undo/single-writes.ts',
         original: 'isSingle: true',
         replacement: 'isSingle: false',
       },
@@ -194,7 +202,7 @@ export const bugs = [
     breaks: 'a single write saves the value that it replaces',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/single-writes.ts',
+        file: 'cluster/features/shared/znodes/undo/single-writes.ts',
         original: 'write.send(version)',
         replacement: 'write.send(write.version)',
       },
@@ -206,7 +214,7 @@ export const bugs = [
     breaks: 'an undo warns of another cluster at the same address',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/cluster-identity.ts',
+        file: 'cluster/features/shared/znodes/subtree/cluster-identity.ts',
         original: 'knownZnodes.some(isUnchanged)',
         replacement: 'true',
       },
@@ -218,7 +226,7 @@ export const bugs = [
     breaks: 'the plan of an undo is not valid on another cluster',
     edits: [
       {
-        file: 'cluster/features/znodes/subtree/plan-merge.ts',
+        file: 'cluster/features/shared/znodes/subtree/plan-merge.ts',
         original: 'if (undoing) id.update',
         replacement: 'if (false) id.update',
       },
@@ -230,7 +238,7 @@ export const bugs = [
     breaks: 'the SSH destination is a part of the address of an undo file',
     edits: [
       {
-        file: 'cluster/features/remote/tree/undo-commands.ts',
+        file: 'cluster/features/production/remote/tree/undo-commands.ts',
         original: '(ssh ? ',
         replacement: '(false ? ',
       },
@@ -242,7 +250,7 @@ export const bugs = [
     breaks: 'a preview promises only an undo file that can be saved',
     edits: [
       {
-        file: 'cluster/features/znodes/undo/files/undo-space.ts',
+        file: 'cluster/features/shared/znodes/undo/files/undo-space.ts',
         original: 'if (problem !== null) return unavailable(problem);',
         replacement: '',
       },
@@ -274,7 +282,7 @@ export const bugs = [
     breaks: 'only the named entries are pruned',
     edits: [
       {
-        file: 'cluster/features/recovery/archive.ts',
+        file: 'cluster/features/practice/recovery/archive.ts',
         original: 'of selected)',
         replacement: 'of listed.value.entries)',
       },
@@ -286,7 +294,7 @@ export const bugs = [
     breaks: 'a forced recovery needs the current plan id',
     edits: [
       {
-        file: 'cluster/features/recovery/worker/force.ts',
+        file: 'cluster/features/practice/recovery/worker/force.ts',
         original: 'planned.value.id !== id',
         replacement: 'false',
       },
@@ -298,12 +306,12 @@ export const bugs = [
     breaks: 'the survivor has the newest log',
     edits: [
       {
-        file: 'cluster/features/recovery/worker/preconditions.ts',
+        file: 'cluster/features/practice/recovery/worker/preconditions.ts',
         original: 'best !== null && best !== survivor',
         replacement: 'false',
       },
     ],
-    tests: ['cluster/features/recovery/worker/preconditions.test.ts'],
+    tests: ['cluster/features/practice/recovery/worker/preconditions.test.ts'],
   },
   {
     name: 'recovery-without-archive',
@@ -322,11 +330,11 @@ export const bugs = [
     breaks: 'moving a server file replaces nothing',
     edits: [
       {
-        file: 'cluster/features/server-files/server-file-service.ts',
+        file: 'cluster/features/practice/server-files/server-file-service.ts',
         original: 'if (existsSync(target))',
         replacement: 'if (false)',
       },
     ],
-    tests: ['cluster/features/server-files/server-file-service.test.ts'],
+    tests: ['cluster/features/practice/server-files/server-file-service.test.ts'],
   },
 ];

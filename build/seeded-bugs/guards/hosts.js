@@ -1,7 +1,7 @@
 // Seeded bugs in the promises that SECURITY.md makes about commands on a user's servers. Those about the terminal's key,
 // the name of a connection and foreign incidents are in access.js.
 
-const outage = 'cluster/features/outage';
+const outage = 'cluster/features/production/outage';
 const inspection = 'start-inspection/inspect-start';
 
 /** @type {readonly (readonly [name: string, breaks: string, file: string, original: string, replacement: string, test: string])[]} */

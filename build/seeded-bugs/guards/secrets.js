@@ -1,5 +1,5 @@
 /** Bugs that leave a secret in a report or in collected evidence. */
-const collection = 'cluster/features/outage/collection';
+const collection = 'cluster/features/production/outage/collection';
 const tests = [`${collection}/collect.test.ts`];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */

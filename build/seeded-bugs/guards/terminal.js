@@ -1,6 +1,6 @@
 // Seeded bugs in the access to the console's terminal.
 
-const tests = ['cluster/features/terminal/terminal-service.test.ts'];
+const tests = ['cluster/features/shared/terminal/terminal-service.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [
@@ -9,7 +9,7 @@ export const bugs = [
     breaks: 'a shell needs the terminal key',
     edits: [
       {
-        file: 'cluster/features/terminal/terminal-service.ts',
+        file: 'cluster/features/shared/terminal/terminal-service.ts',
         original: ' && sameToken(key, access.key)',
         replacement: '',
       },

@@ -5,7 +5,7 @@ import { fail, ok } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';
 import type { WatchListener, Znodes } from '../../control/console-server/ports.ts';
-import { noZnode } from '../../features/znodes/client/znode-failures.ts';
+import { noZnode } from '../../features/shared/znodes/client/znode-failures.ts';
 
 const zeroStat = {
   czxid: '1',

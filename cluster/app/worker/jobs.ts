@@ -11,42 +11,45 @@ import type {
   ReportProgress,
 } from '../../control/jobs/jobs.ts';
 import { type Job, validate } from '../../control/jobs/jobs.ts';
-import { backupJobs } from '../../features/backups/jobs.ts';
-import { takeBackupJob, verifyBackupJob } from '../../features/backups/worker/backup-jobs.ts';
-import { compareJob, planReplacementJob } from '../../features/backups/worker/compare-job.ts';
-import { exportJob } from '../../features/backups/worker/export-job.ts';
-import { historyJob, readPastValueJob } from '../../features/backups/worker/history-job.ts';
-import { importServerJob } from '../../features/backups/worker/import-job.ts';
-import { installJob } from '../../features/backups/worker/install-job.ts';
-import { replaceJob } from '../../features/backups/worker/replace-job.ts';
-import { compareZnodeJob, listChangesJob } from '../../features/backups/worker/restore-point-jobs.ts';
-import { faultJobs } from '../../features/faults/jobs.ts';
-import { planDamageJob } from '../../features/faults/worker/plan-damage-job.ts';
-import { planZooKeeperDamageJob } from '../../features/faults/worker/plan-zookeeper-damage.ts';
-import { fileBrowserJobs } from '../../features/file-browser/jobs.ts';
-import { diagnosisJobs } from '../../features/outage/diagnosis/jobs.ts';
-import { diagnoseFolderJob } from '../../features/outage/diagnosis/worker/diagnose-job.ts';
-import { incidentJobs } from '../../features/outage/incident/jobs.ts';
-import { recoveryJobs } from '../../features/recovery/jobs.ts';
-import { editDirectoryJob } from '../../features/recovery/worker/directory-job.ts';
-import { recoverServersJob } from '../../features/recovery/worker/recover-servers.ts';
+import { backupJobs } from '../../features/practice/backups/jobs.ts';
+import { takeBackupJob, verifyBackupJob } from '../../features/practice/backups/worker/backup-jobs.ts';
+import { compareJob, planReplacementJob } from '../../features/practice/backups/worker/compare-job.ts';
+import { exportJob } from '../../features/practice/backups/worker/export-job.ts';
+import { historyJob, readPastValueJob } from '../../features/practice/backups/worker/history-job.ts';
+import { importServerJob } from '../../features/practice/backups/worker/import-job.ts';
+import { installJob } from '../../features/practice/backups/worker/install-job.ts';
+import { replaceJob } from '../../features/practice/backups/worker/replace-job.ts';
+import {
+  compareZnodeJob,
+  listChangesJob,
+} from '../../features/practice/backups/worker/restore-point-jobs.ts';
+import { faultJobs } from '../../features/practice/faults/jobs.ts';
+import { planDamageJob } from '../../features/practice/faults/worker/plan-damage-job.ts';
+import { planZooKeeperDamageJob } from '../../features/practice/faults/worker/plan-zookeeper-damage.ts';
+import { recoveryJobs } from '../../features/practice/recovery/jobs.ts';
+import { editDirectoryJob } from '../../features/practice/recovery/worker/directory-job.ts';
+import { recoverServersJob } from '../../features/practice/recovery/worker/recover-servers.ts';
 import {
   planRecoveryJob,
   rebuildJob,
   recoverJob,
   surveyServersJob,
-} from '../../features/recovery/worker/recovery-jobs.ts';
-import { checkRehearsalJob } from '../../features/recovery/worker/rehearsal/check-job.ts';
-import { prepareRehearsalJob } from '../../features/recovery/worker/rehearsal/prepare-job.ts';
-import { remoteBackupJobs } from '../../features/remote-backups/jobs.ts';
-import { treeJobs } from '../../features/znodes/jobs.ts';
+} from '../../features/practice/recovery/worker/recovery-jobs.ts';
+import { checkRehearsalJob } from '../../features/practice/recovery/worker/rehearsal/check-job.ts';
+import { prepareRehearsalJob } from '../../features/practice/recovery/worker/rehearsal/prepare-job.ts';
+import { fileBrowserJobs } from '../../features/production/file-browser/jobs.ts';
+import { diagnosisJobs } from '../../features/production/outage/diagnosis/jobs.ts';
+import { diagnoseFolderJob } from '../../features/production/outage/diagnosis/worker/diagnose-job.ts';
+import { incidentJobs } from '../../features/production/outage/incident/jobs.ts';
+import { remoteBackupJobs } from '../../features/production/remote-backups/jobs.ts';
+import { treeJobs } from '../../features/shared/znodes/jobs.ts';
 import {
   deleteJob,
   mergeJob,
   searchJob,
   surveyJob,
   usageJob,
-} from '../../features/znodes/worker/tree-jobs.ts';
+} from '../../features/shared/znodes/worker/tree-jobs.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { jobsErrors, jobsMessages } from '../../i18n/messages/jobs.en.ts';
 
@@ -65,7 +68,7 @@ function handle<Definition extends Job>(
 
 export const replies: JobReplies = new EventEmitter();
 
-const loadIncidentJobs = () => import('../../features/outage/incident/worker/incident-jobs.ts');
+const loadIncidentJobs = () => import('../../features/production/outage/incident/worker/incident-jobs.ts');
 
 const handlers = new Map([
   handle(incidentJobs.runIncident, async (input, reportProgress) =>
@@ -73,7 +76,7 @@ const handlers = new Map([
   ),
   handle(incidentJobs.compareIncident, async (input) => (await loadIncidentJobs()).compareIncidentJob(input)),
   handle(remoteBackupJobs.takeRemoteBackup, async (input, reportProgress) =>
-    (await import('../../features/remote-backups/worker/take-backup.ts')).takeRemoteBackupJob(
+    (await import('../../features/production/remote-backups/worker/take-backup.ts')).takeRemoteBackupJob(
       input,
       reportProgress,
     ),
@@ -81,7 +84,10 @@ const handlers = new Map([
   handle(diagnosisJobs.diagnoseFolder, diagnoseFolderJob),
   // No other job needs a console server.
   handle(fileBrowserJobs.browseCopies, async (input, reportProgress) =>
-    (await import('../../features/file-browser/worker/browse-job.ts')).browseCopiesJob(input, reportProgress),
+    (await import('../../features/production/file-browser/worker/browse-job.ts')).browseCopiesJob(
+      input,
+      reportProgress,
+    ),
   ),
   handle(faultJobs.planDamage, planDamageJob),
   handle(faultJobs.planZooKeeperDamage, planZooKeeperDamageJob),

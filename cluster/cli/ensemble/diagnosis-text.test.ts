@@ -3,15 +3,15 @@ import { expect, it } from 'vitest';
 import { outageCauses } from '../../api/outage/outage-causes.ts';
 import type { OutageDiagnosis } from '../../api/outage/outage-diagnosis.ts';
 import { fixText, outageFixes } from '../../api/outage/outage-fixes.ts';
-import { create, first, log, snapshot } from '../../features/outage/copies/testing/small-files.ts';
-import { collected } from '../../features/outage/diagnosis/testing/collected.ts';
-import { failure, serverLine } from '../../features/outage/diagnosis/testing/excerpts.ts';
+import { collected } from '../../features/production/outage/diagnosis/testing/collected.ts';
+import { failure, serverLine } from '../../features/production/outage/diagnosis/testing/excerpts.ts';
 import {
   diagnoseAt,
   diagnoseFiles,
   expectations,
   fixturePath,
-} from '../../features/outage/diagnosis/testing/outages.ts';
+} from '../../features/production/outage/diagnosis/testing/outages.ts';
+import { create, first, log, snapshot } from '../../features/shared/copies/testing/small-files.ts';
 import { diagnosisMessages } from '../../i18n/messages/diagnosis.en.ts';
 import { fixMessages } from '../../i18n/messages/fix.en.ts';
 import { diagnosisText } from './diagnosis-text.ts';

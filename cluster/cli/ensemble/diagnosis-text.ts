@@ -17,8 +17,8 @@ import {
   shownSteps,
   stepOutcome,
   stepTitle,
-} from '../../features/outage/diagnosis/report/labels.ts';
-import { printedPhases } from '../../features/outage/repair-plan/phase-text.ts';
+} from '../../features/production/outage/diagnosis/report/labels.ts';
+import { printedPhases } from '../../features/production/outage/repair-plan/phase-text.ts';
 import { diagnosisReportMessages } from '../../i18n/messages/diagnosis-report.en.ts';
 import { countText } from '../shared/count-text.ts';
 import { fitTerminal } from '../shared/wrap.ts';

@@ -12,11 +12,14 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';
 import { withRemoval } from '../../control/jobs/temporary-folder.ts';
-import type { StatusResponse } from '../../features/outage/diagnosis/input/evidence.ts';
-import { diagnosisHtml } from '../../features/outage/diagnosis/report/html.ts';
-import { diagnosisMarkdown } from '../../features/outage/diagnosis/report/markdown.ts';
-import { type DiagnosisOptions, diagnosePaths } from '../../features/outage/diagnosis/worker/diagnose.ts';
-import { isInFolder } from '../../features/tree-files/in-folder.ts';
+import type { StatusResponse } from '../../features/production/outage/diagnosis/input/evidence.ts';
+import { diagnosisHtml } from '../../features/production/outage/diagnosis/report/html.ts';
+import { diagnosisMarkdown } from '../../features/production/outage/diagnosis/report/markdown.ts';
+import {
+  type DiagnosisOptions,
+  diagnosePaths,
+} from '../../features/production/outage/diagnosis/worker/diagnose.ts';
+import { isInFolder } from '../../features/shared/tree-files/in-folder.ts';
 import { configuredDirectories } from '../../zookeeper-files/input/configured-directories.ts';
 import { standardInput } from '../../zookeeper-files/input/input-files.ts';
 import { showFileProgress } from '../shared/file-progress.ts';

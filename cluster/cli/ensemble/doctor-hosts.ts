@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
 import { withTemporaryFolder } from '../../control/jobs/temporary-folder.ts';
 import { catchFileErrors } from '../../control/jobs/unusable-file.ts';
-import { checkHosts } from '../../features/outage/incident/worker/check-hosts.ts';
+import { checkHosts } from '../../features/production/outage/incident/worker/check-hosts.ts';
 import {
   type CliFailure,
   exitCodes,

@@ -11,7 +11,7 @@ import { groupOfPage } from '../../api/runbook/runbook-groups.ts';
 import { runbookPage, searchPages, suggestPages } from '../../api/runbook/runbook-search.ts';
 import { similarPages, wrapPage } from './runbook-pages.ts';
 
-const folder = fileURLToPath(new URL('../../features/runbook/', import.meta.url));
+const folder = fileURLToPath(new URL('../../features/shared/runbook/', import.meta.url));
 const pages = new Map(
   readdirSync(folder).map((file) => [file.replace(/\.md$/, ''), readFileSync(folder + file, 'utf8')]),
 );

@@ -5,7 +5,7 @@ import {
   notServingText,
   startWordServer,
   type WordServer,
-} from '../../features/remote/testing/word-server.ts';
+} from '../../features/production/remote/testing/word-server.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';
 
 const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });

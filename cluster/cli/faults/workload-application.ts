@@ -10,7 +10,7 @@ import {
   applicationTitles,
 } from '../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { JarDownloads } from '../../features/workload/applications/runtime.ts';
+import { JarDownloads } from '../../features/shared/workload/applications/runtime.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import {
   type CliFailure,

@@ -8,7 +8,7 @@ import type { WalError } from '../../engine/wal/error.ts';
 import { type Inspection, inspectWal } from '../../engine/wal/offline/inspect.ts';
 import { termStarts } from '../../engine/wal/offline/term-starts.ts';
 import { type Verification, verifyWal } from '../../engine/wal/offline/verify.ts';
-import { summarizeDirectory } from '../../features/recovery/worker/directory-content.ts';
+import { summarizeDirectory } from '../../features/practice/recovery/worker/directory-content.ts';
 import {
   type CliFailure,
   exitCodes,

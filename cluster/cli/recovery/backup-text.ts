@@ -4,7 +4,7 @@ import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../
 import { durationText } from '../../base/duration-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { sizeText } from '../../base/size-text.ts';
-import { incompleteText } from '../../features/tree-files/incomplete-tree.ts';
+import { incompleteText } from '../../features/shared/tree-files/incomplete-tree.ts';
 import { fitTable } from '../shared/table.ts';
 import { unreadableLines, warningLines } from '../shared/tree-text.ts';
 

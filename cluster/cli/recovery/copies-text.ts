@@ -14,7 +14,7 @@ import type {
 } from '../../api/outage/data-copies.ts';
 import { hexId } from '../../base/ids.ts';
 import { timestampText } from '../../base/timestamp.ts';
-import type { HistoryLoss } from '../../features/outage/copies/list-losses.ts';
+import type { HistoryLoss } from '../../features/shared/copies/list-losses.ts';
 import { countText } from '../shared/count-text.ts';
 import { fitTable } from '../shared/table.ts';
 import { fitTerminal } from '../shared/wrap.ts';

@@ -1,6 +1,6 @@
 /** The whole command with which a person continues after an ending of `recover SOURCES`. */
 import { quoteArgument } from '../../control/console-server/invocation.ts';
-import type { RecoveryEnd } from '../../features/outage/incident/recovery-run.ts';
+import type { RecoveryEnd } from '../../features/production/outage/incident/recovery-run.ts';
 import type { FormatOptions } from '../shared/outcome.ts';
 import type { ConnectionOptions } from '../shared/select-connection.ts';
 

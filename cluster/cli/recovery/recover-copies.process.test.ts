@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { hexId } from '../../base/ids.ts';
-import { storedRecording, writeServers } from '../../features/outage/copies/testing/recording.ts';
+import { storedRecording, writeServers } from '../../features/shared/copies/testing/recording.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';
 
 const program = join(repositoryRoot, 'dist/node/muster.js');

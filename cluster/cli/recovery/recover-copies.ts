@@ -6,17 +6,17 @@ import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { withRemoval } from '../../control/jobs/temporary-folder.ts';
-import { compareCopies } from '../../features/outage/copies/compare-copies.ts';
-import { exportBranches } from '../../features/outage/copies/export-branch.ts';
-import { listLosses } from '../../features/outage/copies/list-losses.ts';
-import { scanPaths } from '../../features/outage/copies/scan-copies.ts';
+import { compareCopies } from '../../features/shared/copies/compare-copies.ts';
+import { exportBranches } from '../../features/shared/copies/export-branch.ts';
+import { listLosses } from '../../features/shared/copies/list-losses.ts';
+import { scanPaths } from '../../features/shared/copies/scan-copies.ts';
 import {
   checkOutput,
   checkOutside,
   confirmedPlan,
   incompleteFolder,
   writeRecovered,
-} from '../../features/outage/copies/write-recovered.ts';
+} from '../../features/shared/copies/write-recovered.ts';
 import { type FileOptions, selectionOf } from '../shared/file-options.ts';
 import { withScanner } from '../shared/open-files.ts';
 import { exitCodes, formatOf, printLine, printResult, withInstalledCommand } from '../shared/outcome.ts';

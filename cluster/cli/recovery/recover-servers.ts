@@ -7,8 +7,8 @@ import {
   highestEpochSeen,
   locateServers,
   recordedZxids,
-} from '../../features/backups/server-replacement.ts';
-import { recoverServersJob } from '../../features/recovery/worker/recover-servers.ts';
+} from '../../features/practice/backups/server-replacement.ts';
+import { recoverServersJob } from '../../features/practice/recovery/worker/recover-servers.ts';
 import type { OfflineFolder } from '../shared/offline-folder.ts';
 import {
   type CliFailure,

@@ -12,11 +12,11 @@ import {
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
-import { connectTo, readTree } from '../../features/outage/copies/testing/record-outage.ts';
-import type { Host } from '../../features/outage/hosts/host.ts';
-import { testHosts } from '../../features/outage/hosts/testing/test-hosts.ts';
-import { backUpHosts } from '../../features/remote-backups/worker/take-backup.ts';
-import { loadBackup } from '../../features/tree-files/worker/stored-tree.ts';
+import type { Host } from '../../features/production/outage/hosts/host.ts';
+import { testHosts } from '../../features/production/outage/hosts/testing/test-hosts.ts';
+import { backUpHosts } from '../../features/production/remote-backups/worker/take-backup.ts';
+import { connectTo, readTree } from '../../features/shared/copies/testing/record-outage.ts';
+import { loadBackup } from '../../features/shared/tree-files/worker/stored-tree.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';
 import { listDataFiles } from '../../zookeeper-files/input/data-files.ts';
 

@@ -10,7 +10,7 @@ import {
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
-import { connectTo } from '../../features/outage/copies/testing/record-outage.ts';
+import { connectTo } from '../../features/shared/copies/testing/record-outage.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';
 
 describe.skipIf(!findApache().ok)('on Apache ZooKeeper', { timeout: 180_000 }, () => {

@@ -2,9 +2,9 @@
 import type { RestartCheck } from '../../api/outage/restart-check.ts';
 import { ok } from '../../base/result.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
-import { Incident } from '../../features/outage/incident/incident-folder.ts';
-import { unfinishedRestart } from '../../features/outage/incident/restart/restart-incident.ts';
-import { restartSources } from '../../features/outage/incident/worker/restart-sources.ts';
+import { Incident } from '../../features/production/outage/incident/incident-folder.ts';
+import { unfinishedRestart } from '../../features/production/outage/incident/restart/restart-incident.ts';
+import { restartSources } from '../../features/production/outage/incident/worker/restart-sources.ts';
 import { formatOf, reportFailure } from '../shared/outcome.ts';
 import { restartCheckText } from '../shared/restart-check-text.ts';
 import { type HostsOptions, runInTerminal } from './recover-hosts.ts';

@@ -7,7 +7,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import { createPart, type ZkClient } from '../../client/client.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
-import { connectTo } from '../../features/outage/copies/testing/record-outage.ts';
+import { connectTo } from '../../features/shared/copies/testing/record-outage.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';
 
 let home: MusterHome;

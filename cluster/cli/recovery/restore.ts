@@ -324,7 +324,7 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
     return finished;
   };
   if (options.dir !== undefined) {
-    const { checkOutputFile } = await import('../../features/tree-files/output-file.ts');
+    const { checkOutputFile } = await import('../../features/shared/tree-files/output-file.ts');
     const inputs = [...options.dir, ...(options.logs ?? [])].map((input) => resolve(input));
     const checked = await checkOutputFile(request, inputs);
     if (!checked.ok) return reportFailure(toCliFailure(checked.error), formatOf(options));

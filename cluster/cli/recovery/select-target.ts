@@ -7,8 +7,8 @@ import {
   isHostSource,
   mayShareServer,
   refusedSourceText,
-} from '../../features/outage/hosts/sources.ts';
-import type { Protection } from '../../features/outage/incident/admit-hosts.ts';
+} from '../../features/production/outage/hosts/sources.ts';
+import type { Protection } from '../../features/production/outage/incident/admit-hosts.ts';
 import { type CliFailure, toCliFailure, usageFailure } from '../shared/outcome.ts';
 import { type ConnectionOptions, connectionStore, selectConnection } from '../shared/select-connection.ts';
 

@@ -1,7 +1,7 @@
 /** Shows the plan of `muster recover SOURCES` in a terminal, and asks its questions. */
 import { createInterface } from 'node:readline';
 import type { PlanChoice } from '../../api/outage/repair-plan.ts';
-import type { Proposal, RecoveryOperator } from '../../features/outage/incident/recovery-run.ts';
+import type { Proposal, RecoveryOperator } from '../../features/production/outage/incident/recovery-run.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { planMessages } from '../../i18n/messages/plan.en.ts';
 import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';

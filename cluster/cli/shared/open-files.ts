@@ -6,9 +6,13 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { dispatchCommand } from '../../control/console-server/handlers.ts';
 import { withTemporaryFolder } from '../../control/jobs/temporary-folder.ts';
 import { catchFileErrors } from '../../control/jobs/unusable-file.ts';
-import { type OpenHistory, openHistory, openTree } from '../../features/file-browser/worker/open-copies.ts';
-import type { OpenState } from '../../features/file-browser/worker/open-state.ts';
-import { loadedTreeHandlers } from '../../features/file-browser/worker/tree-handlers.ts';
+import {
+  type OpenHistory,
+  openHistory,
+  openTree,
+} from '../../features/production/file-browser/worker/open-copies.ts';
+import type { OpenState } from '../../features/production/file-browser/worker/open-state.ts';
+import { loadedTreeHandlers } from '../../features/production/file-browser/worker/tree-handlers.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import type { CollectOptions } from '../../zookeeper-files/input/collect-files.ts';
 import { currentFiles, resolveCopies } from '../../zookeeper-files/input/resolve-paths.ts';

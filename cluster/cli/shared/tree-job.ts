@@ -5,7 +5,7 @@ import type { TreeOperationOutcome, TreeOperationView } from '../../api/tree/tre
 import { assert } from '../../base/assert.ts';
 import { requestRate } from '../../base/limits.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Reporter } from '../../features/znodes/tree-tasks.ts';
+import type { Reporter } from '../../features/shared/znodes/tree-tasks.ts';
 import type { InstanceClient } from './instance-client.ts';
 import {
   type TargetOptions,

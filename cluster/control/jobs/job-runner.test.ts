@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../base/result.ts';
-import { backupJobs } from '../../features/backups/jobs.ts';
-import { recoveryJobs } from '../../features/recovery/jobs.ts';
+import { backupJobs } from '../../features/practice/backups/jobs.ts';
+import { recoveryJobs } from '../../features/practice/recovery/jobs.ts';
 import type { ProcessListener, SpawnPort } from '../supervisor/spawn-port.ts';
 import { JobRunner } from './job-runner.ts';
 

@@ -125,7 +125,7 @@ it.each(courseDrills)('shows no command of a POSIX shell in $id on Windows', (dr
   expect(withTypableSteps(drill, 'darwin')).toBe(drill);
 });
 
-it.each(['../../features/runbook', '../../../renderer/i18n/runbook'])(
+it.each(['../../features/shared/runbook', '../../../renderer/i18n/runbook'])(
   'has every command of the routine in %s',
   (folder) => {
     const page = readFileSync(new URL(`${folder}/zookeeper-routine.md`, import.meta.url), 'utf8');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { temporaryFolder } from '../../control/supervisor/testing/temporary-folder.ts';
-import { Incident } from '../../features/outage/incident/incident-folder.ts';
+import { Incident } from '../../features/production/outage/incident/incident-folder.ts';
 import { fieldOf } from '../actions/action-context.ts';
 import { DrillIncidents, removeOrphanedIncidents } from './drill-incidents.ts';
 

@@ -5,8 +5,8 @@ import type { IncidentView } from '../../api/outage/incidents.ts';
 import { fail } from '../../base/result.ts';
 import type { ConsoleIncidents } from '../../control/console-server/ports.ts';
 import { isFolderLocked } from '../../control/supervisor/folder-lock.ts';
-import { Incident } from '../../features/outage/incident/incident-folder.ts';
-import { localEnsembleOf } from '../../features/outage/incident/local-ensemble.ts';
+import { Incident } from '../../features/production/outage/incident/incident-folder.ts';
+import { localEnsembleOf } from '../../features/production/outage/incident/local-ensemble.ts';
 import { incidentErrors } from '../../i18n/messages/incident.en.ts';
 
 export class DrillIncidents {

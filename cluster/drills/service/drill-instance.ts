@@ -7,7 +7,7 @@ import { findDriver } from '../../app/drivers.ts';
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { fail, type Result } from '../../base/result.ts';
 import type { CommandInterceptor } from '../../control/console-server/ports.ts';
-import { findRuntime } from '../../features/workload/applications/runtime.ts';
+import { findRuntime } from '../../features/shared/workload/applications/runtime.ts';
 import type { Drill } from '../drill-file.ts';
 import type { InstanceContext, RunningDrillOptions } from './drill-options.ts';
 

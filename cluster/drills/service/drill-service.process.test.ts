@@ -6,7 +6,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import { noConnectionSource } from '../../app/testing/fake-supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
-import type { OwnedZnodes } from '../../features/znodes/client/znodes.ts';
+import type { OwnedZnodes } from '../../features/shared/znodes/client/znodes.ts';
 import { drillFile } from '../drill-file.ts';
 import { minimalDrillFile } from '../testing/sample.ts';
 import { Catalogue } from './catalogue.ts';

@@ -7,8 +7,8 @@ import {
   noLocalInstances,
 } from '../../app/testing/fake-supervisor.ts';
 import { FakeZnodes } from '../../app/testing/fake-znodes.ts';
-import { MetricRecorder } from '../../features/metrics/recorder.ts';
-import { EnsembleRecorder, liveRecordingLimits } from '../../features/recording/recorder.ts';
+import { EnsembleRecorder, liveRecordingLimits } from '../../features/practice/recording/recorder.ts';
+import { MetricRecorder } from '../../features/shared/metrics/recorder.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 
 it('rejects file paths after variables are resolved', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ServerDirectory, writeServerFile } from '../../control/drivers/zookeeper/server-directory.ts';
-import { encodeBundleHeader } from '../../features/tree-files/worker/bundle.ts';
+import { encodeBundleHeader } from '../../features/shared/tree-files/worker/bundle.ts';
 import { fingerprintOf } from './file-content.ts';
 import { OperatorCopies } from './operator-copies.ts';
 

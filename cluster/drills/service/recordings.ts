@@ -5,7 +5,7 @@ import type { Outcome } from '../../api/errors.ts';
 import type { RecordedFailure } from '../../api/history/explanations.ts';
 import type { DrillMark } from '../../api/history/recording.ts';
 import { fail, ok } from '../../base/result.ts';
-import { readFailures, readOutline, readPart } from '../../features/recording/recording-file.ts';
+import { readFailures, readOutline, readPart } from '../../features/practice/recording/recording-file.ts';
 import { composeBilingual } from '../localize.ts';
 import { reportEvents } from '../report/events.ts';
 import { toWallTime } from '../sleep.ts';

@@ -11,7 +11,7 @@ import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
-import { encodeRecording } from '../../features/recording/recording-file.ts';
+import { encodeRecording } from '../../features/practice/recording/recording-file.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';

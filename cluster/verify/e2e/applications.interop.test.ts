@@ -9,12 +9,12 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { findOnPath } from '../../control/drivers/java/locations.ts';
 import { processStart } from '../../control/supervisor/process-identity.ts';
 import { TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
-import type { RemoteEnsemble } from '../../features/remote/remote-ensemble.ts';
-import { openEnsemble } from '../../features/remote/testing/open-ensemble.ts';
-import { startJvm } from '../../features/workload/applications/jvm.ts';
-import { findRuntime } from '../../features/workload/applications/runtime.ts';
-import { ApplicationFinder } from '../../features/znodes/applications/application-finder.ts';
-import { sessionSource } from '../../features/znodes/applications/metadata-reader.ts';
+import type { RemoteEnsemble } from '../../features/production/remote/remote-ensemble.ts';
+import { openEnsemble } from '../../features/production/remote/testing/open-ensemble.ts';
+import { startJvm } from '../../features/shared/workload/applications/jvm.ts';
+import { findRuntime } from '../../features/shared/workload/applications/runtime.ts';
+import { ApplicationFinder } from '../../features/shared/znodes/applications/application-finder.ts';
+import { sessionSource } from '../../features/shared/znodes/applications/metadata-reader.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 let supervisor: Supervisor;

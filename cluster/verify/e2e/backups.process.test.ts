@@ -10,7 +10,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
-import { openEnsembleTree } from '../../features/tree-files/worker/load-tree.ts';
+import { openEnsembleTree } from '../../features/shared/tree-files/worker/load-tree.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 const clients: ZkClient[] = [];

@@ -5,7 +5,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import {
   mulberry32,
   simulateHistory,
-} from '../../features/checkers/linearizability/testing/simulated-history.ts';
+} from '../../features/shared/checkers/linearizability/testing/simulated-history.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
 let home: MusterHome;

@@ -7,7 +7,7 @@ import { hexId } from '../../base/ids.ts';
 import { createZkClient } from '../../client/client.ts';
 import { quickStartFlags } from '../../client/testing/apache.ts';
 import { findOnPath } from '../../control/drivers/java/locations.ts';
-import { findRuntime, JarDownloads } from '../../features/workload/applications/runtime.ts';
+import { findRuntime, JarDownloads } from '../../features/shared/workload/applications/runtime.ts';
 import { type ExternalProgram, startExternal } from './testing/external-program.ts';
 import { createZnode, readEnsemble, sendCommand } from './testing/instance-console.ts';
 import { findKazoo, kazooCommand } from './testing/kazoo.ts';

@@ -6,7 +6,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import { faultRequest } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { TestEnsembles, waitForReports } from '../../control/supervisor/testing/test-ensemble.ts';
-import { readProcessLogs } from '../../features/process-logs/read-logs.ts';
+import { readProcessLogs } from '../../features/shared/process-logs/read-logs.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 let supervisor: Supervisor;

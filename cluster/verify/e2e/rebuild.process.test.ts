@@ -13,7 +13,7 @@ import {
   slowElectionTiming,
   TestEnsembles,
 } from '../../control/supervisor/testing/test-ensemble.ts';
-import { recoveryJobs } from '../../features/recovery/jobs.ts';
+import { recoveryJobs } from '../../features/practice/recovery/jobs.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 const ensembles = new TestEnsembles({ memberModule });

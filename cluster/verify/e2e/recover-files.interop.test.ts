@@ -19,9 +19,9 @@ import {
 import { type ApacheServer, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
 import { expectSuccess, text } from '../../client/testing/outcomes.ts';
 import { fetchJars } from '../../control/drivers/java/maven.ts';
-import { checkSeeds, replayAll } from '../../features/outage/copies/testing/check-recovery.ts';
-import { damageCopies, transactionsOf } from '../../features/outage/copies/testing/damage-copies.ts';
-import { partialMulti } from '../../features/outage/copies/testing/partial-multi.ts';
+import { checkSeeds, replayAll } from '../../features/shared/copies/testing/check-recovery.ts';
+import { damageCopies, transactionsOf } from '../../features/shared/copies/testing/damage-copies.ts';
+import { partialMulti } from '../../features/shared/copies/testing/partial-multi.ts';
 import {
   connectTo,
   filesOf,
@@ -30,7 +30,7 @@ import {
   readTree,
   recordOutage,
   replaceFiles,
-} from '../../features/outage/copies/testing/record-outage.ts';
+} from '../../features/shared/copies/testing/record-outage.ts';
 import {
   type Files,
   flatten,
@@ -39,7 +39,7 @@ import {
   saveRecording,
   storedRecording,
   writeServers,
-} from '../../features/outage/copies/testing/recording.ts';
+} from '../../features/shared/copies/testing/recording.ts';
 import { readServerDirectory } from '../../zookeeper-files/tree/server-tree.ts';
 import { latestRelease, releases } from '../outage-runs/releases.ts';
 import { MusterHome } from './testing/muster-process.ts';

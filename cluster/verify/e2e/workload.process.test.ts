@@ -10,7 +10,7 @@ import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { expectSuccess, text } from '../../client/testing/outcomes.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
 import { TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
-import { startLoad } from '../../features/workload/load.ts';
+import { startLoad } from '../../features/practice/faults/start-load.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 const ensembles = new TestEnsembles({ memberModule });

@@ -8,7 +8,7 @@ import type { Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';
 import { digestIdentity } from '../../engine/store/digest-auth.ts';
-import { ChangeWatches } from '../../features/znodes/client/change-watches.ts';
+import { ChangeWatches } from '../../features/shared/znodes/client/change-watches.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
 let home: MusterHome;

@@ -23,7 +23,7 @@ import {
 } from '../../engine/store/wire/reply-client.ts';
 import { appendRequest } from '../../engine/store/wire/request-client.ts';
 import { readWatchEvent } from '../../engine/store/wire/watch-event.ts';
-import { Violation } from '../../features/checkers/violation.ts';
+import { Violation } from '../../features/shared/checkers/violation.ts';
 import { ClientChecker, type PendingRequest } from './client-checker.ts';
 import { ClientNetworkPath, type SimClientListener, type SimConnection } from './client-connection.ts';
 import type { ClientOptions } from './client-options.ts';

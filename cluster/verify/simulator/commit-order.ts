@@ -4,9 +4,9 @@
  */
 import { decodeUtf8 } from '../../base/utf8.ts';
 import type { WriteRequest } from '../../engine/store/requests.ts';
-import { type HistoryEvent, isObject } from '../../features/checkers/history.ts';
-import { type Operation, pairOperations } from '../../features/checkers/history-operations.ts';
-import type { WritePosition } from '../../features/checkers/linearizability/known-order.ts';
+import { type HistoryEvent, isObject } from '../../features/shared/checkers/history.ts';
+import { type Operation, pairOperations } from '../../features/shared/checkers/history-operations.ts';
+import type { WritePosition } from '../../features/shared/checkers/linearizability/known-order.ts';
 
 /** A write that changed the store. */
 export interface CommittedWrite {

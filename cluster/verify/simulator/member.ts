@@ -15,7 +15,7 @@ import {
 } from '../../engine/fault-injection/member-faults.ts';
 import type { Fatal } from '../../engine/replica/fatal.ts';
 import type { Replica } from '../../engine/replica/replica.ts';
-import { Violation } from '../../features/checkers/violation.ts';
+import { Violation } from '../../features/shared/checkers/violation.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { type ClientNetworkPath, type SimClientListener, SimConnection } from './client-connection.ts';
 import type { ClientHost } from './client-options.ts';

@@ -4,9 +4,9 @@ import type { MemberId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { paxosCodec } from '../../engine/paxos/codec.ts';
 import { raftCodec } from '../../engine/raft/codec.ts';
-import { MonotonicTerms } from '../../features/checkers/monotonic-terms.ts';
-import { OneVotePerTerm } from '../../features/checkers/one-vote-per-term.ts';
-import { PaxosInvariants } from '../../features/checkers/paxos-invariants.ts';
+import { MonotonicTerms } from '../../features/shared/checkers/monotonic-terms.ts';
+import { OneVotePerTerm } from '../../features/shared/checkers/one-vote-per-term.ts';
+import { PaxosInvariants } from '../../features/shared/checkers/paxos-invariants.ts';
 import type { Step } from './process.ts';
 
 export interface MessageChecker {

@@ -8,9 +8,9 @@ import type { Membership } from '../../base/membership.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import type { WatchEvent } from '../../engine/store/records.ts';
 import { type Applied, createStore } from '../../engine/store/store.ts';
-import type { ZnodeValue } from '../../features/checkers/committed-only.ts';
-import type { LoggedEvent } from '../../features/checkers/persistent-watches.ts';
-import type { Change, WatchTableName } from '../../features/checkers/watches.ts';
+import type { ZnodeValue } from '../../features/shared/checkers/committed-only.ts';
+import type { LoggedEvent } from '../../features/shared/checkers/persistent-watches.ts';
+import type { Change, WatchTableName } from '../../features/shared/checkers/watches.ts';
 
 interface Revision {
   readonly zxid: Zxid;

@@ -13,8 +13,8 @@ import {
   writeSessionId,
 } from '../../engine/store/snapshot-file/file-format.ts';
 import { opcodes } from '../../engine/store/wire/opcodes.ts';
-import { openFile } from '../../features/tree-files/worker/load-tree.ts';
-import { saveTree } from '../../features/tree-files/worker/stored-tree.ts';
+import { openFile } from '../../features/shared/tree-files/worker/load-tree.ts';
+import { saveTree } from '../../features/shared/tree-files/worker/stored-tree.ts';
 import { created, dataSet, txn, txnLog } from '../format/testing/txn-bytes.ts';
 import { readTxn } from '../format/txn.ts';
 import { replayTxn } from '../format/txn-replay.ts';

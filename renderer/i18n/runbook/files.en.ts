@@ -1,7 +1,7 @@
 /** The English runbook pages by file path. They form one chunk, because the search needs all of them. */
 import { withFixes } from '../../../cluster/api/runbook/runbook-fixes.ts';
 
-const texts = import.meta.glob<string>('../../../cluster/features/runbook/*.md', {
+const texts = import.meta.glob<string>('../../../cluster/features/shared/runbook/*.md', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -2,7 +2,7 @@
 
 import { Plus } from 'lucide-react';
 import type { IncidentSummary } from '../../../cluster/api/outage/incidents.ts';
-import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import { serverLabel } from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import { joinText } from '../../../cluster/i18n/message.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

@@ -5,12 +5,12 @@ import type { ReactNode } from 'react';
 import { copiesAnswer } from '../../../cluster/api/outage/copies-answer.ts';
 import type { ComparedCopy, CopiesComparison, ZxidRange } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
-import type { CopyRow } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import type { CopyRow } from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import {
   rangeText,
   type ZxidAxis,
   zxidAxis,
-} from '../../../cluster/features/outage/diagnosis/report/zxid-axis.ts';
+} from '../../../cluster/features/production/outage/diagnosis/report/zxid-axis.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { classNames } from '../../ui/class-names.ts';

@@ -5,7 +5,7 @@ import type { LogLocator } from '../../../cluster/api/history/log.ts';
 import type { CopiesPlan, CopiesSelection } from '../../../cluster/api/outage/data-copies.ts';
 import { hexId, parseId } from '../../../cluster/base/ids.ts';
 import { parseTimestamp, timestampText } from '../../../cluster/base/timestamp.ts';
-import { rangeText } from '../../../cluster/features/outage/diagnosis/report/zxid-axis.ts';
+import { rangeText } from '../../../cluster/features/production/outage/diagnosis/report/zxid-axis.ts';
 import { readReturnIncident } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';

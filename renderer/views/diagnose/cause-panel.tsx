@@ -7,7 +7,10 @@ import type {
 } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { isPageName } from '../../../cluster/api/runbook/runbook.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { causeFacts, locationText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import {
+  causeFacts,
+  locationText,
+} from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

@@ -11,7 +11,7 @@ import {
   kindsText,
   missingSteps,
   stepOutcome,
-} from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+} from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';

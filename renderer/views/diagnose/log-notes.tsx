@@ -2,7 +2,7 @@
 import { BookOpen } from 'lucide-react';
 import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { suggestPages } from '../../../cluster/api/runbook/runbook-search.ts';
-import { unexplainedLines } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import { unexplainedLines } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';

@@ -4,7 +4,7 @@ import { processLogLevels } from '../../../cluster/api/history/process-logs.ts';
 import { loggedTime } from '../../../cluster/api/outage/logged-time.ts';
 import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { locationText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import { locationText } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';

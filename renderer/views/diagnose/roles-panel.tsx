@@ -7,11 +7,11 @@ import {
   type OutageDiagnosis,
 } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { roleText } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import { roleText } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import {
   layOutRoleChart,
   type RoleChart,
-} from '../../../cluster/features/outage/diagnosis/report/role-chart.ts';
+} from '../../../cluster/features/production/outage/diagnosis/report/role-chart.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';

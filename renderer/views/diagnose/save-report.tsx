@@ -3,9 +3,9 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import type { OutageDiagnosis } from '../../../cluster/api/outage/outage-diagnosis.ts';
-import { diagnosisHtml } from '../../../cluster/features/outage/diagnosis/report/html.ts';
-import { diagnosisMarkdown } from '../../../cluster/features/outage/diagnosis/report/markdown.ts';
-import type { ReportedIncident } from '../../../cluster/features/outage/diagnosis/report/post-mortem.ts';
+import { diagnosisHtml } from '../../../cluster/features/production/outage/diagnosis/report/html.ts';
+import { diagnosisMarkdown } from '../../../cluster/features/production/outage/diagnosis/report/markdown.ts';
+import type { ReportedIncident } from '../../../cluster/features/production/outage/diagnosis/report/post-mortem.ts';
 import { useLanguage } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';

@@ -3,7 +3,7 @@
 import { FolderTree } from 'lucide-react';
 import { useState } from 'react';
 import type { IncidentProgress } from '../../../cluster/api/outage/incidents.ts';
-import { serverRows } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import { serverRows } from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';

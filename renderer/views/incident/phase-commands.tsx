@@ -6,7 +6,7 @@ import {
   type IncidentView,
   placeholderValue,
 } from '../../../cluster/api/outage/incidents.ts';
-import { stepOutcome } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import { stepOutcome } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Switch } from '../../ui/switch.tsx';

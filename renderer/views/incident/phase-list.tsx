@@ -1,7 +1,7 @@
 /** The phases of a plan as a checklist, in which the current one is open. */
 import type { ReactNode } from 'react';
 import type { IncidentPhase, IncidentProgress } from '../../../cluster/api/outage/incidents.ts';
-import { phaseTitles } from '../../../cluster/features/outage/diagnosis/report/labels.ts';
+import { phaseTitles } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Checklist } from '../../ui/checklist.tsx';

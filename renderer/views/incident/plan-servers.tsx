@@ -2,7 +2,10 @@
 
 import type { IncidentServer } from '../../../cluster/api/outage/incidents.ts';
 import type { RemoteServerStatus } from '../../../cluster/api/remote/remote-status.ts';
-import { serverLabel, serverRows } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import {
+  serverLabel,
+  serverRows,
+} from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import { asTitle } from '../../../cluster/i18n/message.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Panel } from '../../ui/panel.tsx';

@@ -7,7 +7,7 @@ import type {
   IncidentPhase,
   IncidentProgress,
 } from '../../../cluster/api/outage/incidents.ts';
-import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import { serverLabel } from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { joinText } from '../../../cluster/i18n/message.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';

@@ -4,7 +4,7 @@ import { FlaskConical, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { IncidentProgress, IncidentView } from '../../../cluster/api/outage/incidents.ts';
 import type { RehearsalView } from '../../../cluster/api/outage/rehearsal.ts';
-import { serverLabel } from '../../../cluster/features/outage/diagnosis/report/server-rows.ts';
+import { serverLabel } from '../../../cluster/features/production/outage/diagnosis/report/server-rows.ts';
 import { asTitle, joinText } from '../../../cluster/i18n/message.ts';
 import { diagnosisReportMessages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';

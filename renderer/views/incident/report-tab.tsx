@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import type { IncidentView } from '../../../cluster/api/outage/incidents.ts';
-import { diagnosisHtml } from '../../../cluster/features/outage/diagnosis/report/html.ts';
+import { diagnosisHtml } from '../../../cluster/features/production/outage/diagnosis/report/html.ts';
 import { useLanguage } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';
 import { ReportFrame } from '../drills/report-frame.tsx';

@@ -1,8 +1,8 @@
 /** The messages in flight with their fields, and the actions on the selected one. */
 import { useState } from 'react';
-import { messageFields, messageName } from '../../../cluster/features/lab/message-format.ts';
-import type { Action, MessageAction } from '../../../cluster/features/lab/model.ts';
-import type { World } from '../../../cluster/features/lab/world.ts';
+import { messageFields, messageName } from '../../../cluster/features/practice/lab/message-format.ts';
+import type { Action, MessageAction } from '../../../cluster/features/practice/lab/model.ts';
+import type { World } from '../../../cluster/features/practice/lab/world.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';

@@ -1,9 +1,9 @@
 /** Lab screen: steps through the real Raft and Paxos cores, in a lesson or in free play. */
 import { useMemo, useState } from 'react';
 import { lessonNames as courseLessons, lessonOf } from '../../../cluster/drills/course/lessons.ts';
-import { type LessonName, lessonNames, stepsOf } from '../../../cluster/features/lab/lessons.ts';
-import { commonText } from '../../../cluster/features/lab/messages/explanations.en.ts';
-import type { Action } from '../../../cluster/features/lab/model.ts';
+import { type LessonName, lessonNames, stepsOf } from '../../../cluster/features/practice/lab/lessons.ts';
+import { commonText } from '../../../cluster/features/practice/lab/messages/explanations.en.ts';
+import type { Action } from '../../../cluster/features/practice/lab/model.ts';
 import {
   atStep,
   deliverAll,
@@ -12,8 +12,8 @@ import {
   progressOf,
   rewind,
   type Session,
-} from '../../../cluster/features/lab/session.ts';
-import { historyActionsMax, World } from '../../../cluster/features/lab/world.ts';
+} from '../../../cluster/features/practice/lab/session.ts';
+import { historyActionsMax, World } from '../../../cluster/features/practice/lab/world.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

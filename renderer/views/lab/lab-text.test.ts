@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
-import { commonText, paxosText, raftText } from '../../../cluster/features/lab/messages/explanations.en.ts';
-import { lessonText } from '../../../cluster/features/lab/messages/lessons.en.ts';
-import { recordedText } from '../../../cluster/features/lab/messages/recorded.en.ts';
+import {
+  commonText,
+  paxosText,
+  raftText,
+} from '../../../cluster/features/practice/lab/messages/explanations.en.ts';
+import { lessonText } from '../../../cluster/features/practice/lab/messages/lessons.en.ts';
+import { recordedText } from '../../../cluster/features/practice/lab/messages/recorded.en.ts';
 import type { LocalizedMessage } from '../../../cluster/i18n/message.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { labTranslations } from './use-lab-text.ts';

@@ -1,13 +1,13 @@
 /** Selects a lesson or free play, and moves through the history. */
 import { RotateCcw, StepBack, StepForward } from 'lucide-react';
-import { lessonNames, lessons } from '../../../cluster/features/lab/lessons.ts';
+import { lessonNames, lessons } from '../../../cluster/features/practice/lab/lessons.ts';
 import {
   atStep,
   freePlay,
   rewind,
   type Session,
   stepForward,
-} from '../../../cluster/features/lab/session.ts';
+} from '../../../cluster/features/practice/lab/session.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Button } from '../../ui/button.tsx';
 import { Select } from '../../ui/field.tsx';

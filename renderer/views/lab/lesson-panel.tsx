@@ -1,7 +1,12 @@
 /** The current lesson step, or the options of free play. */
-import type { Setup } from '../../../cluster/features/lab/model.ts';
-import { algorithmTitles } from '../../../cluster/features/lab/model.ts';
-import { atStep, continueLesson, progressOf, type Session } from '../../../cluster/features/lab/session.ts';
+import type { Setup } from '../../../cluster/features/practice/lab/model.ts';
+import { algorithmTitles } from '../../../cluster/features/practice/lab/model.ts';
+import {
+  atStep,
+  continueLesson,
+  progressOf,
+  type Session,
+} from '../../../cluster/features/practice/lab/session.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { Panel } from '../../ui/panel.tsx';

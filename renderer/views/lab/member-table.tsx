@@ -1,9 +1,9 @@
 /** Each member's role, durable state and actions. The logs are aligned by index. */
 import { Check, HeartPulse, Play, Plus, Power, Timer } from 'lucide-react';
-import type { Action, AlgorithmName, MemberState } from '../../../cluster/features/lab/model.ts';
-import { algorithmTitles } from '../../../cluster/features/lab/model.ts';
-import { nameOf } from '../../../cluster/features/lab/values.ts';
-import type { World } from '../../../cluster/features/lab/world.ts';
+import type { Action, AlgorithmName, MemberState } from '../../../cluster/features/practice/lab/model.ts';
+import { algorithmTitles } from '../../../cluster/features/practice/lab/model.ts';
+import { nameOf } from '../../../cluster/features/practice/lab/values.ts';
+import type { World } from '../../../cluster/features/practice/lab/world.ts';
 import { labText } from '../../i18n/messages/lab.en.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';

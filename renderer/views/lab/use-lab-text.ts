@@ -1,8 +1,8 @@
 /** Translates the Lab's messages. Both languages load with the screen. */
 
-import { common, paxos, raft } from '../../../cluster/features/lab/messages/explanations.zh.ts';
-import { lessons } from '../../../cluster/features/lab/messages/lessons.zh.ts';
-import { recorded } from '../../../cluster/features/lab/messages/recorded.zh.ts';
+import { common, paxos, raft } from '../../../cluster/features/practice/lab/messages/explanations.zh.ts';
+import { lessons } from '../../../cluster/features/practice/lab/messages/lessons.zh.ts';
+import { recorded } from '../../../cluster/features/practice/lab/messages/recorded.zh.ts';
 import { type DisplayText, type MessageCatalogue, translateText } from '../../../cluster/i18n/message.ts';
 import type { Language } from '../../i18n/language.ts';
 import { useLanguage, useLocalize } from '../../i18n/language-context.tsx';

@@ -11,7 +11,7 @@ import { ServerDirectory, writeServerFile } from '../../../control/drivers/zooke
 import { temporaryFolder } from '../../../control/supervisor/testing/temporary-folder.ts';
 import type { ClientRequest } from '../../../engine/store/requests.ts';
 import { TestLog } from '../../../engine/store/testing/log.ts';
-import { openStoreSession } from '../../../features/remote/tree/testing/store-sessions.ts';
+import { openStoreSession } from '../../../features/production/remote/tree/testing/store-sessions.ts';
 import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import { scriptStep } from '../../drill-steps.ts';
 import { ensembleWith, memberWith, reportWith, sampleDrill } from '../../testing/sample.ts';

@@ -13,7 +13,7 @@ import {
   ServerDirectory,
   writeServerFile,
 } from '../../../control/drivers/zookeeper/server-directory.ts';
-import type { RequestCounts } from '../../../features/workload/messages.ts';
+import type { RequestCounts } from '../../../features/shared/workload/messages.ts';
 import { bilingual } from '../../../i18n/chinese.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';

@@ -1,6 +1,6 @@
 /** Finds the kinds of request that once worked for a drill's clients, and that now always fail. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RequestCounts } from '../../../features/workload/messages.ts';
+import type { RequestCounts } from '../../../features/shared/workload/messages.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
 

@@ -3,7 +3,7 @@
 import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { archiveTexts } from '../../../features/outage/diagnosis/testing/archive-texts.ts';
+import { archiveTexts } from '../../../features/production/outage/diagnosis/testing/archive-texts.ts';
 import type { Benchmark } from '../benchmark.ts';
 import { subjects } from '../metrics.ts';
 import { runNode } from './run-node.ts';
@@ -12,7 +12,7 @@ const logBytes = 1e9;
 /** The folder counts towards the limit of 10,000 files. */
 const fileCount = 9_999;
 /** Relative to the bundle in `dist/node`. */
-const fixtures = '../../cluster/features/outage/diagnosis/testing/fixtures';
+const fixtures = '../../cluster/features/production/outage/diagnosis/testing/fixtures';
 const countLines = `
 let count = 0;
 require('node:readline')

@@ -19,7 +19,7 @@ import type { ZkClient } from '../../../client/client.ts';
 import { fieldOf } from '../../../drills/actions/action-context.ts';
 import { commandsForbiddenToOperators } from '../../../drills/actions/describe-action.ts';
 import { commandsInDrills } from '../../../drills/validation/command-problems.ts';
-import { deleteTree } from '../../../features/workload/delete-tree.ts';
+import { deleteTree } from '../../../features/shared/workload/delete-tree.ts';
 import { administrativeCommand, configurationEdit, runInShell } from './shell-actions.ts';
 
 /** What an action can choose from. */

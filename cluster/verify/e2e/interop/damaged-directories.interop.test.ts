@@ -10,10 +10,10 @@ import { hostContext, stateFolder } from '../../../control/console-server/state-
 import { findInstallation } from '../../../control/drivers/zookeeper/installation.ts';
 import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
-import { takeBackupJob } from '../../../features/backups/worker/backup-jobs.ts';
-import { recordBytesMax } from '../../../features/recovery/known-server.ts';
-import { surveyServer } from '../../../features/recovery/worker/server-survey.ts';
-import { loadBackup } from '../../../features/tree-files/worker/stored-tree.ts';
+import { takeBackupJob } from '../../../features/practice/backups/worker/backup-jobs.ts';
+import { recordBytesMax } from '../../../features/practice/recovery/known-server.ts';
+import { surveyServer } from '../../../features/practice/recovery/worker/server-survey.ts';
+import { loadBackup } from '../../../features/shared/tree-files/worker/stored-tree.ts';
 import { listDataFiles, type ServerDirectories } from '../../../zookeeper-files/input/data-files.ts';
 import { readServerDirectory } from '../../../zookeeper-files/tree/server-tree.ts';
 import { rowsWithDataLogDir, rowsWithOneDirectory } from '../testing/damaged-directories.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { workloadRequest } from '../../../api/workload/workload.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
-import { launchWorkload } from '../../../features/workload/worker/workload.ts';
+import { launchWorkload } from '../../../features/shared/workload/worker/workload.ts';
 import { connectionStringFor, convergedDigests } from './ensemble-queries.ts';
 
 /** Longer than an election plus a restart. Slower operations count as failed. */

@@ -12,7 +12,7 @@ import { ensembleDrills, instanceContext } from '../../../cli/shared/instance-co
 import type { JobRequest } from '../../../control/jobs/jobs.ts';
 import { childProcessSpawn } from '../../../control/supervisor/child-process-spawn.ts';
 import type { SpawnPort } from '../../../control/supervisor/spawn-port.ts';
-import { unwrap } from '../../../features/remote/tree/testing/store-sessions.ts';
+import { unwrap } from '../../../features/production/remote/tree/testing/store-sessions.ts';
 import { runSourceCli } from './source-cli.ts';
 
 const spawn: SpawnPort = {

@@ -10,7 +10,7 @@ import { decodeHardState, encodeHardState } from '../../../engine/consensus/hard
 import { compareDirectories } from '../../../engine/wal/offline/compare.ts';
 import { forceRecovery } from '../../../engine/wal/offline/force-recovery.ts';
 import { planRecovery, type RecoveryPlan } from '../../../engine/wal/offline/recovery-plan.ts';
-import { Violation } from '../../../features/checkers/violation.ts';
+import { Violation } from '../../../features/shared/checkers/violation.ts';
 import { SimDisk } from '../disk.ts';
 import type { SimMember } from '../member.ts';
 import { type FaultContext, recordFault } from './context.ts';

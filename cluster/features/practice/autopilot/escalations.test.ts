@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import type { HealthReason } from '../../../api/findings/health.ts';
+import { inEnglish } from '../../../base/testing/in-english.ts';
+import {
+  crashedWith,
+  follows,
+  type SampleMember,
+  stopped,
+} from '../../../control/supervisor/testing/sample-ensemble.ts';
+import { campaign, changeMembership, operate, step } from '../next-step/steps.ts';
+import { findEscalations } from './escalations.ts';
+import { followSteps } from './follow-steps.ts';
+import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
+
+describe('the autopilot escalates', () => {
+  const enabled = new Set(['restartCrashed', 'replaceLost', 'mendDiverged'] as const);
+  const escalations = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
+    findEscalations(sampleContext(members, reasons, change), enabled);
+
+  it.each([
+    [step('recover', { title: 'Recover', why: 'Lost.' }), 'lost-majority', 'Recover.'],
+    [step('rebuild', { title: 'Rebuild', why: 'Lost.' }), 'older-backup', 'Rebuild.'],
+    [operate('start', 3, 'Needed.'), 'no-quorum', 'Start member 3. Command: `muster start 3`.'],
+    [campaign(1), 'no-leader', 'Call an election on member 1. Command: `muster campaign 1`.'],
+  ])('a next step that it may not take itself (%#)', (next, page, todo) => {
+    const context = {
+      ...sampleContext([follows, crashedWith(), stopped], [missingDirectory]),
+      steps: [next],
+    };
+    expect(inEnglish(findEscalations(context, enabled))).toMatchObject([{ page, todo }]);
+  });
+
+  it('a start on a directory that must be replaced, unless it may replace the member', () => {
+    const steps = [changeMembership('replace', 2, 'Damaged.')];
+    const context = { ...sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), steps };
+    const start = { kind: 'act', action: { kind: 'start', member: 2 }, why: '' } as const;
+    expect(followSteps(start, context, new Set())).toMatchObject({ kind: 'escalate', what: 'Damaged.' });
+    expect(followSteps(start, context, enabled)).toMatchObject({ action: { kind: 'replace', member: 2 } });
+    expect(followSteps(start, { ...context, steps: [operate('start', 2, '')] }, enabled)).toBe(start);
+  });
+
+  it('the root cause instead of its symptoms', () => {
+    const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
+    const missing: HealthReason = { kind: 'noQuorum', working: 1, needed: 2 };
+    const pages = (reasons: readonly HealthReason[]) =>
+      escalations([connectedLeader, follows, follows], reasons).map(({ page }) => page);
+    expect(pages([missing, full])).toEqual(['full-disk']);
+    expect(pages([missing])).toEqual(['no-quorum']);
+  });
+
+  it('findings that no enabled policy handles', () => {
+    const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
+    expect(
+      inEnglish(escalations([connectedLeader, crashedWith(), follows], [secondCrashed, clock])),
+    ).toMatchObject([{ member: 2, what: 'The clock of member 2 is 1 h ahead.', page: 'wrong-clock' }]);
+    expect(
+      inEnglish(
+        findEscalations(sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), new Set()),
+      ),
+    ).toMatchObject([{ todo: 'Start the member. Command: `muster start 2`.' }]);
+  });
+});

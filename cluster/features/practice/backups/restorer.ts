@@ -1,0 +1,222 @@
+/**
+ * Restores the full tree atomically, or a subtree using client writes. A destructive restore must be
+ * confirmed with its plan ID and is preceded by a backup.
+ */
+
+import type { ApiError, Outcome } from '../../../api/errors.ts';
+import type {
+  BackupView,
+  ImportRequest,
+  ImportRule,
+  RestoreOutcome,
+  RestorePlan,
+  RestoreRequest,
+} from '../../../api/recovery/backups.ts';
+import type { CopyPreviewRequest, WrittenOutcome } from '../../../api/tree/tree-operations.ts';
+import type { PermittedRollback } from '../../../api/workload/workload.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import type { JobOptions } from '../../../control/jobs/job-runner.ts';
+import type { ChangeEnvironment } from '../../../control/supervisor/environment.ts';
+import type { NewEvent } from '../../../control/supervisor/timeline.ts';
+import { ownerCredential } from '../../../engine/member/protocol/owner-key.ts';
+import { backupErrors } from '../../../i18n/messages/backup.en.ts';
+import type { JobSource } from '../../shared/tree-files/source.ts';
+import { servingMembers } from './committed-log.ts';
+import { notConfirmed, withPartialRestore, withSafetyBackup } from './errors.ts';
+import { backupJobs, treeJobPart } from './jobs.ts';
+import { confirmsFullRestore } from './plan-id.ts';
+import type { TreeSources } from './sources.ts';
+
+/** A merge is planned again if a znode changes concurrently. */
+const attemptsMax = 5;
+
+export interface RestorerOptions extends ChangeEnvironment {
+  readonly sources: TreeSources;
+  /** Takes a safety backup of the current tree, or of the tree as of `upTo`. */
+  readonly takeSafetyBackup: (upTo: string | null) => Outcome<BackupView>;
+  readonly event: (event: NewEvent) => void;
+  /** Reports that a restore rolled the ensemble back. */
+  readonly onRollback: (cut: PermittedRollback) => void;
+}
+
+/** Full restores include the source's last zxid. */
+type Plan = RestorePlan & { readonly zxid?: string };
+
+type SafetyBackup = BackupView | null;
+
+/** `part` is null for a full restore, and `source` for a copy within the live tree. */
+type RestoreSpec =
+  | { readonly source: JobSource; readonly part: null }
+  | { readonly source: JobSource | null; readonly part: MergeScope };
+
+/** A merge also reports what it read back, and what became of the source of a move. */
+export type MergeOutcome = RestoreOutcome & Partial<Pick<WrittenOutcome, 'differing' | 'source'>>;
+
+export type JobControl = Pick<JobOptions, 'progress' | 'signal'>;
+
+interface MergeScope extends Pick<ImportRequest, 'subtree' | 'newAcl'> {
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly existing: ImportRule;
+  readonly move?: boolean | undefined;
+  readonly compare?: boolean | undefined;
+}
+
+export class Restorer {
+  readonly #options: RestorerOptions;
+
+  constructor(options: RestorerOptions) {
+    this.#options = options;
+  }
+
+  async plan(request: RestoreRequest): Outcome<RestorePlan> {
+    const spec = await this.#resolve(request);
+    return spec.ok ? this.#plan(spec.value) : spec;
+  }
+
+  async restore(request: RestoreRequest): Outcome<RestoreOutcome> {
+    const spec = await this.#resolve(request);
+    return spec.ok ? this.#execute(spec.value, request) : spec;
+  }
+
+  planImport(request: ImportRequest): Outcome<RestorePlan> {
+    return this.#plan(this.#importSpec(request));
+  }
+
+  import(request: ImportRequest, control: JobControl = {}): Outcome<MergeOutcome> {
+    return this.#execute(this.#importSpec({ ...request, compare: false }), request, control);
+  }
+
+  planCopy(request: CopyPreviewRequest): Outcome<RestorePlan> {
+    return this.#plan({ source: null, part: request });
+  }
+
+  copy(
+    request: CopyPreviewRequest & Pick<RestoreRequest, 'confirm'>,
+    control: JobControl,
+  ): Outcome<MergeOutcome> {
+    const { from, to, existing, newAcl, move } = request;
+    return this.#execute({ source: null, part: { from, to, existing, newAcl, move } }, request, control);
+  }
+
+  #importSpec({ file, path, subtree, existing, newAcl, compare }: ImportRequest): RestoreSpec {
+    const source = this.#options.sources.fileSource(file);
+    return { source, part: { from: null, to: path, subtree, existing, newAcl, compare } };
+  }
+
+  async #resolve({ path, existing, ...source }: RestoreRequest): Outcome<RestoreSpec> {
+    const resolved = await this.#options.sources.resolve(source);
+    if (!resolved.ok) return resolved;
+    const isFullRestore = path === '/' && existing === 'replace';
+    if (isFullRestore) return ok({ source: resolved.value, part: null });
+    return ok({ source: resolved.value, part: { from: path, to: path, existing } });
+  }
+
+  async #plan({ source, part }: RestoreSpec): Outcome<Plan> {
+    const { sources } = this.#options;
+    const isLive = source?.kind === 'own' && source.upTo === null;
+    const live = isLive ? source : await sources.current();
+    if (part === null) return sources.run(backupJobs.planReplacement, { source, live });
+    const planned = await sources.run(backupJobs.mergeTree, { source, live, ...part, write: null });
+    if (!planned.ok) return planned;
+    const { id, difference, destroys, placement, impact } = planned.value;
+    return ok({ id, difference, destroys, ...(placement && { placement }), ...(impact && { impact }) });
+  }
+
+  async #execute(
+    spec: RestoreSpec,
+    { confirm }: Pick<RestoreRequest, 'confirm'>,
+    control: JobControl = {},
+  ): Outcome<MergeOutcome> {
+    const { part } = spec;
+    // Most subtree restores overwrite nothing, so one job can both plan and write.
+    if (part !== null && confirm === null)
+      return this.#merge({ ...spec, part }, { confirm, before: null, control });
+    const planned = await this.#plan(spec);
+    if (!planned.ok) return planned;
+    const plan = planned.value;
+    const isConfirmed = part === null ? confirmsFullRestore(confirm ?? '', plan.id) : plan.id === confirm;
+    if (plan.destroys && !isConfirmed) return fail(notConfirmed(plan, confirm));
+    const needsBackup = plan.destroys && plan.unreadable === undefined;
+    const backup = needsBackup ? await this.#options.takeSafetyBackup(null) : null;
+    if (backup?.ok === false) return backup;
+    const before = backup?.value ?? null;
+    const done = await (spec.part === null
+      ? this.#replace(spec, { plan, before })
+      : this.#merge(spec, { confirm, before, control }));
+    return done.ok ? done : fail(withSafetyBackup(done.error, before));
+  }
+
+  async #replace(
+    { source }: { readonly source: JobSource },
+    { plan, before }: { readonly plan: Plan; readonly before: SafetyBackup },
+  ): Outcome<RestoreOutcome> {
+    const { sources, takeSafetyBackup, onRollback } = this.#options;
+    const replaced = await sources.replace({ source, zxid: plan.zxid ?? '0', takeSafetyBackup, onRollback });
+    if (!replaced.ok) return replaced;
+    const { before: last, ...outcome } = replaced.value;
+    return ok(this.#reportSuccess('/', { ...plan, ...outcome, ...safetyBackupFields(last ?? before) }));
+  }
+
+  async #merge(
+    { source, part }: { readonly source: JobSource | null; readonly part: MergeScope },
+    {
+      confirm,
+      before,
+      control,
+    }: { readonly confirm: string | null; readonly before: SafetyBackup; readonly control: JobControl },
+  ): Outcome<MergeOutcome> {
+    const { sources, view } = this.#options;
+    let written = 0;
+    for (let attempt = 1; ; attempt += 1) {
+      const servers = servingMembers(view())
+        .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
+        .join(',');
+      if (servers === '') return this.#reportFailure(backupErrors.noServingMember(), written);
+      const write = { credential: this.#credential, servers, confirm };
+      const input = { source, live: await sources.current(), ...part, write };
+      const earlier = written;
+      const merged = await sources.run(backupJobs.mergeTree, input, {
+        progress: (progress) => {
+          if (treeJobPart.safeParse(progress.part).data?.step === 'writing')
+            written = earlier + progress.done;
+          control.progress?.(progress);
+        },
+        signal: control.signal,
+      });
+      if (merged.ok) {
+        const { path, ...plan } = merged.value;
+        return ok(this.#reportSuccess(path, { ...plan, zxid: null, ...safetyBackupFields(before) }));
+      }
+      // The progress is needed only if the job did not report a count itself.
+      const { written: reported } = merged.error.facts;
+      if (typeof reported === 'number') written = earlier + reported;
+      else if (!('job' in merged.error.facts)) written = earlier;
+      const isConflict = merged.error.facts['reason'] === 'changedMeanwhile';
+      if (!isConflict || attempt === attemptsMax) return this.#reportFailure(merged.error, written);
+    }
+  }
+
+  /** Partial writes are not rolled back, so the timeline must record them. */
+  #reportFailure(error: ApiError, written: number): Result<never, ApiError> {
+    if (written === 0) return fail(error);
+    const facts = { written, reason: error.what };
+    this.#options.event({ kind: 'restoreStopped', level: 'error', member: null, facts });
+    return fail(error.facts['written'] === written ? error : withPartialRestore(error, written));
+  }
+
+  #reportSuccess(path: string, outcome: MergeOutcome): MergeOutcome {
+    const { added, changed, removed } = outcome.difference;
+    const facts = { path, added, changed, removed, before: outcome.before };
+    this.#options.event({ kind: 'treeRestored', level: 'warn', member: null, facts });
+    return outcome;
+  }
+
+  get #credential(): string {
+    return ownerCredential(this.#options.ensembleStore.record.secret);
+  }
+}
+
+function safetyBackupFields(before: SafetyBackup): Pick<RestoreOutcome, 'before' | 'beforeZxid'> {
+  return { before: before?.name ?? null, beforeZxid: before?.zxid ?? null };
+}

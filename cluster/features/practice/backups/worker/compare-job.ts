@@ -1,0 +1,122 @@
+/** Jobs that compare two trees or preview a full restore. */
+
+import { createHash } from 'node:crypto';
+import {
+  differencesListedMax,
+  restoreReplacesFiles,
+  type TreeDifference,
+} from '../../../../api/recovery/backups.ts';
+import { fail, ok } from '../../../../base/result.ts';
+import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
+import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
+import { createInitialTree } from '../../../../engine/store/initial-tree.ts';
+import { compareTrees, resolveInSubtree } from '../../../../engine/store/merge/compare-trees.ts';
+import type { MergeStep } from '../../../../engine/store/merge/merge-trees.ts';
+import { withIncompleteWarnings } from '../../../shared/tree-files/incomplete-tree.ts';
+import {
+  openEnsembleTree,
+  openSource,
+  treeFingerprint,
+} from '../../../shared/tree-files/worker/load-tree.ts';
+import { preserveUnspecified } from '../../../shared/tree-files/worker/partial-tree.ts';
+import { isTooLarge, treeTooLarge } from '../../../shared/tree-files/worker/size-limits.ts';
+import { partialFileError, resolveSourcePath } from '../../../shared/tree-files/worker/source-path.ts';
+import type { backupJobs } from '../jobs.ts';
+import { fullRestorePlanId } from '../plan-id.ts';
+
+export function compareJob({
+  from,
+  to,
+  path,
+}: JobInput<typeof backupJobs.compareTrees>): JobOutcome<typeof backupJobs.compareTrees> {
+  return catchFileErrors(async () => {
+    const before = await openSource(from, { hasApacheLimits: true });
+    if (!before.ok) return before;
+    const after = await openSource(to, { hasApacheLimits: true });
+    if (!after.ok) return after;
+    const counter = new DifferenceCounter();
+    const beforePath = resolveSourcePath(before.value, path);
+    const afterPath = resolveSourcePath(after.value, path);
+    if (!beforePath.ok) return beforePath;
+    if (!afterPath.ok) return afterPath;
+    const first = { ...before.value, path: beforePath.value };
+    const second = { ...after.value, path: afterPath.value };
+    preserveUnspecified(first, second);
+    preserveUnspecified(second, first);
+    for (const { below, what } of compareTrees(first, second))
+      counter.add(resolveInSubtree({ path }, below), what);
+    return ok(withIncompleteWarnings(counter.difference, [before.value, after.value]));
+  });
+}
+
+/** A full restore is always destructive, because it also closes all sessions. */
+export function planReplacementJob({
+  source,
+  live,
+}: JobInput<typeof backupJobs.planReplacement>): JobOutcome<typeof backupJobs.planReplacement> {
+  return catchFileErrors(async () => {
+    const desired = await openSource(source);
+    if (!desired.ok) return desired;
+    const root = resolveSourcePath(desired.value, '/');
+    if (!root.ok) return root;
+    const partial = partialFileError(desired.value, '/');
+    if (partial !== null) return fail(partial);
+    const replacesFiles = restoreReplacesFiles[live.engine];
+    if (!replacesFiles && isTooLarge(desired.value.tree)) return fail(treeTooLarge(desired.value.tree));
+    const current = await openEnsembleTree(live);
+    if (!current.ok && !replacesFiles) return current;
+    const counter = new DifferenceCounter();
+    const before = { tree: current.ok ? current.value.tree : createInitialTree(), path: '/' };
+    const after = { tree: desired.value.tree, path: '/' };
+    for (const { below, what } of compareTrees(before, after))
+      counter.add(resolveInSubtree(after, below), what);
+    const trees = current.ok ? [desired.value, current.value] : [desired.value];
+    const difference = withIncompleteWarnings(counter.difference, trees);
+    const zxid = String(desired.value.zxid);
+    const id = fullRestorePlanId(
+      planId([treeFingerprint(desired.value)]),
+      difference.changed + difference.removed,
+    );
+    return ok({
+      id,
+      difference,
+      destroys: true,
+      zxid,
+      ...(current.ok ? {} : { unreadable: current.error.what }),
+    });
+  });
+}
+
+function planId(facts: Iterable<string>): string {
+  const hash = createHash('sha256');
+  for (const fact of facts) hash.update(fact).update('\n');
+  return hash.digest('hex').slice(0, 12);
+}
+
+export class DifferenceCounter {
+  readonly #counts = { added: 0, changed: 0, removed: 0, unchanged: 0, kept: 0, skipped: 0 };
+  readonly #listed: Record<'first' | 'other' | 'skipped', TreeDifference['listed']> = {
+    first: [],
+    other: [],
+    skipped: [],
+  };
+  readonly #first: MergeStep['what'] | null;
+
+  /** The differences of the kind `first` precede the others, and skipped znodes follow, so that the limit hides the least important. */
+  constructor(first: MergeStep['what'] | null = null) {
+    this.#first = first;
+  }
+
+  add(path: string, what: MergeStep['what']): void {
+    this.#counts[what] += 1;
+    const list = this.#listed[what === this.#first ? 'first' : what === 'skipped' ? what : 'other'];
+    if (what !== 'unchanged' && list.length < differencesListedMax) list.push({ path, what });
+  }
+
+  get difference(): TreeDifference {
+    return {
+      ...this.#counts,
+      listed: Object.values(this.#listed).flat().slice(0, differencesListedMax),
+    };
+  }
+}

@@ -1,0 +1,102 @@
+/** The writes that clients saw acknowledged, and which of them a later history of the ensemble lacks. */
+
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
+import { WriteCursor, writeKinds } from '../../../engine/observation/write-records.ts';
+
+/** This holds some hundred thousand writes under a heavy load, and tens of thousands under a light one. */
+const keptBytesMax = 16 * 1024 * 1024;
+const batchOverheadBytes = 300;
+
+export interface Write {
+  readonly zxid: number;
+  readonly session: string;
+  readonly path: string;
+}
+
+/** The history lacks the writes between two zxids, both excluded, that were acknowledged in a range of time. */
+export interface HistoryGap {
+  readonly after: number;
+  readonly below: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Only the writes that this member has acknowledged are missing. */
+  readonly member?: number;
+}
+
+type Batch = Pick<TrafficReport, 'member' | 'atMs' | 'writes'>;
+
+export class AcknowledgedWrites {
+  #batches: Batch[] = [];
+  #bytes = 0;
+  /** Writes up to this zxid may be missing from the record. */
+  #incompleteUpTo = 0;
+
+  add({ member, atMs, writes }: Batch): void {
+    if (writes.length === 0) return;
+    // The received array is a view of a larger buffer.
+    this.#batches.push({ member, atMs, writes: new Uint8Array(writes) });
+    this.#bytes += writes.length + batchOverheadBytes;
+    if (this.#bytes <= keptBytesMax) return;
+    const dropped = this.#batches.splice(0, Math.ceil(this.#batches.length / 4));
+    for (const batch of dropped) this.#bytes -= batch.writes.length + batchOverheadBytes;
+    this.markIncomplete(highestZxid(dropped));
+  }
+
+  markIncomplete(upTo: number): void {
+    this.#incompleteUpTo = Math.max(this.#incompleteUpTo, upTo);
+  }
+
+  isCompleteAfter(zxid: number): boolean {
+    return zxid >= this.#incompleteUpTo;
+  }
+
+  highestZxid({ fromMs, toMs }: Pick<HistoryGap, 'fromMs' | 'toMs'>): number {
+    return highestZxid(this.#batches.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs));
+  }
+
+  /** The writes in any of the `gaps` and in none of the `earlier` ones. A `multi` counts once, with its first path. */
+  within(gaps: readonly HistoryGap[], earlier: readonly HistoryGap[] = []): readonly Write[] {
+    const found: Write[] = [];
+    for (const { member, atMs, writes } of this.#batches) {
+      let zxid = 0;
+      const includes = (gap: HistoryGap) =>
+        zxid > gap.after &&
+        zxid < gap.below &&
+        atMs >= gap.fromMs &&
+        atMs <= gap.toMs &&
+        (gap.member ?? member) === member;
+      for (const write = new WriteCursor(writes); write.next(); ) {
+        if (write.zxid === zxid) continue;
+        zxid = write.zxid;
+        if (gaps.some(includes) && !earlier.some(includes))
+          found.push({ zxid, session: write.session, path: write.path });
+      }
+    }
+    return found;
+  }
+
+  find(zxid: number): Omit<Batch, 'writes'> | null {
+    for (const { writes, ...report } of this.#batches.toReversed())
+      for (const write = new WriteCursor(writes); write.next(); ) if (write.zxid === zxid) return report;
+    return null;
+  }
+
+  since(fromMs: number): readonly Uint8Array[] {
+    return this.#batches.filter(({ atMs }) => atMs >= fromMs).map(({ writes }) => writes);
+  }
+}
+
+export function deletesIn(writes: Uint8Array): readonly Write[] {
+  const found: Write[] = [];
+  for (const write = new WriteCursor(writes); write.next(); )
+    if (write.kind === writeKinds.delete)
+      found.push({ zxid: write.zxid, session: write.session, path: write.path });
+  return found;
+}
+
+function highestZxid(batches: readonly Batch[]): number {
+  let highest = 0;
+  for (const { writes } of batches)
+    for (const write = new WriteCursor(writes); write.next(); ) highest = Math.max(highest, write.zxid);
+  return highest;
+}

@@ -1,0 +1,172 @@
+/** Follows each session across its connections: its member, its times without service, and what it holds. */
+
+import type { SessionEnd } from '../../../api/history/observed-sessions.ts';
+import { hexId } from '../../../base/ids.ts';
+import { take } from '../../../base/take.ts';
+import type {
+  ConnectionReport,
+  TrafficReport,
+  WaitStart,
+} from '../../../engine/observation/traffic-report.ts';
+import { WriteCursor, writeKinds } from '../../../engine/observation/write-records.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import { EphemeralOwners } from './ephemeral-owners.ts';
+
+/** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
+export const endedSessionsMax = 1_000;
+const endedKeptMs = 30 * 60_000;
+
+export interface ObservedSession {
+  readonly id: string;
+  readonly role: ConnectionReport['role'];
+  name: DisplayText;
+  /** The latest connection, and its member. */
+  connection: ConnectionReport;
+  member: number;
+  writes: number;
+  /** The start of the present time without service. */
+  unserved: WaitStart | null;
+  end: SessionEnd | null;
+}
+
+/** A time without service that has ended. */
+export interface Interruption extends WaitStart {
+  readonly session: ObservedSession;
+  readonly toMs: number;
+  /** The members before and after a reconnection. Null if only a request has waited, or the session has ended. */
+  readonly move: { readonly from: number; readonly to: number } | null;
+}
+
+export type IdentifySession = (id: string) => Pick<ObservedSession, 'name' | 'role'>;
+
+interface HistoryOptions {
+  /** The time of the last report of a member that has stopped responding, or null. */
+  silentSinceMs(member: number): number | null;
+  interrupted(interruption: Interruption): void;
+}
+
+export class SessionHistory {
+  readonly ephemerals = new EphemeralOwners();
+  readonly #options: HistoryOptions;
+  readonly #live = new Map<string, ObservedSession>();
+  readonly #closed = new Map<string, ObservedSession>();
+  readonly #expired = new Map<string, ObservedSession>();
+
+  constructor(options: HistoryOptions) {
+    this.#options = options;
+  }
+
+  get live(): readonly ObservedSession[] {
+    return [...this.#live.values()];
+  }
+
+  /** The recently ended sessions, the latest first. */
+  ended(nowMs: number): readonly ObservedSession[] {
+    const endOf = ({ end }: ObservedSession) => end?.atMs ?? 0;
+    return [...this.#expired.values(), ...this.#closed.values()]
+      .filter((session) => nowMs - endOf(session) < endedKeptMs)
+      .sort((a, b) => endOf(b) - endOf(a));
+  }
+
+  get(id: string): ObservedSession | undefined {
+    return this.#live.get(id) ?? this.#expired.get(id) ?? this.#closed.get(id);
+  }
+
+  readonly identify: IdentifySession = (id) =>
+    this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
+
+  add({ member, connections, writes }: TrafficReport): void {
+    const sessions = connections.map((connection) => this.#update(member, connection));
+    for (const write = new WriteCursor(writes); write.next(); ) {
+      if (write.kind === writeKinds.delete) this.ephemerals.delete(write.path);
+      else if (write.kind === writeKinds.createEphemeral && this.#live.has(write.session))
+        this.ephemerals.add(write.session, write.path);
+    }
+    for (const session of sessions) {
+      const { isClosing, closedAtMs, label } = session.connection;
+      if (session.role === 'application')
+        session.name = label ?? this.ephemerals.nameOf(session.id) ?? session.name;
+      if (isClosing && closedAtMs !== null) this.end([{ session, kind: 'closed', atMs: closedAtMs }]);
+    }
+  }
+
+  /** A process that was killed cannot report that its connections have closed. */
+  memberExited(member: number, atMs: number): void {
+    for (const session of this.#live.values()) {
+      if (session.member !== member || session.connection.closedAtMs !== null) continue;
+      session.connection = { ...session.connection, closedAtMs: atMs };
+      session.unserved ??= this.#silenceOf(member) ?? { fromMs: atMs, isUpperBound: false };
+    }
+  }
+
+  /** Returns the sessions that have ended without a request of their client. */
+  end(
+    ends: readonly (Omit<SessionEnd, 'loss'> & { readonly session: ObservedSession })[],
+  ): readonly ObservedSession[] {
+    const open = ends.filter(({ session }) => session.end === null);
+    // The locks are judged before any znode is removed, because a contender that expires with the holder never held it.
+    const lossOf = this.ephemerals.losses();
+    for (const { session, kind, atMs } of open) {
+      const { isClosing, watches } = session.connection;
+      session.end = isClosing
+        ? { kind: 'closed', atMs, loss: null }
+        : { kind, atMs, loss: lossOf(session.id, watches) };
+      if (!isClosing) session.unserved ??= this.#silenceOf(session.member);
+    }
+    for (const { session } of open) {
+      this.#live.delete(session.id);
+      this.ephemerals.removeAll(session.id);
+      const kept = session.end?.kind === 'closed' ? this.#closed : this.#expired;
+      kept.set(session.id, session);
+      if (kept.size > endedSessionsMax) for (const oldest of take(kept.keys(), 1)) kept.delete(oldest);
+    }
+    return open.flatMap(({ session }) => (session.end?.kind === 'closed' ? [] : session));
+  }
+
+  #update(member: number, connection: ConnectionReport): ObservedSession {
+    const { waited, waiting, closedAtMs, openedAtMs, address } = connection;
+    const known = this.get(connection.session);
+    // A rebuilt ensemble can assign an id again.
+    const isNew = known === undefined || (known.end !== null && openedAtMs > known.end.atMs);
+    const session = isNew ? this.#open(member, connection) : known;
+    const current = session.connection;
+    const start = waiting ?? (closedAtMs === null ? null : { fromMs: closedAtMs, isUpperBound: false });
+    session.writes += connection.writes;
+    if (session.end !== null) return session;
+    if (openedAtMs < current.openedAtMs) {
+      // The members report independently, so the end of a connection can be reported after its successor.
+      if (start !== null && !start.isUpperBound && start.fromMs < current.openedAtMs)
+        this.#options.interrupted({ ...start, session, toMs: current.openedAtMs, move: null });
+      return session;
+    }
+    if (member !== session.member || address !== current.address) {
+      const since = session.unserved ??
+        this.#silenceOf(session.member) ?? { fromMs: openedAtMs, isUpperBound: false };
+      this.#options.interrupted({
+        ...since,
+        session,
+        toMs: openedAtMs,
+        move: { from: session.member, to: member },
+      });
+    }
+    if (waited !== null) this.#options.interrupted({ ...waited, session, move: null });
+    session.member = member;
+    session.connection = { ...connection, label: connection.label ?? current.label };
+    session.unserved = start;
+    return session;
+  }
+
+  #silenceOf(member: number): WaitStart | null {
+    const fromMs = this.#options.silentSinceMs(member);
+    return fromMs === null ? null : { fromMs, isUpperBound: true };
+  }
+
+  #open(member: number, connection: ConnectionReport): ObservedSession {
+    const { session: id, role } = connection;
+    const name = messages[role]({ id: hexId(id) });
+    const session = { id, role, name, connection, member, writes: 0, unserved: null, end: null };
+    this.#live.set(id, session);
+    return session;
+  }
+}

@@ -1,0 +1,159 @@
+/** What each client went through during one failure. */
+
+import type { AffectedClient } from '../../../api/history/explanations.ts';
+import { durationText } from '../../../base/duration-text.ts';
+import { notableWaitMs, type WaitStart } from '../../../engine/observation/traffic-report.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
+import { endText, shortList } from '../client-history/session-text.ts';
+
+const sessionsMax = 10_000;
+
+type Impact = Omit<AffectedClient, 'session' | 'name' | 'role' | 'text'>;
+type Row = Impact & { readonly session: ObservedSession };
+
+export class ClientImpact {
+  readonly #impacts = new Map<ObservedSession, Impact>();
+  /** Whether any client had a session during the failure. */
+  hadClients = false;
+
+  /** A client has lost its connection or its session. */
+  get hadDisconnects(): boolean {
+    return [...this.#impacts.values()].some(({ reconnections, end }) => reconnections > 0 || end !== null);
+  }
+
+  /** The number of applications that have lost an ephemeral znode. */
+  get losses(): number {
+    return [...this.#impacts].filter(
+      ([{ role }, { end }]) => role === 'application' && (end?.loss?.ephemerals.count ?? 0) > 0,
+    ).length;
+  }
+
+  add({ session, move, toMs, ...start }: Interruption): void {
+    const impact = withWait(this.#impactOn(session), start, toMs);
+    this.#set(
+      session,
+      move === null
+        ? impact
+        : {
+            ...impact,
+            lastMember: move.to,
+            reconnections: impact.reconnections + 1,
+            ...(impact.reconnections === 0 && { firstMember: move.from }),
+          },
+    );
+  }
+
+  addExpiry(session: ObservedSession): void {
+    const { end, unserved } = session;
+    this.#set(session, { ...withWait(this.#impactOn(session), unserved, end?.atMs ?? 0), end });
+  }
+
+  /** `waiting` are the sessions that this failure has left without service until now. */
+  describe({
+    waiting,
+    nowMs,
+    count,
+  }: {
+    readonly waiting: readonly ObservedSession[];
+    readonly nowMs: number;
+    readonly count: number;
+  }) {
+    const impacts = new Map(this.#impacts);
+    for (const session of waiting)
+      impacts.set(session, {
+        ...withWait(this.#impactOn(session), session.unserved, nowMs),
+        isWaiting: true,
+      });
+    const rows = [...impacts].map(([session, impact]): Row => ({ ...impact, session })).sort(byImportance);
+    const clients = rows.slice(0, count).map(({ session: { id, name, role }, ...impact }) => ({
+      session: id,
+      name,
+      role,
+      ...impact,
+      text: impactText(impact),
+    }));
+    const unaffected = this.hadClients
+      ? messages.unaffected({ duration: durationText(notableWaitMs) })
+      : messages.noClients;
+    return { clients, clientCount: rows.length, answer: rows.length === 0 ? unaffected : summarize(rows) };
+  }
+
+  #impactOn(session: ObservedSession): Impact {
+    const { member } = session;
+    return (
+      this.#impacts.get(session) ?? {
+        firstMember: member,
+        lastMember: member,
+        reconnections: 0,
+        withoutServiceMs: 0,
+        isUpperBound: false,
+        isWaiting: false,
+        end: null,
+      }
+    );
+  }
+
+  #set(session: ObservedSession, impact: Impact): void {
+    if (this.#impacts.size < sessionsMax || this.#impacts.has(session)) this.#impacts.set(session, impact);
+  }
+}
+
+function withWait(impact: Impact, start: WaitStart | null, toMs: number): Impact {
+  if (start === null || toMs - start.fromMs <= impact.withoutServiceMs) return impact;
+  return { ...impact, withoutServiceMs: toMs - start.fromMs, isUpperBound: start.isUpperBound };
+}
+
+const heldLocks = ({ end }: Impact) =>
+  end?.loss?.locks.flatMap(({ path, wasHeld }) => (wasHeld ? path : [])) ?? [];
+
+/** Applications come first, and among them those that have lost most. */
+function byImportance(a: Row, b: Row): number {
+  const rank = (row: Row) =>
+    (row.session.role === 'application' ? 3 : 0) +
+    Number(row.end !== null) +
+    Math.min(1, heldLocks(row).length);
+  return rank(b) - rank(a) || b.withoutServiceMs - a.withoutServiceMs;
+}
+
+function waitText({ withoutServiceMs, isUpperBound }: Impact): DisplayText {
+  const duration = durationText(withoutServiceMs);
+  return isUpperBound ? messages.atMost({ duration }) : duration;
+}
+
+function impactText(impact: Impact): DisplayText {
+  const { firstMember: from, lastMember: to, reconnections, withoutServiceMs, isWaiting, end } = impact;
+  const sentences: DisplayText[] = [];
+  if (reconnections > 0)
+    sentences.push(from === to ? messages.reconnected({ to }) : messages.moved({ from, to }));
+  if (end !== null) sentences.push(endText(end));
+  if (isWaiting) sentences.push(messages.isWaiting);
+  if (withoutServiceMs > 0)
+    sentences.push(
+      (end === null ? messages.longestWait : messages.longestWaitBefore)({ duration: waitText(impact) }),
+    );
+  if (end === null && !isWaiting) sentences.push(messages.keptSession);
+  return joinText(sentences, ' ');
+}
+
+function summarize(rows: readonly Row[]): DisplayText {
+  const counted = (message: typeof messages.someExpired, matches: (row: Row) => boolean) => {
+    const count = rows.filter(matches).length;
+    return count === 0 ? [] : [message({ count })];
+  };
+  const expired = counted(messages.someExpired, ({ end }) => end !== null);
+  const locks = [...new Set(rows.filter(({ session }) => session.role === 'application').flatMap(heldLocks))];
+  const longest = rows.reduce((a, b) => (b.withoutServiceMs > a.withoutServiceMs ? b : a));
+  return joinText(
+    [
+      ...(expired.length === 0 ? [messages.noneExpired] : expired),
+      ...(locks.length === 0 ? [] : [messages.locksLost({ count: locks.length, paths: shortList(locks) })]),
+      ...counted(messages.someWaiting, ({ isWaiting }) => isWaiting),
+      ...counted(messages.someMoved, ({ firstMember, lastMember }) => firstMember !== lastMember),
+      ...(longest.withoutServiceMs === 0 ? [] : [messages.longestOfAll({ duration: waitText(longest) })]),
+      ...(rows.length < sessionsMax ? [] : [messages.tooManyClients({ count: sessionsMax })]),
+    ],
+    ' ',
+  );
+}

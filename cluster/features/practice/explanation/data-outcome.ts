@@ -1,0 +1,120 @@
+/** What one failure did to the data: which writes were lost or discarded, and which znodes were deleted. */
+
+import type { DataChange } from '../../../api/history/explanations.ts';
+import { shellQuote } from '../../../base/command-text.ts';
+import { hexId } from '../../../base/ids.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
+import { shortList } from '../client-history/session-text.ts';
+import type { WriteGroups } from './write-groups.ts';
+
+interface Change {
+  readonly writes: WriteGroups;
+  /** The place of the change in the log, if the log has it. */
+  index: number | null;
+}
+
+export interface Deletion extends Change {
+  readonly session: string;
+  readonly firstZxid: number;
+  /** Whether the log or a backup has the earlier tree is `unknown` until it has been read. */
+  state: 'unknown' | 'restorable' | 'unrestorable' | 'restored';
+}
+
+export class DataOutcome {
+  /** The gaps that the failure has left in the history. */
+  gaps: readonly HistoryGap[] = [];
+  lost: (Change & { backup: string | null }) | null = null;
+  /** Why more writes may be lost than were counted. */
+  doubt: DisplayText | null = null;
+  /** The uncommitted entries that each member has discarded. */
+  readonly discarded = new Map<number, Change & { entries: number }>();
+  readonly deletions: Deletion[] = [];
+
+  /** The number of lost writes and of deleted subtrees that have not been restored. */
+  get losses(): number {
+    return (this.lost?.writes.count ?? 0) + this.deletions.filter(({ state }) => state !== 'restored').length;
+  }
+
+  /** `isChecked` means that the history of the present leader has been compared with the acknowledged writes. */
+  answer({ isChecked }: { readonly isChecked: boolean }): DisplayText {
+    const deleted = this.deletions.slice(0, 2).map(deletionText);
+    const kept = isChecked ? messages.noneLost : messages.notChecked;
+    const loss = this.lost === null ? (this.doubt ?? kept) : this.#lostText(this.lost);
+    const isDeletionOnly = deleted.length > 0 && loss === messages.noneLost;
+    return joinText(isDeletionOnly ? deleted : [loss, ...deleted], ' ');
+  }
+
+  /** Each change lists at most `groupsMax` groups of writes. */
+  changes(groupsMax: number): readonly DataChange[] {
+    const common = ({ writes, index }: Change) => ({
+      count: writes.count,
+      writes: writes.groups.slice(0, groupsMax),
+      index,
+      member: null,
+      restore: null,
+      isLowerBound: false,
+    });
+    const lost = (this.lost === null ? [] : [this.lost]).map(
+      (change): DataChange => ({
+        ...common(change),
+        kind: 'lost',
+        isLowerBound: this.doubt !== null,
+        text: joinText([this.#lostText(change), ...(this.doubt === null ? [] : [this.doubt])], ' '),
+        restore: change.backup === null ? null : restoreBackup(change.backup, change.writes.path),
+      }),
+    );
+    const deleted = this.deletions.map(
+      (change): DataChange => ({
+        ...common(change),
+        kind: 'deleted',
+        text: deletionText(change),
+        restore: change.state === 'restorable' ? restoreBefore(change.firstZxid, change.writes.path) : null,
+      }),
+    );
+    const discarded = [...this.discarded].map(
+      ([member, change]): DataChange => ({
+        ...common(change),
+        kind: 'discarded',
+        member,
+        count: change.entries,
+        text: messages.discarded({ member, count: change.entries }),
+      }),
+    );
+    return [...lost, ...deleted, ...discarded];
+  }
+
+  #lostText({ writes: { count, groups } }: Change): DisplayText {
+    const paths = shortList([...new Set(groups.map(({ path }) => path))]);
+    return (this.doubt === null ? messages.lost : messages.lostAtLeast)({ count, paths });
+  }
+}
+
+function deletionText({ writes: { count, path, groups }, state }: Deletion): DisplayText {
+  const deleted = messages.deleted({ client: groups[0]?.client, count, path });
+  return state === 'restored' || state === 'unrestorable'
+    ? joinText([deleted, messages[state]], ' ')
+    : deleted;
+}
+
+/** The command only creates the znodes that are missing. */
+function restoreBefore(zxid: number, path: string): DataChange['restore'] {
+  const before = String(zxid);
+  return {
+    path,
+    before,
+    backup: null,
+    command: `backup restore --before ${hexId(before)} --path ${shellQuote(path)} --existing keep`,
+  };
+}
+
+/** The command is a preview, because the restore can overwrite later writes. */
+function restoreBackup(backup: string, path: string): DataChange['restore'] {
+  return {
+    path,
+    before: null,
+    backup,
+    command: `backup restore ${shellQuote(backup)} --path ${shellQuote(path)} --existing overwrite --dry-run`,
+  };
+}

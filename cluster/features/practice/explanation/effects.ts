@@ -1,0 +1,212 @@
+/** Assigns what happens to the clients and the data to the failure that it belongs to. */
+
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { FailureExplanation } from '../../../api/history/explanations.ts';
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
+import { isWithin } from '../../../base/path.ts';
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
+import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import { ClientService, isListed } from '../client-history/client-service.ts';
+import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
+import { deletionWindowMs } from '../health/deletions.ts';
+import { type Cause, processCause } from './causes.ts';
+import { Deletions } from './deletions.ts';
+import type { ExplanationSource } from './explanation-source.ts';
+import type { Failure } from './failure.ts';
+import { LossCheck } from './loss-check.ts';
+import { repairText, verdictText } from './repair-text.ts';
+
+/** A member that shuts down disconnects its clients up to this long before its exit is reported. */
+const earlyDisconnectMs = 1_500;
+const unassignedMax = 10_000;
+
+interface FailureList {
+  all(): readonly Failure[];
+  open(): Failure | null;
+  /** Adds the cause to the open failure, or begins one. */
+  addCause(cause: Cause): Failure;
+}
+
+export class Effects {
+  readonly clients: ClientService;
+  isRecovering = false;
+  readonly #source: ExplanationSource;
+  readonly #failures: FailureList;
+  readonly #losses: LossCheck;
+  readonly #deletions: Deletions;
+  /** The latest interruptions outside a failure. The next cause may explain them. */
+  #unassigned: Interruption[] = [];
+  /** The ZooKeeper servers that served when their logs were last read, with their epochs. */
+  #synchronized = '';
+  /** The running reads of the servers' logs. They can be slow, so a failure may end before them. */
+  #serverReads = 0;
+  #lastExitAtMs = 0;
+  #workloadStartedAtMs = 0;
+
+  constructor(source: ExplanationSource, failures: FailureList) {
+    this.#source = source;
+    this.#failures = failures;
+    this.clients = new ClientService(source, {
+      interrupted: (interruption) => this.#addInterruption(interruption),
+      expired: (sessions) => this.#addExpiries(sessions),
+    });
+    this.#losses = new LossCheck(source, this.clients);
+    this.#deletions = new Deletions(source, this.clients);
+  }
+
+  /** Whether the effects on the data are known. */
+  isSettled(view: EnsembleView): boolean {
+    return !this.isRecovering && !this.#deletions.isInProgress && this.#losses.isChecked(view);
+  }
+
+  explain(failure: Failure, count: number): FailureExplanation {
+    const waiting = this.clients.sessions.live.filter(
+      (session) =>
+        isListed(session) &&
+        session.unserved !== null &&
+        this.#failureAt(session.unserved.fromMs) === failure,
+    );
+    const isChecked = failure.endedAtMs !== null || this.#losses.isChecked(this.#source.view());
+    return failure.explain({
+      nowMs: this.#source.nowMs(),
+      waiting,
+      isChecked,
+      isReadingLogs: this.#serverReads > 0,
+      count,
+    });
+  }
+
+  /** Gives a new failure the effects that were observed before its cause was reported. */
+  begin(failure: Failure, { atMs }: Cause): void {
+    for (const interruption of this.#unassigned.splice(0))
+      if (interruption.toMs >= atMs - (interruption.move === null ? 0 : earlyDisconnectMs))
+        failure.clients.add(interruption);
+    this.#deletions.add(failure.data, this.#deletions.since(atMs, 'load'));
+  }
+
+  addTraffic(report: TrafficReport): void {
+    this.clients.add(report);
+    this.#losses.addTraffic(report);
+    const open = this.#failures.open();
+    if (open === null) return;
+    for (const change of report.logChanges) open.synchronizations.add(report.member, change, report.atMs);
+    this.#deletions.follow(open.data, report.writes);
+  }
+
+  addEvent(event: TimelineEvent): void {
+    const { kind, atMs, member, facts, finding } = event;
+    if (processCause(event)?.kind === 'exit' && member !== null) {
+      this.#lastExitAtMs = atMs;
+      this.clients.sessions.memberExited(member, atMs);
+      this.#losses.memberExited(member, this.#source.view());
+    }
+    if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;
+    if (kind === 'workloadStopped') this.#addVerdict(event);
+    if (kind === 'troubleFound' && finding?.kind === 'znodesGone') this.#addDeletion(atMs);
+    if (kind === 'treeRestored') this.#markRestored(String(facts['path'] ?? '/'));
+    if (kind === 'recoveryBegun' || kind === 'refoundingBegun') {
+      this.isRecovering = true;
+      this.#failures
+        .addCause({ kind: 'symptom', atMs, members: [], text: () => messages.recoveryCause })
+        .outcome.forced();
+    } else if (/^(recovery|refounding)(Finished|Failed)$/.test(kind)) this.isRecovering = false;
+    const open = this.#failures.open();
+    if (open !== null) this.#addRepair(open, event);
+  }
+
+  /** A restore that began at `atMs` has replaced the whole tree with that at `zxid`. */
+  addRestore(restore: { readonly zxid: number; readonly atMs: number }): void {
+    const failure = this.#failures.addCause({
+      kind: 'fault',
+      atMs: restore.atMs,
+      members: [],
+      text: () => messages.restoreCause,
+    });
+    this.#losses.replaced(failure.data, restore);
+  }
+
+  /** Call after each change of the ensemble's view. */
+  update(view: EnsembleView): void {
+    const open = this.#failures.open();
+    this.clients.update(view);
+    if (open !== null) open.clients.hadClients ||= this.clients.sessions.live.some(isListed);
+    if (this.isRecovering) return;
+    this.#losses.update(view, open?.data ?? null, async ([gap]) => {
+      if (view.engine === 'zookeeper' && gap !== undefined && open?.data.lost === null)
+        await open.synchronizations.readUncommitted(this.#source, gap);
+    });
+    if (open === null || view.engine !== 'zookeeper' || !this.isSettled(view)) return;
+    const serving = view.members.map(({ report }) => report?.serving && [report.life, report.term]).join();
+    if (serving === this.#synchronized) return;
+    this.#synchronized = serving;
+    this.#serverReads += 1;
+    this.#source.run(() =>
+      open.synchronizations.readServerLogs(this.#source, open.atMs).finally(() => {
+        this.#serverReads -= 1;
+      }),
+    );
+  }
+
+  #addRepair({ data, events }: Failure, event: TimelineEvent): void {
+    const { kind, atMs, facts, finding } = event;
+    const text = repairText(event, this.#source.view().engine);
+    if (text !== null) events.add({ kind: 'data', atMs, text });
+    if (kind === 'diverged' || finding?.kind === 'diverged' || finding?.kind === 'treesDiffer')
+      data.doubt ??= messages.treesDiffered;
+    if (kind !== 'recoveryFinished' && kind !== 'refoundingFinished') return;
+    // The log of an embedded survivor shows what it has kept. The old history ended when the last member stopped.
+    if (facts['zxid'] === undefined) this.#losses.forced(data);
+    else this.#losses.replaced(data, { zxid: Number(facts['zxid']), atMs: this.#lastExitAtMs });
+  }
+
+  /** A client can still be without service when the ensemble is healthy again. */
+  #failureAt(fromMs: number): Failure | null {
+    return this.#failures.all().find(({ endedAtMs }) => endedAtMs === null || fromMs <= endedAtMs) ?? null;
+  }
+
+  #addInterruption(interruption: Interruption): void {
+    const failure = this.#failureAt(interruption.fromMs);
+    if (failure !== null) failure.clients.add(interruption);
+    else if (this.#unassigned.push(interruption) > unassignedMax)
+      this.#unassigned.splice(0, unassignedMax / 2);
+  }
+
+  #addExpiries(sessions: readonly ObservedSession[]): void {
+    for (const session of sessions) {
+      const atMs = session.end?.atMs ?? 0;
+      const failure =
+        this.#failureAt(Math.min(atMs, session.unserved?.fromMs ?? atMs)) ??
+        this.#failures.addCause({ kind: 'symptom', atMs, members: [], text: () => messages.expiryCause });
+      failure.clients.addExpiry(session);
+    }
+  }
+
+  #addDeletion(atMs: number): void {
+    const deletes = this.#deletions.findRecursive(atMs - deletionWindowMs);
+    if (deletes.length === 0) return;
+    const failure = this.#failures.addCause({
+      kind: 'fault',
+      atMs,
+      members: [],
+      text: () => messages.deletionCause,
+    });
+    this.#deletions.add(failure.data, deletes);
+  }
+
+  #markRestored(path: string): void {
+    for (const deletion of this.#failures.all().flatMap(({ data }) => data.deletions))
+      if (isWithin(deletion.writes.path, path)) deletion.state = 'restored';
+  }
+
+  /** The workload reads its znodes back, so it also finds a write that the log has and the tree lacks. */
+  #addVerdict({ atMs, facts }: TimelineEvent): void {
+    const covered = this.#failures
+      .all()
+      .filter(({ endedAtMs }) => (endedAtMs ?? atMs) >= this.#workloadStartedAtMs);
+    const isUnexplained = Number(facts['lost'] ?? 0) > 0 && covered.every(({ data }) => data.losses === 0);
+    for (const failure of covered) {
+      failure.verdict = { atMs, text: verdictText(facts) };
+      if (isUnexplained) failure.data.doubt = failure.verdict.text;
+    }
+  }
+}

@@ -1,0 +1,218 @@
+/** The account of one failure, from its first cause until the ensemble is healthy again. */
+
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { FailureAccount, FailureExplanation } from '../../../api/history/explanations.ts';
+import type { RecordedStep } from '../../../engine/observation/observed-step.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
+import { type Cause, describeCauses, isObservedCause, namedCauses } from './causes.ts';
+import { ClientImpact } from './client-impact.ts';
+import { DataOutcome } from './data-outcome.ts';
+import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
+import { describeState, ServiceOutcome } from './service-outcome.ts';
+import { type Note, Synchronizations } from './synchronizations.ts';
+
+const causesMax = 50;
+
+type AccountEvent = FailureAccount['events'][number];
+
+export class Failure {
+  readonly id: number;
+  readonly leaderBefore: number | null;
+  readonly members = new Set<number>();
+  readonly outcome: ServiceOutcome;
+  readonly clients = new ClientImpact();
+  readonly data = new DataOutcome();
+  readonly synchronizations: Synchronizations;
+  readonly steps = new BoundedEvents<RecordedStep>();
+  readonly marks = new BoundedEvents<Mark>();
+  /** The elections and the repairs. */
+  readonly events = new BoundedEvents<AccountEvent>();
+  /** The members that were down before it began. */
+  readonly downBefore: readonly number[];
+  /** The wall clock minus the clock of the steps. */
+  readonly clockOffsetMs: number;
+  endedAtMs: number | null = null;
+  /** The result of the workload's own check, which covers its whole run. */
+  verdict: Note | null = null;
+  readonly #causes: Cause[] = [];
+  /** The members that a cause or a finding names, or that were down before. */
+  readonly #affected: Set<number>;
+  /** The latest view during the failure. */
+  #view: EnsembleView;
+  #changedAtMs = 0;
+  /** The commit index when the ensemble became healthy. A member counts as healthy while it is still a little behind. */
+  #commitAtHealth = 0;
+  #isRepaired = false;
+  #answer: DisplayText | null = null;
+  #dismissedLosses = 0;
+
+  constructor(
+    start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & {
+      readonly cause: Cause;
+      readonly identify: IdentifySession;
+    },
+    view: EnsembleView,
+  ) {
+    this.id = start.id;
+    this.leaderBefore = start.leaderBefore;
+    this.clockOffsetMs = start.clockOffsetMs;
+    this.downBefore = view.members.flatMap(({ id, process }) =>
+      process.kind === 'up' || process.kind === 'stopping' || start.cause.members.includes(id) ? [] : id,
+    );
+    this.#affected = new Set(this.downBefore);
+    this.#view = view;
+    this.outcome = new ServiceOutcome(start.leaderBefore);
+    this.synchronizations = new Synchronizations(this.data, start.identify);
+  }
+
+  /** The time of the first cause. */
+  get atMs(): number {
+    return Math.min(...this.#causes.map(({ atMs }) => atMs));
+  }
+
+  /** A dismissal covers only the losses until then. */
+  get hasUndismissedLoss(): boolean {
+    return this.#losses > this.#dismissedLosses;
+  }
+
+  get #losses(): number {
+    return this.data.losses + this.clients.losses;
+  }
+
+  /** It is over, and was only a finding that neither the service nor a client noticed, such as a late report. */
+  get wasHarmless(): boolean {
+    if (this.endedAtMs === null || this.#causes.some(isObservedCause)) return false;
+    return !this.outcome.wasAffected && !this.clients.hadDisconnects && this.#losses === 0;
+  }
+
+  /** The ensemble is healthy according to reports that are newer than the last cause and the last repair. */
+  get hasRegainedHealth(): boolean {
+    const { health, members, change, engine } = this.#view;
+    const isCurrent = members.every(
+      ({ process, reportedAtMs }) => !('pid' in process) || (reportedAtMs ?? 0) > this.#changedAtMs,
+    );
+    // A ZooKeeper server serves only after it has synchronized.
+    const hasCaughtUp =
+      engine === 'zookeeper' ||
+      members.every(
+        ({ process, report }) => process.kind !== 'up' || (report?.commit ?? 0) >= this.#commitAtHealth,
+      );
+    return health.level === 'healthy' && isCurrent && hasCaughtUp && change?.state !== 'running';
+  }
+
+  /** `count` limits the lists of clients. */
+  explain(now: {
+    readonly nowMs: number;
+    readonly waiting: readonly ObservedSession[];
+    readonly isChecked: boolean;
+    readonly isReadingLogs: boolean;
+    readonly count: number;
+  }): FailureExplanation {
+    const { id, atMs, endedAtMs } = this;
+    const isOver = endedAtMs !== null;
+    const { answer: clients, ...affected } = this.clients.describe(now);
+    const service = this.outcome.describe(this.#view, this.#causes);
+    const data = this.data.answer({ isChecked: isOver || now.isChecked });
+    const state = isOver ? null : describeState(this.#view);
+    const events = this.#orderedEvents();
+    const observedAtMs = this.#causes.filter(isObservedCause).map((cause) => cause.atMs);
+    return {
+      id,
+      atMs,
+      ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
+      sentences: [describeCauses(this.#causes), service, clients],
+      ...(state !== null && { state }),
+      ...(this.#answer !== null && { answer: this.#answer }),
+      recovery: events.filter(({ kind }) => kind === 'data').map(({ text }) => text),
+      marks: events.flatMap(({ kind, atMs }) => (kind === 'data' ? [] : { kind, atMs })),
+      isOver,
+      account: {
+        endedAtMs,
+        answers: { service, data, clients },
+        events,
+        data: this.data.changes(now.count),
+        ...affected,
+        hasUndismissedLoss: this.hasUndismissedLoss,
+        isChanging:
+          !isOver ||
+          now.isReadingLogs ||
+          now.waiting.length > 0 ||
+          this.data.deletions.some((it) => it.state === 'unknown'),
+      },
+    };
+  }
+
+  #orderedEvents(): readonly AccountEvent[] {
+    const causes = namedCauses(this.#causes).map(
+      (cause) => ({ kind: 'cause', atMs: cause.atMs, text: describeCauses([cause]) }) as const,
+    );
+    // Under load, a working follower also receives some entries late.
+    const notes = this.synchronizations.notes.filter(({ member }) => this.affects(member));
+    const data = [...notes, ...(this.verdict === null ? [] : [this.verdict])].map(
+      ({ atMs, text }) => ({ kind: 'data', atMs, text }) as const,
+    );
+    return [...causes, ...this.events.events, ...data].sort((a, b) => a.atMs - b.atMs);
+  }
+
+  dismiss(): void {
+    this.#dismissedLosses = this.#losses;
+  }
+
+  affects(member: number): boolean {
+    return this.#affected.has(member);
+  }
+
+  retract({ kind, atMs }: Cause): void {
+    const index = this.#causes.findIndex((cause) => cause.kind === kind && cause.atMs === atMs);
+    const members = this.#causes[index]?.members;
+    if (members !== undefined) this.#causes[index] = { kind: 'exit', atMs, members, text: messages.stopped };
+  }
+
+  addRepair(mark: Mark): void {
+    this.#isRepaired = true;
+    this.#commitAtHealth = 0;
+    this.#changedAtMs = Math.max(this.#changedAtMs, mark.atMs);
+    this.marks.add(mark);
+    this.events.add({ kind: 'repair', atMs: mark.atMs, text: mark.sentence });
+    this.outcome.repaired();
+  }
+
+  addCause(reported: Cause, nowMs: number): void {
+    this.#changedAtMs = nowMs;
+    const isObserved = isObservedCause(reported);
+    // The election can be reported before its cause.
+    const cause = {
+      ...reported,
+      leader: this.#causes.some(isObservedCause) ? this.outcome.leader : this.leaderBefore,
+    };
+    if (isObserved) {
+      for (const id of cause.members) this.#affected.add(id);
+      this.marks.add(markOfCause(cause, describeCauses([cause])));
+      this.outcome.addCause(cause);
+    }
+    const hasRoom = isObserved
+      ? this.#causes.length < causesMax
+      : !this.#causes.some(({ kind }) => kind === cause.kind);
+    if (hasRoom) this.#causes.push(cause);
+  }
+
+  update(view: EnsembleView, nowMs: number): void {
+    if (this.#view.health.level !== 'healthy' || this.#commitAtHealth === 0)
+      this.#commitAtHealth = view.members.find(({ id }) => id === view.leader)?.report?.commit ?? 0;
+    this.#view = view;
+    for (const { id } of view.members) this.members.add(id);
+    // Stopping a member causes findings before its exit is reported. If they marked the member as affected, its exit
+    // would be classified as a repair instead of a cause.
+    const stopped = view.members.flatMap(({ id, process }) =>
+      process.kind === 'stopping' || process.kind === 'stopped' ? id : [],
+    );
+    for (const finding of view.health.reasons)
+      if ('member' in finding && !stopped.includes(finding.member)) this.#affected.add(finding.member);
+    this.outcome.observe(view, nowMs);
+    const cause = this.#causes.find(isObservedCause);
+    if (cause !== undefined && !this.#isRepaired)
+      this.#answer = this.outcome.answer(view, { cause, leaderBefore: this.leaderBefore });
+  }
+}

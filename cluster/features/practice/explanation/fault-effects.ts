@@ -1,0 +1,104 @@
+/** What each kind of fault does to its members, as the subject of an explanation. */
+
+import type { Fault } from '../../../api/faults/faults.ts';
+import { unreachable } from '../../../base/assert.ts';
+import { durationText } from '../../../base/duration-text.ts';
+import { sizeText } from '../../../base/size-text.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+
+const deletions = {
+  directory: messages.lostDirectory,
+  database: messages.lostDirectory,
+  snapshots: messages.lostSnapshots,
+  newestLog: messages.lostNewestLog,
+};
+
+const misconfigurations = {
+  peerAddresses: messages.wrongPeers,
+  peerNames: messages.wrongPeers,
+  ownAddress: messages.wrongAddress,
+  ownServerLine: messages.wrongServerList,
+  serverList: messages.wrongServerList,
+  memberId: messages.wrongId,
+  dataFolder: messages.wrongFolder,
+  dataPermissions: messages.readOnlyFolder,
+  heapSize: messages.wrongHeap,
+};
+
+const loads = {
+  retryStorm: messages.loadRetries,
+  watchStorm: messages.loadWatches,
+  largeZnodes: messages.loadLarge,
+  holdConnections: messages.loadConnections,
+  growTree: messages.loadGrowth,
+  publish: messages.loadPublish,
+  deleteTree: messages.loadDeletion,
+};
+
+/** Lower case and without a period. `who` names the members. */
+export function faultEffect(fault: Fault, who: DisplayText): DisplayText {
+  switch (fault.kind) {
+    case 'kill':
+      return messages.killed({ who });
+    case 'stop':
+      return messages.stopped({ who });
+    case 'pause':
+      return messages.paused({ who });
+    case 'starve':
+      return messages.starved({ who, percent: Math.round(100 * fault.cpuShare) });
+    case 'crashAt':
+      return messages.willCrash({ who });
+    case 'partition':
+      return messages.isolated({ who });
+    case 'cutOneWay':
+      return (fault.direction === 'to' ? messages.cannotReceive : messages.cannotSend)({ who });
+    case 'cutPartly':
+      return messages.partlyCut({ who });
+    case 'delayLinks':
+      return messages.slowLinks({ who, delay: durationText(fault.delayMs) });
+    case 'unreliableLinks':
+      return messages.lossyLinks({ who, percent: Math.round(100 * fault.loss) });
+    case 'throttleLinks':
+      return messages.narrowLinks({ who, size: sizeText(fault.bytesPerSecond) });
+    case 'breakConnections':
+      return (fault.how === 'reset' ? messages.connectionsReset : messages.connectionsHalfOpen)({ who });
+    case 'clientLinks':
+      return fault.how === 'cut'
+        ? messages.clientsCut({ who })
+        : messages.clientsDelayed({ who, delay: durationText(fault.delayMs) });
+    case 'slowDisk':
+      return messages.slowDisk({ who, delay: durationText(fault.delayMs) });
+    case 'writeErrors':
+      return (fault.how === 'full' ? messages.diskFull : messages.diskFailing)({ who });
+    case 'tearTail':
+      return messages.tornWrite({ who });
+    case 'flipBits':
+      return (fault.part.endsWith('Epoch') ? messages.wrongEpoch : messages.corrupted)({ who });
+    case 'lieAboutSync':
+      return messages.ignoresFsync({ who });
+    case 'deleteFiles':
+      return deletions[fault.what]({ who });
+    case 'skewClock':
+      return messages.wrongClock({ who });
+    case 'misconfigure':
+      return fault.what === 'property' || fault.what === 'systemProperty'
+        ? messages.wrongProperty({ who, name: fault.name, value: String(fault.value) })
+        : misconfigurations[fault.what]({ who });
+    case 'misuseMembership':
+      return (fault.how === 'twice' ? messages.addedTwice : messages.addedUnreachable)({ who });
+    case 'zombie':
+      return messages.removedRunning({ who });
+    case 'spoilApply':
+      return (fault.how === 'stall' ? messages.applyStalled : messages.applySkipped)({ who });
+    case 'load':
+      return loads[fault.how]({
+        who,
+        path: fault.path,
+        clients: fault.clients,
+        size: sizeText(fault.sizeBytes),
+      });
+    default:
+      return unreachable(fault);
+  }
+}

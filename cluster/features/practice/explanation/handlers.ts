@@ -1,0 +1,32 @@
+/** Command handlers for the failures of this ensemble and of past drill runs. */
+
+import { fail, ok } from '../../../base/result.ts';
+import type { Handlers } from '../../../control/console-server/handlers.ts';
+import type { ConsoleDrills } from '../../../control/console-server/ports.ts';
+import { accountErrors } from '../../../i18n/messages/account.en.ts';
+import type { ExplanationService } from './explanation-service.ts';
+
+export function explanationHandlers(
+  { drill, explanations }: { readonly drill: object | null; readonly explanations: ExplanationService },
+  { recordings }: ConsoleDrills,
+) {
+  // The operator of a drill must find the cause. The debrief then reads the recording.
+  const live = drill === null ? explanations : null;
+  return {
+    'explanation.list': async ({ run }) =>
+      ok(
+        run === null
+          ? (live?.list() ?? [])
+          : (await recordings.failures(run)).map(({ diagram, ...rest }) => rest),
+      ),
+    'explanation.read': async (input) => live?.read(input) ?? fail(accountErrors.withheld()),
+    'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
+    'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
+    'session.byMember': async () => ok(live?.clients.byMember() ?? []),
+    'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),
+    'explanation.show': async ({ run, id }) =>
+      run === null
+        ? (live?.show(id) ?? ok(null))
+        : ok((await recordings.failures(run)).find((failure) => failure.id === id) ?? null),
+  } satisfies Handlers;
+}

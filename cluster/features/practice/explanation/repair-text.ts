@@ -1,0 +1,31 @@
+/** Describes the timeline events that show damage to the data or its repair, and the verdict of the workload. */
+
+import type { EngineName } from '../../../api/engine/engines.ts';
+import { eventText } from '../../../api/history/events.ts';
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
+import { hexId } from '../../../base/ids.ts';
+import { asSentence, type DisplayText } from '../../../i18n/message.ts';
+import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+
+const dataEvents: readonly TimelineEvent['kind'][] = ['tailCut', 'repaired', 'fenced', 'treeRestored'];
+
+/** Null for any other event. */
+export function repairText(event: TimelineEvent, engine: EngineName): DisplayText | null {
+  const { kind, member, facts } = event;
+  if (dataEvents.includes(kind) || (kind === 'troubleFound' && event.finding?.kind === 'directoryRefused'))
+    return asSentence(eventText(event, engine));
+  if (kind === 'changeFinished' && facts['change'] === 'replace') return messages.replaced({ member });
+  if (kind === 'refoundingFinished') return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });
+  if (kind !== 'recoveryFinished') return null;
+  return engine === 'zookeeper'
+    ? messages.combined({ zxid: hexId(String(facts['zxid'])) })
+    : messages.forced({ member });
+}
+
+export function verdictText({ acknowledged, lost, unverified }: TimelineEvent['facts']): DisplayText {
+  const total = Number(acknowledged);
+  if (Number(lost ?? 0) > 0) return messages.writesLost({ total, count: Number(lost) });
+  return unverified === undefined
+    ? messages.writesKept({ total })
+    : messages.writesUnverified({ total, unverified: Number(unverified) });
+}

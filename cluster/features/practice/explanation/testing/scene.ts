@@ -1,0 +1,192 @@
+/** An explanation service on a scripted ensemble. */
+
+import type { EngineName } from '../../../../api/engine/engines.ts';
+import type { EnsembleView } from '../../../../api/ensemble/ensemble.ts';
+import { type Fault, type FaultRecord, faultRequest } from '../../../../api/faults/faults.ts';
+import { epochZxids } from '../../../../api/history/log-ranges.ts';
+import type { TimelineEvent } from '../../../../api/history/timeline.ts';
+import { FakeSupervisor } from '../../../../app/testing/fake-supervisor.ts';
+import { ok } from '../../../../base/result.ts';
+import {
+  crashedWith,
+  follows,
+  type SampleMember,
+  sampleMembers,
+} from '../../../../control/supervisor/testing/sample-ensemble.ts';
+import type { NewEvent } from '../../../../control/supervisor/timeline.ts';
+import type { ConnectionReport, TrafficReport } from '../../../../engine/observation/traffic-report.ts';
+import { WriteRecorder, writeKinds } from '../../../../engine/observation/write-records.ts';
+import { encodePacket } from '../../../../engine/store/wire/packet.ts';
+import { ExplanationService } from '../explanation-service.ts';
+
+export const down = crashedWith();
+export const ledIn = (term: number): SampleMember => ({
+  report: { role: 'leader', term, zxid: String(term * epochZxids) },
+});
+
+/** An ensemble of three that member 1 leads in term 2, with a clock that the test advances. */
+export class Scene {
+  nowMs = 100_000;
+  view = new FakeSupervisor().view();
+  /** The last transaction of term 2 in the history of term 3. Null if the logs do not show it. */
+  keptCounter: number | null = 1_000;
+  readonly emitted: NewEvent[] = [];
+  suspendedPid = 0;
+  injecting: readonly FaultRecord[] = [];
+  logLines: readonly (readonly [member: number, text: string])[] = [];
+  readonly #expiries = new Map<string, number>();
+  readonly #tasks: Promise<void>[] = [];
+  readonly service = new ExplanationService({
+    nowMs: () => this.nowMs,
+    monotonicMs: () => this.nowMs,
+    view: () => this.view,
+    event: (event) => this.emitted.push(event),
+    run: (task) => this.#tasks.push(task()),
+    hasEarlierData: () => false,
+    backups: async () => [],
+    hasPastZnode: async () => true,
+    query: async (_member, query) => {
+      const ids = (query as { only?: string[] }).only ?? [];
+      const sessions = ids.filter((id) => !this.#expiries.has(id)).map((id) => ({ id, namingPaths: [] }));
+      return ok({ member: 1, result: { leads: true, applied: 1_000_000, sessions } as never });
+    },
+    storage: {
+      findInLog: async () => ok({ member: 1, index: this.keptCounter === null ? null : 50 }),
+      readLog: async () =>
+        ok({ entries: [{ index: 49, zxid: String(2 * epochZxids + (this.keptCounter ?? 0)) }] } as never),
+      searchLog: async () =>
+        ok({
+          next: null,
+          entries: [...this.#expiries].map(([session, timeMs]) => ({ session, timeMs })),
+        } as never),
+    },
+    isSuspended: (pid) => pid === this.suspendedPid,
+    injecting: () => this.injecting,
+    readLogs: async () => {
+      const entries = this.logLines.map(([member, text], i) => ({
+        id: `${i}`,
+        member,
+        at: 100_001 + i,
+        level: 'info' as const,
+        text,
+      }));
+      return ok({ entries, older: {}, newer: {}, hasMore: false, members: [1, 2, 3] });
+    },
+  });
+
+  constructor(engine: EngineName = 'raft') {
+    this.view = { ...this.view, engine, term: 2 };
+    this.set([ledIn(2), follows, follows], 'healthy');
+    this.event('leaderElected', 1, { term: 2 });
+  }
+
+  set(members: readonly SampleMember[], level: EnsembleView['health']['level']): this {
+    const views = sampleMembers(members, this.nowMs);
+    const leader = views.find(({ report }) => report?.role === 'leader')?.id ?? null;
+    this.view = { ...this.view, members: views, leader, health: { ...this.view.health, level, total: 3 } };
+    return this;
+  }
+
+  event(kind: TimelineEvent['kind'], member: number, facts: TimelineEvent['facts'] = {}, more = {}): this {
+    this.service.addEvent({ sequence: 0, atMs: this.nowMs, level: 'info', kind, member, facts, ...more });
+    this.service.update();
+    return this;
+  }
+
+  fault(fault: Fault, member: number, state: 'active' | 'healed' = 'active'): this {
+    const request = faultRequest.parse({ fault, target: `${member}` });
+    const times = { injectedAtMs: this.nowMs, endsAtMs: null, healedAtMs: null };
+    this.service.faultChanged({ id: 'f1', request, members: [member], state, done: [], undo: [], ...times });
+    return this;
+  }
+
+  wait(ms: number): this {
+    this.nowMs += ms;
+    return this;
+  }
+
+  /** Lets whole seconds pass, in each of which the members that are not suspended report. */
+  run(count: number): this {
+    for (let done = 0; done < count; done += 1) {
+      this.wait(1_000);
+      const members = this.view.members.map((member) =>
+        member.report === null || ('pid' in member.process && member.process.pid === this.suspendedPid)
+          ? member
+          : { ...member, reportedAtMs: this.nowMs, report: { ...member.report, wallMs: this.nowMs } },
+      );
+      this.view = { ...this.view, members };
+      this.service.update();
+    }
+    return this;
+  }
+
+  /** Lets enough seconds pass for every read of the logs, and for its repetitions. */
+  async settle(): Promise<void> {
+    for (let round = 0; round < 7; round += 1) {
+      await Promise.all(this.#tasks.splice(0));
+      this.run(1);
+    }
+  }
+
+  traffic(report: Partial<TrafficReport>): this {
+    this.service.addTraffic({
+      member: 1,
+      atMs: this.nowMs,
+      connections: [],
+      writes: new Uint8Array(),
+      logChanges: [],
+      isBatching: false,
+      ...report,
+    });
+    return this;
+  }
+
+  client(session: number, member: number, state: Partial<ConnectionReport> = {}): this {
+    const idle = { waiting: null, waited: null, writes: 0, watches: { count: 0, paths: [] } };
+    const open = { address: 'client', label: null, openedAtMs: 0, closedAtMs: null, isClosing: false };
+    return this.traffic({
+      member,
+      connections: [{ session: String(session), role: 'application', ...open, ...idle, ...state }],
+    });
+  }
+
+  /** Acknowledges writes of term 2. */
+  write(
+    writes: readonly { session: number; counter: number; path: string; kind?: keyof typeof writeKinds }[],
+  ): this {
+    const recorder = new WriteRecorder();
+    for (const { session, counter, path, kind = 'change' } of writes) {
+      const bytes = encodePacket((writer) => {
+        writer.writeInt64(2 * epochZxids + counter);
+        writer.writeInt64(session);
+        writer.writeString(path);
+      });
+      recorder.add(writeKinds[kind], {
+        zxid: { bytes, at: 4 },
+        session: { bytes, at: 12 },
+        path: { bytes, at: 20 },
+      });
+    }
+    return this.traffic({ writes: recorder.take() });
+  }
+
+  expire(sessions: readonly number[]): Promise<void> {
+    for (const session of sessions) this.#expiries.set(String(session), this.nowMs);
+    return this.settle();
+  }
+
+  get account() {
+    return this.service.list().at(-1)?.account;
+  }
+
+  killLeader(): this {
+    this.set([down, follows, follows], 'noQuorum').event('memberKilled', 1).event('leaderLost', 1);
+    return this.wait(93)
+      .set([down, ledIn(3), follows], 'degraded')
+      .event('leaderElected', 2, { term: 3 });
+  }
+
+  get texts(): readonly (readonly string[])[] {
+    return this.service.list().map(({ sentences }) => sentences.map(String));
+  }
+}

@@ -1,0 +1,253 @@
+/**
+ * Entry point for fault injection. `heal(null)` undoes all faults and verifies the result with probes; it is
+ * idempotent and safe to call at any time.
+ */
+
+import { byImplementation } from '../../../api/engine/engines.ts';
+import type { ApiError } from '../../../api/errors.ts';
+import type {
+  DirectedLink,
+  FaultPlan,
+  FaultSchedule,
+  ScheduleView,
+} from '../../../api/faults/fault-plans.ts';
+import { faultRefusal } from '../../../api/faults/fault-support.ts';
+import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../../api/faults/faults.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
+import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
+import { invalidInput } from '../../../control/supervisor/failures.ts';
+import type { NewEvent } from '../../../control/supervisor/timeline.ts';
+import { affectedLinks } from '../../../engine/fault-injection/affected-links.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
+import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
+import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
+import type { EngineFaults, FaultContext } from './fault-context.ts';
+import type { FaultEntry } from './fault-entry.ts';
+import { FaultJournal } from './fault-journal.ts';
+import { FaultLifecycle } from './fault-lifecycle.ts';
+import { clearLeftovers } from './leftovers.ts';
+import { LoadFaults, stopLoad } from './load-faults.ts';
+import { sidesToIsolate } from './partition.ts';
+import { planFault } from './plan-fault.ts';
+import { raftFaults } from './raft-faults.ts';
+import { type RemovedMemberOptions, RemovedMemberProcesses } from './removed-member-processes.ts';
+import { repairSite } from './repair-site.ts';
+import { ScheduledFaults } from './scheduled-faults.ts';
+import { checkHealReport, verifyHealed } from './verify-healed.ts';
+import { zooKeeperFaults } from './zookeeper/zookeeper-faults.ts';
+
+/** Selects the engine-specific parts of fault injection. */
+const engineFaults = byImplementation<EngineFaults>({
+  embedded: raftFaults,
+  zookeeper: zooKeeperFaults,
+});
+
+/** Time allowed for members to load their data and elect a leader after startup. */
+const leaderTimeoutMs = 60_000;
+
+export interface FaultServiceOptions
+  extends Omit<FaultContext, 'engine' | 'removedMembers' | 'loads'>,
+    RemovedMemberOptions {
+  readonly event: (event: NewEvent) => void;
+  /** Called when a fault has taken effect and when it is healed, also in a drill. */
+  readonly faultChanged: (record: FaultRecord) => void;
+}
+
+export class FaultService {
+  readonly #context: FaultContext;
+  readonly #event: FaultServiceOptions['event'];
+  readonly #journal: FaultJournal;
+  readonly #lifecycle: FaultLifecycle;
+  readonly #backgroundTasks: BackgroundTasks;
+  readonly schedule: ScheduledFaults;
+
+  constructor(options: FaultServiceOptions) {
+    const dataFolder = options.ensembleStore.path;
+    this.#context = {
+      ...options,
+      engine: engineFaults[options.ensembleStore.engine],
+      removedMembers: new RemovedMemberProcesses(options),
+      loads: new LoadFaults({ ...options, dataFolder }),
+    };
+    this.#event = options.event;
+    this.#journal = new FaultJournal(dataFolder);
+    this.#backgroundTasks = new BackgroundTasks(options.event);
+    this.#lifecycle = new FaultLifecycle(this.#context, {
+      journal: this.#journal,
+      backgroundTasks: this.#backgroundTasks,
+      emit: (event) => {
+        const record = this.#journal.get(String(event.facts['id']))?.record;
+        if (record !== undefined && event.kind !== 'faultStuck') options.faultChanged(record);
+        this.#emitUnlessDrill(event);
+      },
+    });
+    this.schedule = new ScheduledFaults(this, this.#backgroundTasks);
+    options.onChange(() => this.#lifecycle.reconcile());
+  }
+
+  /** Undoes the faults left by a killed supervisor. Call before starting any member. */
+  async recoverLeftovers(): Promise<void> {
+    const read = this.#journal.load();
+    const lines = read.ok ? await clearLeftovers(this.#journal, this.#context) : [read.error];
+    if (lines.length === 0) return;
+    this.#event({
+      kind: 'faultsCleared',
+      level: 'warn',
+      member: null,
+      facts: { done: joinText(lines, '; ') },
+    });
+    if (this.#journal.open.length > 0) void this.#backgroundTasks.run(() => this.#healAfterElection());
+  }
+
+  /** All faults of this run, including healed ones, oldest first. */
+  list(): readonly FaultRecord[] {
+    return this.#journal.all.map(({ record }) => record);
+  }
+
+  /** Active and stuck faults. */
+  get open(): readonly FaultEntry[] {
+    return this.#journal.open;
+  }
+
+  /** The faults whose injection, or whose power cut, is in progress. */
+  get injecting(): readonly FaultRecord[] {
+    return this.#lifecycle.injecting.map(({ entry }) => entry.record);
+  }
+
+  plan(request: FaultRequest): FaultPlan {
+    return previewFault(this.#context, request);
+  }
+
+  /** Resolves once the fault is in effect. A failed injection is rolled back. */
+  async inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>> {
+    if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
+    const planned = planFault(this.#context, { request, id: this.#journal.nextId(), nowMs: Date.now() });
+    return planned.ok ? this.#lifecycle.inject(planned.value) : planned;
+  }
+
+  /** Refuses the whole schedule if the engine cannot inject one of its faults. */
+  startSchedule(schedule: FaultSchedule): Result<ScheduleView, ApiError> {
+    for (const { fault } of schedule.steps) {
+      const refusal = faultRefusal(this.#context.ensembleStore.engine, fault);
+      if (refusal !== null) return fail(invalidInput(refusal));
+    }
+    return this.schedule.start(schedule);
+  }
+
+  /** Heals one fault. With null, heals all faults and probes for remaining effects. */
+  async heal(id: string | null): Promise<Result<HealReport, ApiError>> {
+    if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
+    if (id !== null && this.#journal.get(id) === null)
+      return fail(invalidInput(faultsMessages.unknownFault({ id })));
+    if (id === null) this.schedule.halt();
+    this.#lifecycle.allowRetries();
+    this.#journal.flush();
+    const handles = this.#lifecycle.openFaults.filter((handle) => id === null || handle.id === id);
+    const stuck = await this.#lifecycle.undo(handles);
+    if (id === null) {
+      const facts = { faults: handles.length - stuck.size };
+      this.#emitUnlessDrill({ kind: 'healed', level: 'info', member: null, facts });
+    }
+    return ok({
+      healed: handles.flatMap((handle) => (stuck.has(handle.id) ? [] : [handle.id])),
+      stuck: [...stuck].map(([fault, reason]) => ({ id: fault, reason })),
+      probes: id === null ? [...(await verifyHealed(this.#context, this.#journal))] : [],
+    });
+  }
+
+  /** Like `heal(null)`, but fails if any fault is stuck or any probe fails. */
+  async healAll(): Promise<Result<null, ApiError>> {
+    const report = await this.heal(null);
+    return report.ok ? checkHealReport(report.value) : report;
+  }
+
+  async repair(request: SiteRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
+    const handles = this.#lifecycle.openFaults;
+    const result = await repairSite(this.#context, {
+      request,
+      handles,
+      propagate: () => this.#lifecycle.propagate(),
+    });
+    this.#lifecycle.reconcile();
+    return result;
+  }
+
+  /** Cuts exactly the links between different groups. Unlisted members are isolated. */
+  async partition(groups: readonly (readonly number[])[]): Promise<Result<null, ApiError>> {
+    const sides = sidesToIsolate(this.#context.memberProcesses.ids, groups);
+    if (!sides.ok) return fail(invalidInput(sides.error));
+    return this.#replaceCuts(sides.value.map(sideRequest));
+  }
+
+  async cutLinks(links: readonly DirectedLink[]): Promise<Result<null, ApiError>> {
+    const requests = cutRequests(links, this.#context.memberProcesses.ids);
+    return requests.ok ? this.#replaceCuts(requests.value) : fail(invalidInput(requests.error));
+  }
+
+  /** Injects new cuts before healing old ones, so that a link in both sets never reconnects. */
+  async #replaceCuts(requests: readonly FaultRequest[]): Promise<Result<null, ApiError>> {
+    const before = this.#lifecycle.openFaults.filter(({ entry }) => isCut(entry));
+    const unchanged = before.filter(({ entry }) =>
+      requests.some((request) => matchesActiveFault(request, entry)),
+    );
+    for (const request of requests) {
+      if (unchanged.some(({ entry }) => matchesActiveFault(request, entry))) continue;
+      const injected = await this.inject(request);
+      if (!injected.ok) return injected;
+    }
+    await this.#lifecycle.undo(before.filter((handle) => !unchanged.includes(handle)));
+    return ok(null);
+  }
+
+  /** Stops all load clients and, if there is a leader, deletes their znodes. */
+  async stopLoads(): Promise<void> {
+    const handles = this.#lifecycle.openFaults.filter(
+      ({ entry }) => entry.record.request.fault.kind === 'load',
+    );
+    await Promise.all(handles.map((handle) => stopLoad(this.#context, handle)));
+  }
+
+  /** Call after all members have stopped. */
+  async close(): Promise<void> {
+    this.schedule.halt();
+    await this.#lifecycle.close();
+    await Promise.all([this.#context.removedMembers.close(), this.stopLoads()]);
+    await clearLeftovers(this.#journal, this.#context);
+  }
+
+  /** Like `close`, for an ensemble that is being replaced: the undo steps that need its quorum are dropped. */
+  async discard(): Promise<void> {
+    const ids = this.open.map(({ record }) => record.id);
+    await this.close();
+    for (const handle of this.#lifecycle.openFaults) handle.markHealed();
+    await this.#lifecycle.propagate();
+    if (ids.length > 0)
+      this.#event({ kind: 'healed', level: 'info', member: null, facts: { faults: ids.length } });
+  }
+
+  /** Undoes leftover faults that require a quorum. */
+  async #healAfterElection(): Promise<void> {
+    const { view, isClosing } = this.#context;
+    const untilMs = performance.now() + leaderTimeoutMs;
+    while (view().leader === null && !isClosing() && performance.now() < untilMs)
+      await nextChangeOrPoll(this.#context);
+    if (!isClosing()) await this.#lifecycle.undo(this.#lifecycle.openFaults);
+  }
+
+  /** Drills hide fault events from the operator. */
+  #emitUnlessDrill(event: NewEvent): void {
+    if (this.#context.drill === null) this.#event(event);
+  }
+}
+
+/** Dry run of a fault: selects the same members and links as an injection with the same seed. */
+function previewFault(context: FaultContext, request: FaultRequest): FaultPlan {
+  const planned = planFault(context, { request, id: 'f0', nowMs: Date.now() });
+  if (!planned.ok) return { request, members: [], links: [], refusal: planned.error };
+  const { record, peers } = planned.value;
+  const { members } = record;
+  const links = affectedLinks(record.request.fault, { all: context.memberProcesses.ids, members, peers });
+  return { request: record.request, members, links: [...links], refusal: null };
+}

@@ -1,0 +1,127 @@
+/**
+ * Implements `site.repair`, which simulates an on-site repair of a cable, disk, clock or configuration. The
+ * operator names a component and does not need to know which fault was injected.
+ */
+
+import type { ApiError } from '../../../api/errors.ts';
+import type { SiteRepair } from '../../../api/faults/faults.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import type { MemberFaults } from '../../../engine/fault-injection/member-faults.ts';
+import { type DisplayText, termText } from '../../../i18n/message.ts';
+import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
+import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
+import { catchSystemError } from './catch-system-error.ts';
+import type { FaultContext } from './fault-context.ts';
+import { metadataOf } from './fault-entry.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { stopLoad } from './load-faults.ts';
+import { startMember, undoStep } from './undo.ts';
+
+/** Each component's display name and its `MemberFaults` field, if it has one. */
+const components: Readonly<
+  Record<SiteRepair['what'], { readonly name: DisplayText; readonly part: keyof MemberFaults | null }>
+> = {
+  links: { name: termText('links'), part: 'links' },
+  clientLinks: { name: faultsMessages.clientLinks, part: 'clients' },
+  disk: { name: termText('disk'), part: 'disk' },
+  clock: { name: termText('clock'), part: 'clock' },
+  configuration: { name: termText('configuration'), part: null },
+  load: { name: termText('load'), part: null },
+  strays: { name: faultsMessages.strayProcess, part: null },
+};
+
+interface Repair {
+  readonly request: SiteRepair;
+  readonly handles: readonly FaultHandle[];
+  /** Sends the updated faults to the members. */
+  readonly propagate: () => Promise<void>;
+}
+
+/** Returns the repaired components without revealing the faults. */
+export async function repairSite(
+  context: FaultContext,
+  { request: { what, member, client }, handles, propagate }: Repair,
+): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
+  const { memberProcesses } = context;
+  const matching = handles
+    .filter(({ entry }) => metadataOf(entry).site === what)
+    .filter((handle) => client === undefined || context.loads.hasClient(handle, client));
+  // A stray process can have the ID of a removed member.
+  const all = new Set([
+    ...memberProcesses.ids,
+    ...(what === 'strays' ? matching.flatMap(({ members }) => members) : []),
+  ]);
+  if (member !== null && !all.has(member)) return fail(supervisorErrors.unknownMember({ member }));
+  const ids = member === null ? [...all] : [member];
+  const { name, part } = components[what];
+  const faultState = (id: number): string =>
+    part === null ? '' : JSON.stringify(memberProcesses.faultsOf(id)[part]);
+  const before = new Map(ids.map((id) => [id, faultState(id)]));
+  const corrected = new Set<number>();
+  for (const handle of matching) {
+    const outcome = await repairDirectly(context, handle, { what, ids });
+    if (!outcome.ok) return outcome;
+    for (const id of outcome.value) corrected.add(id);
+    handle.markRepaired(ids);
+  }
+  await propagate();
+  const repaired = ids.filter((id) => corrected.has(id) || faultState(id) !== before.get(id));
+  return ok({ mended: repaired.map((id) => faultsMessages.repairedComponent({ name, id })) });
+}
+
+/** Repairs the faults that `MemberFaults` does not represent. Returns the repaired members. */
+async function repairDirectly(
+  context: FaultContext,
+  handle: FaultHandle,
+  { what, ids }: { readonly what: SiteRepair['what']; readonly ids: readonly number[] },
+): Promise<Result<readonly number[], ApiError>> {
+  if (what === 'configuration') return restoreConfigurations(context, handle, ids);
+  if (what === 'strays') return stopStrays(context, handle, ids);
+  if (what !== 'load' || !handle.members.some((id) => ids.includes(id))) return ok([]);
+  return ok((await stopLoad(context, handle)) ? handle.members : []);
+}
+
+/** Returns the members that were misconfigured. */
+async function restoreConfigurations(
+  context: FaultContext,
+  handle: FaultHandle,
+  ids: readonly number[],
+): Promise<Result<readonly number[], ApiError>> {
+  const repaired: number[] = [];
+  const mistakes = handle.entry.owed.filter(
+    ({ kind, member }) =>
+      ['correct', 'configurationFile', 'permissions'].includes(kind) && ids.includes(member),
+  );
+  for (const step of mistakes) {
+    const corrected = await catchSystemError(() => undoStep(context, handle, step));
+    if (!corrected.ok) return corrected;
+    if (corrected.value !== null) repaired.push(step.member);
+    // Once it is reachable, a member that the fault added stays in the ensemble.
+    const added = handle.entry.owed.filter(
+      ({ kind, member }) => kind === 'takeOut' && member === step.member,
+    );
+    handle.removeUndoSteps(step, ...added);
+    // Start the member if the misconfiguration prevented that.
+    for (const pending of handle.entry.owed.filter(({ member }) => member === step.member)) {
+      if (pending.kind !== 'start') continue;
+      const started = await startMember(context.memberProcesses, handle, pending);
+      if (!started.ok) return started;
+      handle.removeUndoSteps(pending);
+    }
+  }
+  return ok(repaired);
+}
+
+/** Returns the member IDs of the stopped processes. */
+async function stopStrays(
+  { removedMembers }: FaultContext,
+  handle: FaultHandle,
+  ids: readonly number[],
+): Promise<Result<readonly number[], ApiError>> {
+  const strays = handle.entry.owed.filter(({ kind, member }) => kind === 'endZombie' && ids.includes(member));
+  for (const step of strays) {
+    await removedMembers.stop(handle, step.member);
+    handle.removeUndoSteps(step);
+  }
+  return ok(strays.map(({ member }) => member));
+}

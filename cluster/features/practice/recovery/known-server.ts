@@ -1,0 +1,67 @@
+/** The settings and the history of a supervised server that decide whether its files are usable. */
+
+import { relative, sep } from 'node:path';
+import { clientFrameBytesMax } from '../../../base/limits.ts';
+import { parseJvmFlags } from '../../../control/drivers/zookeeper/configuration.ts';
+import { readIfPresent, ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
+import { recordedZxid } from '../../../control/supervisor/boot-record.ts';
+import type { MemberRecord } from '../../../control/supervisor/ensemble-file.ts';
+import type { Moment } from '../../../zookeeper-files/input/configured-directories.ts';
+
+/** Only `id` can be known for a directory outside the ensemble. */
+export interface KnownServer {
+  /** The expected `myid`. */
+  readonly id: number | null;
+  /** The value of `jute.maxbuffer`. */
+  readonly maxBuffer?: number;
+  readonly settings?: {
+    /** The longest transaction or value that the server reads. */
+    readonly recordBytesMax: number;
+  };
+  /** True for release 3.4, and with `snapshot.trust.empty`. */
+  readonly startsWithoutSnapshot?: boolean;
+  /** ZooKeeper compares the text of `dataDir` and `dataLogDir`, so to it `./data` and `data` are two folders. */
+  readonly hasSeparateLogFolder?: boolean;
+  /** The last transaction that the server is known to have applied. */
+  readonly seenZxid?: number;
+}
+
+/** As in `BinaryInputArchive`, from `jute.maxbuffer` and `zookeeper.jute.maxbuffer.extrasize`. */
+export function recordBytesMax(maxBuffer = clientFrameBytesMax, extraSize = maxBuffer): number {
+  return maxBuffer + Math.max(1_024, extraSize);
+}
+
+export function knownServer(
+  dataFolder: string,
+  { id, incarnation }: Pick<MemberRecord, 'id' | 'incarnation'>,
+  when: Moment = 'now',
+): Required<KnownServer> {
+  const directory = new ServerDirectory(dataFolder, id);
+  const configuration = when === 'now' ? directory.readConfiguration() : directory.readNextConfiguration();
+  const flags = parseJvmFlags(readIfPresent(directory.javaEnvFile) ?? '');
+  const property = (name: string) => flags.findLast((flag) => flag.startsWith(`-D${name}=`))?.split('=')[1];
+  // ZooKeeper turns unknown keys of zoo.cfg into system properties with this prefix.
+  const setting = (name: string) => configuration.get(name) ?? property(`zookeeper.${name}`);
+  // Java ignores a value that is not an integer, such as `10M`.
+  const integer = (text = '') => (/^(\d+|0x[\da-f]+)$/i.test(text) ? Number(text) : undefined);
+  const maxBuffer = integer(property('jute.maxbuffer')) ?? clientFrameBytesMax;
+  // Java's `File` removes only repeated and trailing separators.
+  const spelling = (name: string) => configuration.get(name)?.replace(/\/+/g, '/').replace(/\/$/, '');
+  return {
+    id,
+    hasSeparateLogFolder: configuration.has('dataLogDir') && spelling('dataLogDir') !== spelling('dataDir'),
+    maxBuffer,
+    settings: {
+      recordBytesMax: recordBytesMax(maxBuffer, integer(setting('jute.maxbuffer.extrasize'))),
+    },
+    startsWithoutSnapshot: setting('snapshot.trust.empty')?.toLowerCase() === 'true',
+    seenZxid: recordedZxid(directory.folders.bootFile, incarnation),
+  };
+}
+
+/** The distinct `version-2` folders, relative to the server's directory. */
+export function versionFoldersOf(dataFolder: string, id: number): string[] {
+  const directory = new ServerDirectory(dataFolder, id);
+  const folders = new Set(Object.values(directory.dataFolders()));
+  return [...folders].map((folder) => relative(directory.path, folder).replaceAll(sep, '/'));
+}

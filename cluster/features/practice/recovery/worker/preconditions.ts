@@ -1,0 +1,128 @@
+/** Safety checks for forced quorum recovery and for rebuilding from a backup. */
+
+import type { RecoveryRefusal as Refusal } from '../../../../api/recovery/recovery.ts';
+import { majorityOf } from '../../../../base/majority.ts';
+import { isVoter, type Membership, wasRemoved } from '../../../../base/membership.ts';
+import type { Inspection } from '../../../../engine/wal/offline/inspect.ts';
+import { termText } from '../../../../i18n/message.ts';
+import { recoveryErrors, recoveryMessages } from '../../../../i18n/messages/recovery.en.ts';
+import { directoryName, type Survey, type SurveyedMember } from './survey.ts';
+
+/** Returns the reasons to reject this survivor, if any. */
+export function checkRecovery(survivor: number, survey: Survey): readonly Refusal[] {
+  const chosen = survey.members.find(({ member }) => member === survivor);
+  if (chosen === undefined) return [unknownMember(survivor, survey)];
+  const running = survey.isSupervised ? [] : survey.running.map(stillRunning);
+  const best = recommendedSurvivor(survey);
+  const refusal = checkSurvivor(chosen, best);
+  if (refusal !== null) return [...running, refusal];
+  const quorum = startableQuorum(survey);
+  if (quorum !== null) return [...running, quorumAvailable(quorum)];
+  if (best !== null && best !== survivor) return [...running, survivorBehind(survivor, best)];
+  return running;
+}
+
+/** Rejects a rebuild while any data directory is usable, because it has writes that a backup lacks. */
+export function checkRebuild(survey: Survey): readonly Refusal[] {
+  const running = survey.isSupervised ? [] : survey.running.map(stillRunning);
+  const quorum = startableQuorum(survey);
+  const best = recommendedSurvivor(survey);
+  if (quorum !== null) return [...running, quorumAvailable(quorum)];
+  return best === null ? running : [...running, recoveryErrors.survivorExists({ survivor: best })];
+}
+
+/** The most up-to-date readable member. Ties go to an undamaged directory. */
+export function recommendedSurvivor({ comparison, members }: Survey): number | null {
+  return members.find(({ member }) => directoryName(member) === comparison.recommended)?.member ?? null;
+}
+
+/** A learner qualifies if it is the most up to date, because it then has every surviving acknowledged write. */
+function checkSurvivor({ member, record, finding }: SurveyedMember, best: number | null): Refusal | null {
+  if (record.standing === 'lost') return recoveryErrors.memberRemoved({ member });
+  if (finding.kind === 'absent' || finding.kind === 'empty')
+    return recoveryErrors.directoryMissing({ member, state: termText(finding.kind) });
+  if (finding.kind === 'foreign') return recoveryErrors.identityMismatch({ member });
+  if (finding.kind === 'unreadable') {
+    const { what, meaning, file } = finding.error;
+    return {
+      code: 'unreadable',
+      what: recoveryMessages.directoryUnreadable({ member, problem: what, file }),
+      meaning,
+      todo: recoveryMessages.damagedSurvivorAdvice,
+    };
+  }
+  const { identity, membership: logged } = finding.inspection;
+  const memberIdentity = { id: identity.member, incarnation: identity.incarnation };
+  if (wasRemoved(logged.membership, memberIdentity)) return recoveryErrors.memberRemoved({ member });
+  if (member !== best && !isVoter(logged.membership, memberIdentity.id))
+    return recoveryErrors.notVoter({ member });
+  return finding.state.ok ? null : recoveryErrors.replayFailed({ member, problem: finding.state.error });
+}
+
+/** Returns the startable members if they form a quorum and at least one can lead without first being repaired. */
+export function startableQuorum(survey: Survey): readonly number[] | null {
+  const best = survey.members.find(({ member }) => member === recommendedSurvivor(survey))?.finding;
+  if (best?.kind !== 'readable') return null;
+  const { membership } = best.inspection.membership;
+  const startable = survey.members.filter((candidate) =>
+    canStartAndVote(candidate, { membership, last: best.inspection.last }),
+  );
+  if (!startable.some(mayLead)) return null;
+  const quorum = startable.map(({ member }) => member);
+  const isMajority = (identities: Membership['voters']): boolean =>
+    identities.filter(({ id }) => quorum.includes(id)).length >= majorityOf(identities.length);
+  const hasOutgoingQuorum = membership.outgoing.length === 0 || isMajority(membership.outgoing);
+  return isMajority(membership.voters) && hasOutgoingQuorum ? quorum : null;
+}
+
+/**
+ * Whether the member can start and vote for the most up-to-date member, whose log must cover any entries it
+ * lost.
+ */
+function canStartAndVote(
+  { member, finding, record, lastBootCount }: SurveyedMember,
+  best: { readonly membership: Membership; readonly last: Inspection['last'] },
+): boolean {
+  if (finding.kind !== 'readable' || record.standing === 'lost' || !finding.state.ok) return false;
+  const { identity, fenced, votingBound, lives }: Inspection = finding.inspection;
+  if (lives < lastBootCount) return false;
+  const isCurrentVoter = [...best.membership.voters, ...best.membership.outgoing].some(
+    (voter) => voter.id === member && voter.incarnation === identity.incarnation,
+  );
+  return isCurrentVoter && fenced === null && satisfiesVotingBound(votingBound, best.last);
+}
+
+/** As in Raft's `mayCampaign`, a member that needs repair cannot be a candidate. */
+function mayLead({ finding }: SurveyedMember): boolean {
+  return finding.kind === 'readable' && finding.inspection.votingBound === null;
+}
+
+function satisfiesVotingBound(bound: Inspection['votingBound'], last: Inspection['last']): boolean {
+  if (bound === null) return true;
+  if (bound.kind === 'unknown') return false;
+  return last.term > bound.term || (last.term === bound.term && last.index >= bound.index);
+}
+
+function unknownMember(member: number, { members }: Survey): Refusal {
+  return recoveryErrors.unknownMember({
+    member,
+    members: members.map((candidate) => candidate.member).join(', '),
+  });
+}
+
+function stillRunning(member: number): Refusal {
+  return recoveryErrors.stillRunning({ member });
+}
+
+function quorumAvailable(members: readonly number[]): Refusal {
+  return recoveryErrors.quorumAvailable({ count: members.length, members: members.join(', ') });
+}
+
+function survivorBehind(survivor: number, best: number): Refusal {
+  return {
+    code: 'notFurthest',
+    what: recoveryMessages.survivorBehind({ recommended: best, survivor }),
+    meaning: recoveryMessages.survivorBehindDetail,
+    todo: recoveryMessages.recoverFromSurvivor({ survivor: best }),
+  };
+}

@@ -1,0 +1,138 @@
+/** Job that assigns copies of data directories to the members of a rehearsal. It reads only ids and roles from a configuration. */
+
+import { chmodSync, constants, copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { totalmem } from 'node:os';
+import { join } from 'node:path';
+import { fail, ok } from '../../../../../base/result.ts';
+import { listedServers } from '../../../../../control/drivers/zookeeper/configuration.ts';
+import { parseProperties } from '../../../../../control/drivers/zookeeper/properties.ts';
+import type { JobInput, JobOutcome } from '../../../../../control/jobs/jobs.ts';
+import { catchFileErrors } from '../../../../../control/jobs/unusable-file.ts';
+import { makeFolder } from '../../../../../control/supervisor/make-folder.ts';
+import { rehearsalErrors, rehearsalMessages } from '../../../../../i18n/messages/rehearsal.en.ts';
+import type { FoundFile } from '../../../../../zookeeper-files/input/collect-files.ts';
+import { versionFolder } from '../../../../../zookeeper-files/input/data-files.ts';
+import { type Copy, listUnread, serverCopy } from '../../../../../zookeeper-files/input/group-copies.ts';
+import { isMovedAside } from '../../../../../zookeeper-files/input/resolve-paths.ts';
+import { compareCopies, latestState } from '../../../../shared/copies/compare-copies.ts';
+import { serverLinesOf } from '../../../../shared/copies/relate-histories.ts';
+import { type Scan, scanCopies, scanPaths } from '../../../../shared/copies/scan-copies.ts';
+import { writeRecovered } from '../../../../shared/copies/write-recovered.ts';
+import type { RehearsedServer, recoveryJobs } from '../../jobs.ts';
+import { readServerLists } from './server-lists.ts';
+import { measureNeeds } from './server-needs.ts';
+
+const serversMax = 9;
+
+type Definition = typeof recoveryJobs.prepareRehearsal;
+
+export function prepareRehearsalJob({
+  paths,
+  relativeTo,
+  originals,
+}: JobInput<Definition>): JobOutcome<Definition> {
+  const temporaryFolder = `${originals}.extracted`;
+  return catchFileErrors(async () => {
+    const scan = await restoreSingleBackup(
+      await scanPaths(paths, { temporaryFolder, relativeTo }),
+      temporaryFolder,
+    );
+    const copies = scan.copies.filter(isServerDirectory);
+    const { tree } = (await compareCopies(scan, latestState)).tree.imported;
+    const stored = listedServers(parseProperties(serverLinesOf(tree).join('\n')));
+    const { usedMiB, ...measured } = measureNeeds(scan, tree);
+    const [needed, total] = [
+      usedMiB * copies.length,
+      Math.floor(Math.min(totalmem(), process.constrainedMemory() || totalmem()) / 2 ** 20),
+    ];
+    if (needed > total) return fail(rehearsalErrors.tooLittleMemory({ needed, total }));
+    const { lists, missing } = await readServerLists(copies, paths, relativeTo);
+    const known = lists.some((list) => list?.length) ? lists.flatMap((list) => list ?? []) : stored;
+    const copyIds = assignIds(
+      copies,
+      known.map(({ id }) => id),
+    );
+    // Members are numbered from 1. The order is kept, because the highest id wins a tied election.
+    const ids = [...new Set([...copyIds, ...known.map(({ id }) => id)])].sort((a, b) => a - b);
+    if (copies.length === 0 || ids.length > serversMax)
+      return fail(rehearsalErrors.serverCount({ max: serversMax, servers: copies.length && ids.length }));
+    const memberOfId = (id: number) => ids.indexOf(id) + 1;
+    const everyone = ids.map((id) => ({
+      id,
+      isObserver: known.some((line) => line.id === id && line.isObserver),
+    }));
+    const hasIds = copies.some(({ myid }) => myid !== null);
+    const servers = ids.map((id): RehearsedServer => {
+      const copy = copies[copyIds.indexOf(id)];
+      const myid = copy !== undefined && hasIds ? copy.myid : id;
+      writeOriginal(
+        join(originals, String(memberOfId(id))),
+        copy?.files ?? [],
+        myid === null ? null : memberOfId(myid),
+      );
+      const listed = ids.length === 1 ? [] : (lists[copyIds.indexOf(id)] ?? everyone);
+      return {
+        member: memberOfId(id),
+        copy: copy?.name ?? null,
+        originalId: myid,
+        listed: listed.map((line) => ({ member: memberOfId(line.id), isObserver: line.isObserver })),
+      };
+    });
+    const unread = listUnread(scan.copies);
+    const differences = [
+      ...unread,
+      ...missing,
+      ...servers
+        .filter(({ copy }) => copy === null)
+        .map(({ member, originalId }) => rehearsalMessages.absentServer({ member, id: String(originalId) })),
+      ...scan.copies
+        .filter((copy) => !copies.includes(copy) && copy.data.kind !== 'unknown')
+        .map(({ name }) => rehearsalMessages.unusedCopy({ name })),
+      ...(hasIds || ids.length === 1 ? [] : [rehearsalMessages.generatedIds]),
+      ...(copies.some(({ folders }) => folders.length > 1) ? [rehearsalMessages.oneFolder] : []),
+    ];
+    return ok({ servers, differences, unread, ...measured });
+  }).finally(() => rmSync(temporaryFolder, { recursive: true, force: true }));
+}
+
+/** Gives each server of a backup's ensemble the directory that a recovery would install. */
+async function restoreSingleBackup(scan: Scan, folder: string): Promise<Scan> {
+  const [backup, other] = scan.copies;
+  if (backup?.kind !== 'backup' || other !== undefined) return scan;
+  const comparison = await compareCopies(scan, latestState);
+  if (comparison.view.plan === null) return scan;
+  await writeRecovered(comparison, comparison.view.plan, folder);
+  const listed = listedServers(parseProperties(serverLinesOf(comparison.tree.imported.tree).join('\n')));
+  const ids = listed.length === 0 ? [1] : listed.map(({ id }) => id);
+  return scanCopies(
+    ids.map((id) => ({ ...serverCopy(id, { data: folder, logs: folder }), name: backup.name })),
+    {},
+  );
+}
+
+/** A server whose data is unknown must not start as an empty one. */
+function isServerDirectory(copy: Copy): boolean {
+  const isUnread = copy.data.kind === 'unknown' && copy.snapshots.length + copy.logs.length === 0;
+  return copy.kind === 'directory' && !isMovedAside(copy) && !isUnread;
+}
+
+/** A copy without a `myid` of its own gets the lowest listed id that no other copy has, or else the lowest free one. */
+function assignIds(copies: readonly Copy[], listed: readonly number[]): number[] {
+  const myids = copies.map(({ myid }) => myid);
+  const candidates = new Set([...listed.toSorted((a, b) => a - b), ...copies.map((_, index) => index + 1)]);
+  const free = [...candidates].filter((id) => !myids.includes(id));
+  return myids.map((myid, index) =>
+    myid !== null && myids.indexOf(myid) === index ? myid : (free.shift() ?? 0),
+  );
+}
+
+function writeOriginal(folder: string, files: readonly FoundFile[], myid: number | null): void {
+  makeFolder(join(folder, versionFolder));
+  if (myid !== null) writeFileSync(join(folder, 'myid'), `${myid}\n`);
+  for (const { file, path } of files.filter(({ kind }) => ['snapshot', 'log', 'epoch'].includes(kind))) {
+    const target = join(folder, versionFolder, file);
+    // This follows a symbolic link, so that no server can write to the input.
+    copyFileSync(path, target, constants.COPYFILE_FICLONE);
+    chmodSync(target, 0o600);
+  }
+}

@@ -1,0 +1,18 @@
+/** Creates the reasons against a restart. */
+import type { RestartObstacle } from '../../../../../api/outage/restart-check.ts';
+import type { DisplayText } from '../../../../../i18n/message.ts';
+
+export type Obstacles = readonly RestartObstacle[];
+
+export function obstaclesOfKind(kind: RestartObstacle['kind']) {
+  const create =
+    (safe: RestartObstacle['safe'], isConfirmable: boolean) =>
+    (what: DisplayText): Obstacles => [{ kind, safe, what, isConfirmable }];
+  return {
+    unsafe: create('no', false),
+    unknown: create('unknown', false),
+    /** A change that may be intended, and whose effect only a start shows. */
+    untested: create('unknown', true),
+    unavoidable: create('no', true),
+  };
+}

@@ -1,0 +1,85 @@
+/** Lists what the next start of a running server will apply. ZooKeeper reports only some of its settings. */
+
+import { escapeControls } from '../../../../../base/command-text.ts';
+import type { ServerSetting } from '../../../../../base/server-setting.ts';
+import type { DisplayText } from '../../../../../i18n/message.ts';
+import { nextStartMessages } from '../../../../../i18n/messages/next-start.en.ts';
+import { restartMessages as messages } from '../../../../../i18n/messages/restart.en.ts';
+import { flagName } from '../../repair-plan/start-check.ts';
+import type { Participant } from '../servers/ensemble.ts';
+import { listenerText } from '../servers/listeners.ts';
+import { versionOf } from '../servers/queries.ts';
+import {
+  collected,
+  collectedPaths,
+  isConfigurationEdited,
+  nextList,
+  runningList,
+  runningSettings,
+} from '../servers/running-state.ts';
+import { givenUpListeners } from './addresses.ts';
+import { changedFlags } from './command.ts';
+import { recordedSetting } from './security/settings.ts';
+
+/** `conf` reports these in another form than the configuration has. */
+const incomparable = /^(?:server\.|data|dynamicConfigFile|peerType|version)/;
+
+const idsIn = (list: readonly ServerSetting[] | null) =>
+  list
+    ?.map(({ id }) => id)
+    .sort((a, b) => a - b)
+    .join(',');
+
+export function pendingChanges(server: Participant): readonly DisplayText[] {
+  const settings = [...runningSettings(server)]
+    .filter(([name]) => !incomparable.test(name))
+    .map(([name, running]) => [name, running, server.settings.get(name)?.value]);
+  const list = ['server.N', idsIn(runningList(server)), idsIn(nextList(server))];
+  const versions = [
+    ['ZooKeeper', versionOf(server), collected(server, 'nextRelease')],
+    ['Java', collected(server, 'javaVersion'), collected(server, 'nextJavaVersion')],
+  ];
+  const files = collectedPaths(server, 'editedFiles');
+  return [
+    ...(files ? [messages.pendingFiles({ files })] : []),
+    ...[...versions, ...(isConfigurationEdited(server) ? [...settings, list] : [])].flatMap(
+      ([name, running, next]) =>
+        running && next && running !== next
+          ? messages.pendingSetting({ name, running: escapeControls(running), next: escapeControls(next) })
+          : [],
+    ),
+    ...addedAndRemoved(server),
+    ...(collected(server, 'changedJars') ? [nextStartMessages.pendingJars] : []),
+    ...pendingFlags(server),
+    ...givenUpListeners(server).map((it) => nextStartMessages.stopsListening({ running: listenerText(it) })),
+  ];
+}
+
+/** Only an earlier check shows which settings the process lacks. It records no secrets. */
+function addedAndRemoved(server: Participant): readonly DisplayText[] {
+  return [...new Set([...server.settings.keys(), ...runningSettings(server).keys()])].flatMap((name) => {
+    const [recorded, next] = [recordedSetting(server, name), server.settings.get(name)?.value];
+    if (recorded === undefined || incomparable.test(name) || next === '[removed]') return [];
+    const line = escapeControls(`${name}=${next ?? recorded}`);
+    if (recorded && next === undefined) return nextStartMessages.removedSetting({ line });
+    return next && !recorded && !runningSettings(server).has(name)
+      ? nextStartMessages.addedSetting({ line })
+      : [];
+  });
+}
+
+function pendingFlags(server: Participant): readonly DisplayText[] {
+  const { removed, added } = changedFlags(server);
+  const valueIn = (flags: readonly string[], name: string) =>
+    flags
+      .find((flag) => flagName(flag) === name)
+      ?.slice(name.length)
+      .replace(/^=/, '');
+  return [...new Set([...removed, ...added].map(flagName))].map((name) => {
+    const running = valueIn(removed, name);
+    const next = valueIn(added, name);
+    if (running !== undefined && next !== undefined) return messages.pendingSetting({ name, running, next });
+    const flag = [...removed, ...added].find((it) => flagName(it) === name) ?? name;
+    return (next === undefined ? nextStartMessages.removedFlag : nextStartMessages.addedFlag)({ flag });
+  });
+}

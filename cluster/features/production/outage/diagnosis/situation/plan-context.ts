@@ -1,0 +1,109 @@
+/** Combines the evidence and the operator's decisions into the input of the planner. */
+
+import type { IndexRange } from '../../../../../api/history/log.ts';
+import { escapeControls } from '../../../../../base/command-text.ts';
+import { shortId } from '../../repair-plan/losses.ts';
+import type { PlanContext } from '../../repair-plan/plan.ts';
+import type { PreviewRecovery, Situation } from '../../repair-plan/situation.ts';
+import type { Evidence } from '../input/evidence.ts';
+import type { RankedFinding } from '../rules/cause-rule.ts';
+import { type CurrentEnsemble, idOfList } from '../servers/membership.ts';
+import { collected } from '../servers/running-state.ts';
+import { rolesIn, type ServerList } from '../servers/server-list.ts';
+import { locate } from './locate.ts';
+import { assembleMembers, type MemberOptions } from './members.ts';
+import { unfinishedRepairsOf } from './process-facts.ts';
+
+export interface DecisionOptions extends MemberOptions {
+  readonly survivor?: string | undefined;
+  readonly confirm?: readonly string[] | undefined;
+  readonly ownRepairId?: string | undefined;
+  readonly givenUp?: readonly IndexRange[] | undefined;
+  readonly approvedRoles?: string | undefined;
+  /** Muster itself has started these servers as one ensemble, in which each has its own addresses for the others. */
+  readonly isOneEnsemble?: boolean | undefined;
+}
+
+/** `leaderEnd` selects the history of the copy that ends there. */
+export type RecoveryPreviewer = (
+  paths: readonly string[],
+  survivor: string | null,
+  leaderEnd?: string,
+) => ReturnType<PreviewRecovery>;
+
+export interface PlanOptions extends DecisionOptions, Pick<Situation, 'foreign' | 'unproven'> {
+  /** The input and what was known earlier, as arguments of a command. */
+  readonly paths: readonly string[];
+  readonly verify: readonly string[];
+  /** A folder that does not exist yet. */
+  readonly folder: string;
+  readonly previewer: RecoveryPreviewer | null;
+}
+
+const namedList = (lines: ServerList | undefined): Situation['serverList'] =>
+  lines === undefined
+    ? null
+    : { id: idOfList(lines), roles: rolesIn(lines), lines: lines.map(({ text }) => escapeControls(text)) };
+
+/** `findings` are the active ones. */
+export function planContext(
+  current: CurrentEnsemble,
+  evidence: Evidence,
+  findings: readonly RankedFinding[],
+  options: PlanOptions,
+) {
+  const { paths, verify, folder, previewer, survivor = null, confirm = [], givenUp = [] } = options;
+  const { ensemble, membership, retired } = current;
+  const { faultOf, ...assembled } = assembleMembers(current, evidence, findings, options);
+  const { members, omitted } = assembled;
+  const leaderEnd = members.find(({ isLeader }) => isLeader)?.data.files?.endId;
+  // A folder in an archive cannot be named, and standard input cannot be read again.
+  const nameable = (path: string) =>
+    paths.length === 0 ? [] : paths.includes(path) ? path : path.replace(/(?<=\.(?:gz|tgz|tar|zip)):.*/, '');
+  const discrepancies = evidence.discrepancies.filter(
+    ({ inputs = [] }) => !omitted.some(({ site }) => inputs.some((it) => it.includes(`${site.name}.tar.gz`))),
+  );
+  const dataPaths = [
+    ...new Set(
+      members
+        .flatMap(({ data, hasUnsavedTree }) =>
+          data.kind === 'known' || hasUnsavedTree ? (data.files?.paths ?? []) : [],
+        )
+        .flatMap(nameable),
+    ),
+  ];
+  // Neither a failed collection nor a retired server is an input of a recovery.
+  const hasOtherInputs =
+    retired.length > 0 || [...members, ...omitted].some(({ data }) => data.kind === 'unknown');
+  const context: PlanContext = {
+    ...options,
+    ...assembled,
+    retired: retired.map((server) => ({
+      id: server.id,
+      name: collected(server, 'name') ?? escapeControls(server.name),
+    })),
+    serverList: namedList(membership?.lines),
+    rivalList: namedList(membership?.rival),
+    survivor,
+    confirmed: confirm,
+    givenUp,
+    faults: [...faultOf.values()],
+    unfinished: unfinishedRepairsOf(ensemble),
+    earlier: verify.length === 0 ? null : { copies: evidence.earlierCopies, discrepancies },
+    previewRecovery:
+      previewer &&
+      ((keepsLeader, endId) =>
+        previewer(hasOtherInputs ? dataPaths : paths, survivor, keepsLeader ? leaderEnd : endId)),
+    dataPaths,
+    evidenceId: shortId(
+      folder,
+      JSON.stringify([[...evidence.manifests.values()], members.map(({ data }) => data.files?.listing)]),
+    ),
+    anySite: locate(
+      { id: null, server: undefined, sibling: undefined, host: undefined, sharesHost: false },
+      options,
+    ),
+    hasServed: verify.length > 0 || ensemble.servers.some(({ history }) => history.recoveries.length > 0),
+  };
+  return { context, faultOf };
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import type { Files } from '../../../../shared/copies/testing/recording.ts';
+import { create, first, log, second, snapshot } from '../../../../shared/copies/testing/small-files.ts';
+import { collected, epochs, outline, serving } from '../testing/collected.ts';
+import { diagnoseAt, diagnoseFiles, fixturePath } from '../testing/outages.ts';
+
+const [shared, lost, later] = [create(first + 1, 1), create(first + 2, 2), create(second + 1, 2)];
+const current = { ...snapshot(0), ...log(shared), ...log(later), ...epochs('2', '2') };
+/** Server 3 has applied a write that the others lack, and has then received their tree. */
+const rejoined = (old: Files) => ({
+  ...snapshot(first + 2, shared, lost),
+  ...snapshot(second + 1, shared, later),
+  ...epochs('2', '2'),
+  ...old,
+});
+
+it('finds no fault after `reconfig` and a rolling restart, although the times of `/zookeeper/config` differ', async () => {
+  expect(await diagnoseAt(fixturePath('reconfigured.tgz'), fixturePath(''))).toMatchObject({ plan: null });
+});
+
+it('makes no repair because of an old snapshot alone', async () => {
+  const files = rejoined({});
+  expect(
+    (await diagnoseFiles(collected([...serving(current), { files, mode: 'follower' }]))).plan,
+  ).toBeNull();
+  expect(
+    outline(await diagnoseFiles(collected([{ files: current }, { files: current }, { files }]))),
+  ).toMatch(/^repair:( start\d){3} verify$/);
+});
+
+it('offers the writes in an old log of a serving member, and stops no server for them', async () => {
+  const files = collected([...serving(current), { files: rejoined(log(shared, lost)), mode: 'follower' }]);
+  const { plan } = await diagnoseFiles(files);
+  const id = plan?.choices?.find(({ kind }) => kind === 'import')?.id ?? '';
+  expect(outline(await diagnoseFiles(files, { confirm: [id] }))).toBe('repair: export import verify');
+});

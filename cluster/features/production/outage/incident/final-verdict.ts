@@ -1,0 +1,98 @@
+/** The part of the verification that needs the running servers: they commit, and each would start again. */
+import type { Outcome } from '../../../../api/errors.ts';
+import type { RunEnding } from '../../../../api/outage/incidents.ts';
+import { type DisplayText, joinText } from '../../../../i18n/message.ts';
+import { incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
+import type { Examination } from '../diagnosis/analysis/analyze.ts';
+import { judgeEndState, type ServerStart } from '../diagnosis/next-start/end-state.ts';
+import type { Host } from '../hosts/host.ts';
+import { memberName } from '../repair-plan/names.ts';
+import { isListed, isServing } from '../repair-plan/predicates.ts';
+import type { Site } from '../repair-plan/site.ts';
+import type { Member, Situation } from '../repair-plan/situation.ts';
+import { verdictText } from '../repair-plan/verification.ts';
+import type { ClientAccess } from '../runner/client-access.ts';
+import type { CommitResult } from '../runner/commit-test.ts';
+import { hostOf } from '../runner/step-runner.ts';
+import { stepsWithoutFault } from './next-steps.ts';
+import { formerDataDirs, servedTree, unreachableByClients } from './served-state.ts';
+
+export interface LiveChecks {
+  readonly hosts: readonly Host[];
+  /** The servers are local copies, whose addresses and folders mean nothing to the operator. */
+  readonly isRehearsal?: boolean;
+  testCommit(host: Host, site: Site): Promise<CommitResult>;
+  probeAccess(member: Member): Outcome<ClientAccess>;
+  /** Whether each member would start again. */
+  judgeStarts(examined: Examination): Promise<readonly ServerStart[]>;
+}
+
+/** `stalled` names the servers that the next plan must restart. `text` is the verdict's sentence if there is none. */
+export async function testCommits(
+  { members }: Situation,
+  { hosts, testCommit }: LiveChecks,
+): Promise<{ readonly stalled: readonly string[]; readonly text: DisplayText }> {
+  const results = await Promise.all(
+    members
+      .filter((member) => isServing(member) && isListed(member))
+      .flatMap((member) => {
+        const host = hostOf(member, hosts);
+        return host === undefined ? [] : testCommit(host, member.site).then((it) => ({ ...it, member }));
+      }),
+  );
+  const stalled = results.flatMap(({ kind, member }) => (kind === 'stalled' ? member : []));
+  // Every transaction passes through the leader.
+  const leaders = stalled.filter(({ isLeader }) => isLeader);
+  const untested = results.flatMap((it) => ('reason' in it ? it : []));
+  const server = joinText(
+    untested.map(({ member }) => memberName(member)),
+    ', ',
+  );
+  return {
+    stalled: (leaders.length > 0 ? leaders : stalled).map(({ site }) => site.name),
+    text:
+      untested.length === 0
+        ? messages.commits
+        : messages.commitUntested({ server, reason: untested[0]?.reason }),
+  };
+}
+
+interface Findings {
+  readonly commits: DisplayText;
+  /** What a person must still do about the faults that remain. */
+  readonly advice: readonly DisplayText[];
+  /** The incident has changed a server. */
+  readonly hasChanges: boolean;
+}
+
+/** Call it only if the data is verified and no server has stalled. */
+export async function finalVerdict(
+  examined: Examination,
+  { commits, advice, hasChanges }: Findings,
+  { judgeStarts, isRehearsal }: LiveChecks,
+): Promise<RunEnding> {
+  const { context, repair, ensemble } = examined;
+  const endState = judgeEndState(await judgeStarts(examined));
+  const isCompared = context.earlier !== null || context.omitted.length > 0;
+  const intact = hasChanges ? messages.intact : messages.nothingToRepair;
+  const unreachable = unreachableByClients(ensemble);
+  const hasCause = repair !== null || unreachable.length > 0;
+  const verdict = verdictText(context, endState, {
+    commits,
+    hasCause,
+    ...(!isCompared && { heading: intact }),
+  });
+  const served = isRehearsal ? [] : [...servedTree(ensemble), ...formerDataDirs(ensemble)];
+  const texts = [verdict, ...served, ...advice, ...unreachable];
+  if (!endState.canRestart) return { outcome: 'waiting', texts: [...texts, messages.repeatCommand] };
+  // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
+  // repair, such a fault is the only known reason for the incident, which therefore stays open.
+  const concernsOnlyClients =
+    unreachable.length === 0 &&
+    context.faults.every(
+      ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
+    );
+  if (hasCause) return { outcome: hasChanges && concernsOnlyClients ? 'verified' : 'waiting', texts };
+  const foundNothing = !hasChanges && !isCompared;
+  return { outcome: 'verified', texts: [...texts, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
+}

@@ -1,0 +1,71 @@
+/** Divides a plan into what Muster does and what only a person can do. */
+import { concatText, type DisplayText } from '../../../../i18n/message.ts';
+import { incidentMessages } from '../../../../i18n/messages/incident.en.ts';
+import { planMessages } from '../../../../i18n/messages/plan.en.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Action } from '../repair-plan/actions.ts';
+import { memberNames } from '../repair-plan/names.ts';
+import { hostOf, isAutomatic } from '../runner/step-runner.ts';
+
+/** The actions that Muster carries out. */
+export const ownActions = (actions: readonly Action[], hosts: readonly Host[]): readonly Action[] =>
+  actions.filter((it) =>
+    it.kind === 'advice'
+      ? it.fault.advice.some((step) => isAutomatic(step, it.fault, hostOf(it.member, hosts)))
+      : !((it.kind === 'import' || it.kind === 'export') && it.recovery.branches.length === 0),
+  );
+
+/**
+ * The advice that a person must follow. With `isBeforeStart`, only that without which a start would fail again: other
+ * faults, such as a peer that did not answer, often end with the repair.
+ */
+export function requestsOf(
+  actions: readonly Action[],
+  hosts: readonly Host[],
+  isBeforeStart: boolean,
+): readonly DisplayText[] {
+  const steps = actions.flatMap((action) => {
+    if (action.kind !== 'advice') return [];
+    const { fault, member } = action;
+    const isRequired =
+      (fault.affects === 'server' && fault.cause !== 'unexplainedError') ||
+      (fault.affects === 'peers' && ['tlsHandshake', 'authenticationFailed'].includes(fault.cause));
+    return fault.advice
+      .filter(
+        (step) =>
+          !isBeforeStart ||
+          step.isRequired ||
+          (isRequired &&
+            !step.isRestart &&
+            (step.command === null || step.user !== undefined) &&
+            !isAutomatic(step, fault, hostOf(member, hosts))),
+      )
+      .map(({ text, isForAll }) => ({ text, name: isForAll ? undefined : member?.site.name }));
+  });
+  const requests = [...new Map(steps.map(({ text }) => [String(text), text]))].map(([key, text]) => {
+    const names = [...new Set(steps.flatMap((it) => (String(it.text) === key ? (it.name ?? []) : [])))];
+    return concatText`${planMessages.onServer({ server: names.join(', ') || planMessages.eachServer })}: ${text}`;
+  });
+  return [...requests, ...spaceRequests(actions)];
+}
+
+/**
+ * Asks for space at once if the first start needs it, and the plan frees none. Otherwise the quorum comes first. A
+ * running server is stopped before: it may have failed to write an epoch file, and would go on without it.
+ */
+function spaceRequests(actions: readonly Action[]): readonly DisplayText[] {
+  const frees = ({ kind }: Action) => ['purge', 'setAside', 'clear'].includes(kind);
+  const checks = actions.filter(
+    ({ kind, member }) =>
+      kind === 'checkSpace' && member?.hasNoSpace && !actions.some((it) => it.member === member && frees(it)),
+  );
+  const beforeQuorum = actions.slice(0, actions.findIndex(({ kind }) => kind === 'wait') + 1);
+  return checks.some((check) => beforeQuorum.includes(check)) &&
+    checks.every(({ member }) => member?.state === 'stopped')
+    ? [
+        incidentMessages.enlargeVolumes({
+          servers: memberNames(checks.flatMap(({ member }) => member ?? [])),
+        }),
+      ]
+    : [];
+}

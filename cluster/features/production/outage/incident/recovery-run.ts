@@ -1,0 +1,483 @@
+/** Carries out a recovery: it collects, proposes a plan, asks, acts and collects again, until the data is verified. */
+
+import { join } from 'node:path';
+import type { ApiError } from '../../../../api/errors.ts';
+import type { RunEnding } from '../../../../api/outage/incidents.ts';
+import type { OutageDiagnosis } from '../../../../api/outage/outage-diagnosis.ts';
+import { isListId, type PlanChoice } from '../../../../api/outage/repair-plan.ts';
+import { escapeControls } from '../../../../base/command-text.ts';
+import type { Result } from '../../../../base/result.ts';
+import { concatText, type DisplayText, joinText, uniqueTexts } from '../../../../i18n/message.ts';
+import { incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
+import { membershipPlanMessages } from '../../../../i18n/messages/membership-plan.en.ts';
+import { planMessages } from '../../../../i18n/messages/plan.en.ts';
+import { restartMessages } from '../../../../i18n/messages/restart.en.ts';
+import { verdictMessages } from '../../../../i18n/messages/verdict.en.ts';
+import type { Examination } from '../diagnosis/analysis/analyze.ts';
+import { valuesOf } from '../hosts/collection-files.ts';
+import type { Action } from '../repair-plan/actions.ts';
+import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
+import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
+import { memberName, memberNames } from '../repair-plan/names.ts';
+import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
+import { hasUnusableFiles, isServing } from '../repair-plan/predicates.ts';
+import { editTexts } from '../repair-plan/setting-edits.ts';
+import { hasShortfall, mayOpenSession, shortfallAdvice, shortfallText } from '../repair-plan/shortfall.ts';
+import type { Member } from '../repair-plan/situation.ts';
+import { briefSummary } from '../repair-plan/summary.ts';
+import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
+import type { Operator, RunnerEnvironment } from '../runner/environment.ts';
+import { groupPhases, type Phase } from '../runner/group-phases.ts';
+import { type RunResult, runPhases } from '../runner/run-phases.ts';
+import { hostOf } from '../runner/step-runner.ts';
+import { stopUnloaded } from '../runner/stop-unloaded.ts';
+import { blockedByAccess, findAccessLoss, guardStop } from './access-guard.ts';
+import type { DeferredInterruption } from './deferred-interruption.ts';
+import { type Choices, decisionsOf, saveExamination } from './examination.ts';
+import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
+import type { Incident } from './incident-folder.ts';
+import { ownActions, requestsOf } from './proposal.ts';
+import { removeMarkers } from './remove-markers.ts';
+import { RepeatedDecisions } from './repeated-decisions.ts';
+import { requestLogin } from './request-login.ts';
+import { ServerStates } from './server-states.ts';
+import { onlyRestarted, startAgain } from './start-again.ts';
+import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
+
+export interface Proposal {
+  readonly diagnosis: OutageDiagnosis;
+  readonly summary: readonly DisplayText[];
+  /** The sentences of the summary that say why the run ends here, and what a person can do. */
+  readonly obstacles?: readonly DisplayText[];
+  /** A person was asked to correct the cause, and only a start can show the result. */
+  readonly isCauseCorrected?: boolean;
+  /** The last one is the collection that follows the others. */
+  readonly phases: readonly Pick<Phase, 'name' | 'text'>[];
+}
+
+export interface RecoveryOperator extends Operator {
+  /** Approves every phase without seeing it. */
+  readonly isAutomatic: boolean;
+  show(proposal: Proposal): void;
+  report(text: DisplayText): void;
+  /** Resolves to what the person has typed, or to null. `id` is that of the first choice, if there are several. */
+  acceptLoss(id: string, choices?: readonly PlanChoice[]): Promise<string | null>;
+}
+
+type Collection = ReturnType<Incident['nextCollection']>;
+
+export interface RecoveryEnvironment extends RunnerEnvironment, LiveChecks {
+  readonly operator: RecoveryOperator;
+  readonly incident: Incident;
+  readonly interruption: DeferredInterruption;
+  readonly isDryRun: boolean;
+  readonly choices: Choices;
+  /** Returns the failures. */
+  collect(request: Collection): Promise<readonly ApiError[]>;
+  /** Returns whether it has collected enough to decide on a start. */
+  collectForStart?(request: Collection): Promise<boolean>;
+  examine(folder: string, options: RecoveryEnvironment['choices']): Promise<Result<Examination, ApiError>>;
+}
+
+export interface RecoveryEnd extends RunEnding {
+  /** The id that `--confirm` needs. */
+  readonly confirm?: string;
+  readonly choices?: readonly PlanChoice[];
+  /** The options that the next command adds. Null if the operator must change the sources or the deployment. */
+  readonly next?: NextCommand | null;
+}
+
+export interface NextCommand {
+  readonly sudo?: boolean;
+  /** The command follows a remedy, so it does not confirm the loss. */
+  readonly avoidsLoss?: boolean;
+  readonly survivor?: string | undefined;
+}
+
+const roundsMax = 12;
+/** A plan is tried again once, because a step can refuse after a harmless change, such as an election. */
+const attemptsMax = 2;
+
+const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]): RecoveryEnd => ({
+  outcome,
+  texts,
+});
+
+/** An ending that needs the operator closes with the next step, so the state of the servers comes before it. */
+const withState = ({ outcome, texts }: RecoveryEnd, state: readonly DisplayText[]) =>
+  outcome === 'verified' ? [...texts, ...state] : [...state, ...texts];
+
+/** Equal for two plans with the same actions and the same causes. */
+const evidenceKey = (repair: ChosenRepair, { faults }: PlanContext) =>
+  [planId(repair), ...faults.map(({ what }) => String(what)).sort()].join('\n');
+
+export class RecoveryRun {
+  readonly #environment: RecoveryEnvironment;
+  /** The ids of the plans so far. */
+  readonly #attempts: string[] = [];
+  /** The keys of the plans in which a step has run without its effect. */
+  readonly #fruitless = new Set<string>();
+  #collectionFailures: readonly ApiError[] = [];
+  /** The last plan, if all its steps have succeeded. */
+  #previous: string | undefined;
+  #lastFailure: DisplayText | null = null;
+  /** The servers that have failed the commit test since the last collection. */
+  #stalled: readonly string[] = [];
+  readonly #servers = new ServerStates();
+  readonly #decisions: RepeatedDecisions;
+
+  constructor(environment: RecoveryEnvironment) {
+    this.#environment = environment;
+    this.#decisions = new RepeatedDecisions(environment.incident);
+  }
+
+  async run(): Promise<RecoveryEnd> {
+    const { incident, signal } = this.#environment;
+    let result: RecoveryEnd | null = null;
+    for (let round = 0; result === null && round < roundsMax && !signal.aborted; round += 1)
+      result = await this.#round();
+    if (signal.aborted) result = end('interrupted', messages.interrupted);
+    result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
+    const needsSudo = this.#collectionFailures.some(
+      ({ facts }) => facts['reason'] === 'needsSudo' || facts['mayNeedSudo'],
+    );
+    result = {
+      ...result,
+      ...(needsSudo && { next: { ...result.next, sudo: true } }),
+      texts: withState(result, [...this.#servers.describeStopped(), ...temporaryTexts(incident)]),
+    };
+    incident.record('result', result);
+    incident.progress.end(result);
+    if (result.outcome === 'verified') incident.update({ isClosed: true });
+    return result;
+  }
+
+  /** Returns null if another round must follow. */
+  async #round(): Promise<RecoveryEnd | null> {
+    const { incident, collect, signal } = this.#environment;
+    const collection = incident.nextCollection();
+    this.#stalled = [];
+    const start = await this.#planStart(collection);
+    if (start !== null) return this.#follow(collection.folder, start);
+    const failures = await collect(collection);
+    if (signal.aborted) return null;
+    this.#collectionFailures = failures;
+    for (const { what, meaning, todo } of failures) this.#report(concatText`${what} ${meaning} ${todo}`);
+    if (this.#environment.hosts.every(({ name }) => valuesOf(join(collection.folder, name)).has('failed')))
+      return end('blocked', messages.noneReached);
+    // Only other sources can help, so the same command is not offered.
+    if (
+      failures.filter(({ facts }) => facts['reason'] === 'noServer').length === this.#environment.hosts.length
+    )
+      return { ...end('blocked', ...failures.map(({ todo }) => todo)), next: null };
+    return this.#plan(collection.folder);
+  }
+
+  #report(text: DisplayText): void {
+    this.#environment.incident.progress.notify(text);
+    this.#environment.operator.report(text);
+  }
+
+  #examine(folder: string) {
+    const { incident, choices, examine } = this.#environment;
+    return examine(
+      folder,
+      decisionsOf(incident, { ...choices, previous: this.#previous, stalled: this.#stalled }),
+    );
+  }
+
+  /** Most outages need only a start, which the data of the leader and of the stopped servers can show. */
+  async #planStart(collection: Collection): Promise<Examination | null> {
+    const { incident, choices, collectForStart, isDryRun } = this.#environment;
+    const { verify = [], without = [] } = decisionsOf(incident, choices);
+    const isFirst = this.#attempts.length + verify.length + without.length === 0;
+    if (!isFirst || isDryRun || !(await collectForStart?.(collection))) return null;
+    const examined = await this.#examine(collection.folder);
+    // After a failure, the examination of all servers gives the reason.
+    if (!examined.ok || examined.value.repair?.kind !== 'repair') return null;
+    const isStart = ({ kind, member }: Action) =>
+      kind === 'advice' || (['stop', 'start', 'wait'].includes(kind) && member?.state === 'stopped');
+    return examined.value.repair.actions.every(isStart) ? examined.value : null;
+  }
+
+  async #plan(folder: string): Promise<RecoveryEnd | null> {
+    const examined = await this.#examine(folder);
+    return examined.ok
+      ? this.#follow(folder, examined.value)
+      : end('failed', examined.error.what, examined.error.todo);
+  }
+
+  /** The ending if no step is left for Muster. */
+  async #conclude(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
+    const { context, repair } = examined;
+    const advice =
+      repair === null ? [] : requestsOf(allActions(repair, context), this.#environment.hosts, false);
+    if (verificationFailures(context).length > 0) {
+      const next = [
+        ...this.#unnamed(context),
+        ...advice,
+        ...uniqueTexts(this.#collectionFailures.map(({ todo }) => todo)),
+      ];
+      const general = context.members.some(hasUnusableFiles) ? [] : [messages.notVerifiedAdvice];
+      const steps = next.length > 0 ? next : [...general, messages.repeatCommand];
+      return end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
+    }
+    const { stalled, text: commits } = await testCommits(context, this.#environment);
+    this.#stalled = stalled;
+    if (stalled.length > 0) return this.#plan(folder);
+    for (const warning of await removeMarkers(examined, this.#environment)) this.#report(warning);
+    this.#decisions.forget();
+    const { hasChanges } = this.#environment.incident.progress.value;
+    return finalVerdict(examined, { commits, advice, hasChanges }, this.#environment);
+  }
+
+  /** Stops what this run has started on data that is not loaded. With a sound leader, that is only the server itself. */
+  async #endUnloaded(unloaded: readonly Member[], reasons: readonly DisplayText[], context: PlanContext) {
+    const { incident, interruption } = this.#environment;
+    const hasSoundLeader = context.members.some((it) => it.isLeader && !unloaded.includes(it));
+    const own = this.#servers.startedAmong(hasSoundLeader ? unloaded : context.members);
+    const environment = { ...this.#environment, signal: interruption.signal, onDone: this.#record };
+    const stopped = own.length === 0 ? [] : await stopUnloaded(own, context, environment);
+    // A later verification needs this copy if a client overwrites the files.
+    incident.keepEvidence();
+    const copy = verdictMessages.safeCopy({ paths: escapeControls(incident.earlierPaths.join(', ')) });
+    const advice = unloaded.every((it) => own.includes(it)) ? [] : [shortfallAdvice(context.members)];
+    return end('failed', ...reasons, copy, ...stopped, ...advice, messages.repeatCommand);
+  }
+
+  /** What the clients get from the servers comes before any plan. */
+  async #follow(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
+    const { context, repair } = examined;
+    const { members, confirmed } = context;
+    this.#servers.observe(context);
+    if (repair?.decision === 'unloadedData') {
+      saveExamination(this.#environment.incident, folder, examined);
+      const reasons = members.flatMap((it) =>
+        it.data.files?.shortfall ? shortfallText(memberName(it), it.data.files.shortfall) : [],
+      );
+      return this.#endUnloaded(members.filter(hasShortfall), reasons, context);
+    }
+    // A plan that only brings servers back takes nothing from a client, so it need not wait for a decision.
+    const starts = repair?.actions.flatMap((it) => (it.kind === 'start' ? it.member : [])) ?? [];
+    const isProbed = (starts.length === 0 || starts.some(isServing)) && !this.#environment.isDryRun;
+    const probed = isProbed && mayOpenSession(members) ? members.filter(isServing) : [];
+    const loss = await findAccessLoss(probed, { ...this.#environment, confirmed });
+    return this.#propose(folder, loss === undefined ? examined : blockedByAccess(examined, loss));
+  }
+
+  async #propose(folder: string, examined: Examination): Promise<RecoveryEnd | null> {
+    const { incident, operator, hosts } = this.#environment;
+    const { diagnosis, context, repair } = examined;
+    if (repair === null) {
+      saveExamination(incident, folder, examined);
+      return this.#conclude(folder, examined);
+    }
+    const actions = allActions(repair, context);
+    const hasSteps = repair.actions.some(({ kind }) => kind !== 'advice');
+    const phases = hasSteps ? groupPhases(ownActions(actions, hosts), context) : [];
+    const last = {
+      name: 'verify',
+      text: repair.kind === 'repair' ? messages.verify : messages.collectAgain,
+    } as const;
+    const summary = [...briefSummary(repair, context), ...editTexts(ownActions(actions, hosts))];
+    incident.record('plan', {
+      decision: repair.decision,
+      causes: context.faults.map(({ what }) => what),
+      summary,
+      phases: phases.map(({ text }) => text),
+    });
+    const outline = { summary, phases: hasSteps ? [...phases, last] : [] };
+    saveExamination(incident, folder, examined, outline);
+    const attempts = this.#attempts.filter((it) => it === planId(repair)).length;
+    if (this.#fruitless.has(evidenceKey(repair, context)))
+      return this.#giveUp(messages.evidenceUnchanged, actions, context);
+    if (attempts >= attemptsMax) return this.#giveUp(messages.planFailed, actions, context);
+    const repeated = this.#servers.repeatedStarts(actions);
+    if (repeated.length > 0 && requestsOf(actions, hosts, true).length === 0)
+      return this.#giveUp(messages.restartFailed({ servers: memberNames(repeated) }), actions, context);
+    if (this.#decisions.isRepeated(repair, context))
+      return { ...this.#giveUp(verdictMessages.repeated, [], context), next: null };
+    const login = requestLogin(examined, this.#environment, this.#lastFailure !== null);
+    if (login.length > 0) {
+      // The whole summary would also offer another history, as if that were a way around the login.
+      operator.show({ diagnosis, summary: repair.loss?.texts ?? [], phases: [] });
+      return end('waiting', ...login);
+    }
+    const obstacles = repair.kind === 'blocked' && repair.confirm === null ? repair.reasons : [];
+    const requests = requestsOf(actions, hosts, true);
+    const isCauseCorrected = requests.length > 0 && this.#wereRequested(requests);
+    operator.show({ diagnosis, ...outline, obstacles, isCauseCorrected });
+    if (repair.confirm !== null)
+      return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
+    return repair.kind === 'advice' && this.#unnamed(context).length === 0
+      ? this.#conclude(folder, examined)
+      : this.#proceed(repair, phases, context);
+  }
+
+  /** Returns null if the operator has given consent. */
+  async #askForConsent(repair: ChosenRepair, id: string): Promise<RecoveryEnd | null> {
+    const { incident, operator, isDryRun } = this.#environment;
+    const { loss, choices = [] } = repair;
+    const isAboutList = isListId(id);
+    // A loss that this command has confirmed is not asked about again when the next one confirms the list.
+    if (isAboutList && !isDryRun) incident.update({ confirmed: [...repair.confirmed] });
+    const typed = isDryRun ? null : await operator.acceptLoss(id, choices);
+    const choice = choices.find((it) => it.id === typed);
+    if (typed !== id && choice === undefined) {
+      const howToAccept = (
+        isAboutList
+          ? membershipPlanMessages.confirm
+          : loss?.remedy
+            ? messages.acceptInstead
+            : messages.lossNotAccepted
+      )({ id });
+      // The recommended choice is printed last, next to the prompt of the shell.
+      const offers = choices
+        .map((it, index) => (index === 0 ? { ...it, text: planMessages.recommended(it) } : it))
+        .toReversed();
+      const texts = choices.length > 0 ? offers.map(planMessages.choice) : [howToAccept];
+      if (loss?.remedy && choices.length === 0)
+        return { ...end('blocked', loss.remedy, howToAccept), confirm: id, next: { avoidsLoss: true } };
+      return { ...end('blocked', ...texts), confirm: id, choices };
+    }
+    incident.update({ confirmed: [...incident.state.confirmed, choice?.id ?? id] });
+    const summary = choice?.text ?? joinText(loss?.texts ?? [], ' ');
+    incident.progress.update(
+      {},
+      (isAboutList ? membershipPlanMessages.confirmed : messages.lossAccepted)({ summary }),
+    );
+    return null;
+  }
+
+  async #proceed(
+    repair: ChosenRepair,
+    phases: readonly Phase[],
+    context: PlanContext,
+  ): Promise<RecoveryEnd | null> {
+    const { incident, hosts, isDryRun } = this.#environment;
+    if (context.foreign.length > 0) return { ...end('blocked'), next: null };
+    const actions = allActions(repair, context);
+    const hasSteps = phases.length > 0;
+    const missing = this.#unnamed(context);
+    const refusals = uniqueTexts(hosts.flatMap(({ refusal }) => refusal ?? []));
+    const needsUnnamed =
+      !hasSteps ||
+      phases.some((phase) => phase.actions.some(({ member }) => member && !hostOf(member, hosts)));
+    if ((needsUnnamed && missing.length > 0) || refusals.length > 0)
+      return { ...end('blocked', ...missing, ...refusals), next: null };
+    if (repair.kind === 'blocked')
+      return {
+        ...end('blocked'),
+        ...(repair.survivor !== undefined && { next: { survivor: repair.survivor } }),
+      };
+    if (isDryRun) return end('planned', ...requestsOf(actions, hosts, true), messages.dryRun);
+    this.#attempts.push(planId(repair));
+    // The choice to do without a backup needs no step, and is kept for the next round.
+    if (!hasSteps && repair.loss !== undefined) incident.keepEvidence();
+    return hasSteps
+      ? ((await this.#requestPreparation(actions)) ?? this.#carryOut(repair, phases, context))
+      : null;
+  }
+
+  #unnamed({ members }: PlanContext): readonly DisplayText[] {
+    const unnamed = members.filter((member) => hostOf(member, this.#environment.hosts) === undefined);
+    return unnamed.length === 0 ? [] : [messages.unnamedServers({ servers: memberNames(unnamed) })];
+  }
+
+  #giveUp(reason: DisplayText, actions: readonly Action[], context: PlanContext): RecoveryEnd {
+    const causes = context.faults.flatMap(({ isConsequence, what }) => (isConsequence ? [] : what));
+    const failures = verificationFailures(context).length > 0 ? [verdictText(context)] : [];
+    const requests = requestsOf(actions, this.#environment.hosts, false);
+    const faulty = context.members.filter((it) => !isServing(it) || !it.isIntact);
+    const servers = memberNames(faulty.length > 0 ? faulty : context.members);
+    return end(
+      'failed',
+      reason,
+      ...(this.#lastFailure === null ? failures : [this.#lastFailure]),
+      ...causes,
+      ...(requests.length > 0
+        ? requests
+        : [messages.readLogs({ servers, folder: this.#environment.incident.folder })]),
+    );
+  }
+
+  #wereRequested(requests: readonly DisplayText[]): boolean {
+    return requests.every((text) => this.#environment.incident.state.requested.includes(String(text)));
+  }
+
+  /** A log still shows the error after a person has corrected it, so only a start can tell. */
+  async #requestPreparation(actions: readonly Action[]): Promise<RecoveryEnd | null> {
+    const { incident, operator, hosts } = this.#environment;
+    const requests = requestsOf(actions, hosts, true);
+    if (this.#wereRequested(requests)) return null;
+    incident.update({ requested: requests.map(String) });
+    return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
+  }
+
+  readonly #record = (action: Action): void => {
+    const { incident } = this.#environment;
+    this.#servers.record(action);
+    recordTemporary(incident, action);
+    incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
+  };
+
+  /** An interruption does not leave a server stopped that the plan only restarts, if it can start by itself. */
+  #runPhases(phases: readonly Phase[], context: PlanContext): Promise<RunResult> {
+    const { signal, interruption } = this.#environment;
+    const plan = phases.flatMap(({ actions }) => actions);
+    const done: Action[] = [];
+    const onDone = (action: Action) => {
+      done.push(action);
+      this.#record(action);
+      this.#decisions.record(done, context);
+    };
+    const beforeStop = async (member: Member) => {
+      const isRestarted = isServing(member) && plan.some((it) => it.kind === 'start' && it.member === member);
+      if (!isRestarted || !mayOpenSession(context.members)) return null;
+      const restarted = done.flatMap((it) => (it.kind === 'wait' ? it.member : []));
+      return guardStop(member, restarted, { ...this.#environment, confirmed: context.confirmed });
+    };
+    const environment = { ...this.#environment, onDone, beforeStop };
+    if (onlyRestarted(plan).length === 0) return runPhases(phases, context, environment);
+    const runOrStartAgain = async () => {
+      const result = await runPhases(phases, context, environment);
+      if (!signal.aborted) return result;
+      const problem = await startAgain({ plan, done }, context, {
+        ...environment,
+        signal: interruption.signal,
+      });
+      if (problem !== null) this.#report(problem);
+      return result;
+    };
+    return interruption.deferDuring(runOrStartAgain, () => this.#report(restartMessages.finishing));
+  }
+
+  async #carryOut(
+    repair: ChosenRepair,
+    phases: readonly Phase[],
+    context: PlanContext,
+  ): Promise<RecoveryEnd | null> {
+    const { incident } = this.#environment;
+    this.#previous = undefined;
+    const approvedRoles = approvedRolesAfter(incident.state.approvedRoles, context);
+    incident.update({ approvedRoles });
+    const result = await this.#runPhases(phases, context);
+    if (result.outcome === 'failed') {
+      if (result.unloaded) return this.#endUnloaded([result.unloaded], [result.failure], context);
+      this.#lastFailure = result.failure;
+      if (result.isConclusive) this.#fruitless.add(evidenceKey(repair, context));
+      this.#report(concatText`${result.failure} ${messages.planAgain}`);
+      incident.update({ requested: [] });
+      return null;
+    }
+    if (result.outcome !== 'done') return result;
+    incident.progress.setPhase('verify', 'running');
+    incident.record('step', { phase: 'verify', text: messages.verify });
+    this.#previous = planId(repair);
+    this.#lastFailure = null;
+    if (repair.kind !== 'repair') return null;
+    this.#decisions.complete();
+    incident.update({ requested: [], appliedSurvivor: context.survivor ?? incident.state.appliedSurvivor });
+    return null;
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Keeps what earlier checks saw each process use. A later check can then tell a file that was only rewritten from one
+ * that changed, and knows settings that the server does not report. It holds no secrets. Throws system errors.
+ */
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { parseProperties } from '../../../../../control/drivers/zookeeper/properties.ts';
+import { clusterIdOf } from '../../../remote-backups/backup-folders.ts';
+import { readEntry, valuesOf } from '../../hosts/collection-files.ts';
+import { fileQuestion } from '../../start-inspection/host-files.ts';
+import type { StartCheck } from '../../start-inspection/inspect-start.ts';
+import { readDerived, writeDerived } from '../progress.ts';
+
+const seenInputs = z.record(
+  z.string(),
+  z.object({
+    process: z.string(),
+    fingerprints: z.array(z.string()),
+    settings: z.array(z.string()),
+    questions: z.array(z.string()).default([]),
+  }),
+);
+
+const fingerprintsMax = 1_000;
+
+export class SeenInputs {
+  readonly #file: string;
+  /** By the name of the server. */
+  readonly #seen: z.infer<typeof seenInputs>;
+
+  constructor(home: string, sources: readonly string[]) {
+    this.#file = join(home, 'checks', `${clusterIdOf(sources)}.inputs.json`);
+    this.#seen = readDerived(this.#file, seenInputs) ?? {};
+  }
+
+  /** Each one matches only on the host and for the process that gave it. */
+  get fingerprints(): readonly string[] {
+    return Object.values(this.#seen).flatMap(({ fingerprints }) => fingerprints);
+  }
+
+  get settings(): StartCheck['settings'] {
+    const recorded = Object.entries(this.#seen).filter(([, { settings }]) => settings.length > 0);
+    return new Map(recorded.map(([name, { settings }]) => [name, parseProperties(settings.join('\n'))]));
+  }
+
+  /**
+   * The file queries of the previous check, which save round trips. Their answers are not stored. They are validated
+   * because the first word of each is run as a shell function.
+   */
+  get questions(): NonNullable<StartCheck['questions']> {
+    return new Map(
+      Object.entries(this.#seen).map(([name, { questions }]) => [
+        name,
+        questions.filter((it) => fileQuestion.test(it)),
+      ]),
+    );
+  }
+
+  /** Records these collections, and adds the recorded settings to each whose configuration was edited since. */
+  update(folder: string, names: readonly string[]): void {
+    for (const name of names) this.#updateServer(name, join(folder, name));
+    mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
+    writeDerived(this.#file, this.#seen);
+  }
+
+  #updateServer(name: string, collection: string): void {
+    const values = valuesOf(collection);
+    if (!values.has('nextStart')) return;
+    const process = ['machine', 'pid', 'startedAt'].map((key) => values.get(key)).join(' ');
+    const earlier = this.#seen[name]?.process === process ? this.#seen[name] : undefined;
+    const isEdited = values.has('editedConfig');
+    const settings = isEdited ? (earlier?.settings ?? []) : settingsIn(collection);
+    if (isEdited) appendFileSync(join(collection, 'result.txt'), `recordedSettings=${settings.join('\t')}\n`);
+    const found = values.get('inputFingerprints')?.match(/[\da-f]{32}/g) ?? [];
+    const fingerprints = [...new Set([...found, ...(earlier?.fingerprints ?? [])])].slice(0, fingerprintsMax);
+    const questions = values.get('fileQuestions')?.split('\t') ?? [];
+    this.#seen[name] = { process, fingerprints, settings, questions };
+  }
+}
+
+/** With reconfiguration on, the server list changes without a restart. */
+function settingsIn(collection: string): string[] {
+  const settings = parseProperties(readEntry(collection, 'conf/zoo.cfg'));
+  const isDynamic =
+    settings.has('dynamicConfigFile') || settings.get('reconfigEnabled')?.toLowerCase() === 'true';
+  return [...settings]
+    .filter(
+      ([name, value]) =>
+        value !== '[removed]' && !(isDynamic && /^(?:server\.|dynamicConfigFile)/.test(name)),
+    )
+    .map(([name, value]) => `${name}=${value}`.replace(/\s/g, ' '));
+}

@@ -1,0 +1,127 @@
+/** Provides a recovery with its hosts, its diagnosis and its local commands. The CLI and the console both start here. */
+
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import type { Outcome } from '../../../../../api/errors.ts';
+import { ok } from '../../../../../base/result.ts';
+import { secretEnvironment } from '../../../../../control/supervisor/secret-environment.ts';
+import { copiesMessages } from '../../../../../i18n/messages/copies.en.ts';
+import { incidentMessages as messages } from '../../../../../i18n/messages/incident.en.ts';
+import { examineCollections, examinePaths } from '../../diagnosis/worker/diagnose.ts';
+import { collectHosts } from '../../hosts/collect-hosts.ts';
+import type { CommandResult } from '../../hosts/host.ts';
+import { probeAccess } from '../../runner/client-access.ts';
+import { testCommit } from '../../runner/commit-test.ts';
+import { namedHost } from '../../runner/step-runner.ts';
+import { collectForStart } from '../collect-for-start.ts';
+import { leftoverFolderOf, withLeftovers } from '../judge-leftovers.ts';
+import { withBackupOffer, withdrawBackupOffer } from '../offer-backup.ts';
+import { type RecoveryEnd, type RecoveryEnvironment, RecoveryRun } from '../recovery-run.ts';
+import { withConnection } from '../use-connection.ts';
+import { type EnteredHosts, enterHosts } from './enter-hosts.ts';
+import { judgeStarts } from './judge-starts.ts';
+import { withRunningLists } from './running-lists.ts';
+import { type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
+
+const commandTimeoutMs = 6 * 3_600_000;
+const progressPeriodMs = 1_000;
+const outputLengthMax = 8_000;
+
+/** Throws `Refusal`. */
+export function recoverSources(
+  session: Session,
+  sources: readonly string[],
+  sudo: boolean,
+): Outcome<SessionEnd> {
+  const { incident, operator } = session;
+  const introduction = incident.state.hosts.length > 0 ? messages.continuing : messages.opened;
+  return enterHosts(session, { sources, sudo, purpose: 'recovery' }, async (entered) => {
+    operator.report(introduction({ folder: incident.folder }));
+    const { without = [] } = incident.state.choices;
+    if (without.length > 0 && session.choices.without === undefined)
+      operator.report(messages.savedWithout({ ids: without.join(', ') }));
+    incident.update({ sources: [...sources], restart: null });
+    withdrawBackupOffer(incident);
+    const offer = { incident, operator, hosts: entered.hosts, home: join(incident.folder, '../..') };
+    const examine = withRunningLists(
+      withConnection(examinerOf(session), { ...session, ...offer }),
+      entered.hosts,
+      session,
+    );
+    return ok(
+      await runOnHosts(session, entered, session.ignoresBackups ? examine : withBackupOffer(examine, offer)),
+    );
+  });
+}
+
+function examinerOf(session: Session): RecoveryEnvironment['examine'] {
+  return (folder, choices) => {
+    showActivity(session, messages.comparing);
+    let shownAtMs = performance.now();
+    return examinePaths([folder], {
+      ...choices,
+      temporaryFolder: session.incident.folder,
+      signal: session.signal,
+      onDataProgress({ step, fraction }) {
+        if (fraction === null || performance.now() - shownAtMs < progressPeriodMs) return;
+        shownAtMs = performance.now();
+        const text = step === 'reading' ? copiesMessages.checkingFiles : copiesMessages.checkingTree;
+        showActivity(session, text({ percent: Math.floor(fraction * 100) }));
+      },
+    });
+  };
+}
+
+export function runOnHosts(
+  session: Session,
+  { hosts, interruption }: EnteredHosts,
+  examine = examinerOf(session),
+): Promise<RecoveryEnd> {
+  const { incident } = session;
+  return new RecoveryRun({
+    ...session,
+    hosts,
+    interruption,
+    collect: async (request) =>
+      (
+        await collectHosts(hosts, {
+          ...request,
+          withData: true,
+          leftoverFolder: leftoverFolderOf(incident),
+          without: session.choices.without ?? incident.state.choices.without,
+        })
+      ).map(({ error }) => error),
+    ...(!session.needsAllData && { collectForStart: (request) => collectForStart(hosts, request) }),
+    testCommit(host, site) {
+      showActivity(session, messages.testingCommit);
+      return testCommit({ ...session, host, site });
+    },
+    probeAccess: (member) => probeAccess({ ...session, host: namedHost(member, hosts), site: member.site }),
+    judgeStarts: (examined) => judgeStarts(session, hosts, examined),
+    examine: withLeftovers(examine, { incident, notify: (text) => showNotice(session, text) }),
+    examineCollections,
+    runMuster: (words, added) =>
+      runMuster(words, { ...session, variables: { ...session.variables, ...added } }),
+  }).run();
+}
+
+async function runMuster(
+  words: readonly string[],
+  { incident, signal, command, variables }: Session,
+): Promise<CommandResult> {
+  const [program = '', ...first] = command;
+  const result = await new Promise<CommandResult>((done) => {
+    // A relayed connection includes the login of `ssh` or `kubectl`.
+    const env = { MUSTER_SESSION_TIMEOUT: '150', ...process.env, ...secretEnvironment(), ...variables };
+    const settings = { env, cwd: incident.folder, signal, timeout: commandTimeoutMs, maxBuffer: 2 ** 26 };
+    const child = execFile(program, [...first, ...words], settings, (error, stdout, stderr) =>
+      done({
+        exitCode: child.exitCode,
+        output: (`${stdout}${stderr}` || (error?.message ?? '')).slice(-outputLengthMax),
+      }),
+    );
+    child.stdin?.end();
+  });
+  incident.record('command', { command: ['muster', ...words], ...result });
+  return result;
+}

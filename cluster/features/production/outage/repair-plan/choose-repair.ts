@@ -1,0 +1,81 @@
+/** Chooses a repair, and withholds its actions unless its loss is confirmed and the safety check accepts them. */
+import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
+import type { Repair } from './actions.ts';
+import { type Decision, decide } from './decision-table.ts';
+import { computeFacts } from './facts.ts';
+import { beforeListEdit, type ListQuestion, listQuestion } from './list-consent.ts';
+import { irreparableLoss } from './losses.ts';
+import { memberName } from './names.ts';
+import { withoutRepair } from './procedures/gather-evidence.ts';
+import { findUnsafe } from './safety.ts';
+import type { Situation } from './situation.ts';
+
+export interface ChosenRepair extends Repair {
+  readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess';
+  /** The id that a person must confirm before the repair has steps. */
+  readonly confirm: string | null;
+  /** The transactions that a person has given up, for this repair or an earlier one. */
+  readonly givenUp: Situation['givenUp'];
+  /** The ids that a person has confirmed, and those that they cover. */
+  readonly confirmed: Situation['confirmed'];
+}
+
+type Proposed = ReturnType<typeof decide> & { readonly question?: ListQuestion };
+
+export async function chooseRepair(given: Situation, propose = decide): Promise<ChosenRepair> {
+  const situation = withoutDiscardedCopies(given);
+  const facts = await computeFacts(situation);
+  const { question, ...repair } = withListConsent(propose(facts), situation);
+  const { loss, decision, actions } = repair;
+  const ids = [
+    ...given.confirmed,
+    ...(facts.isRecoveryConfirmed && facts.recovery ? [facts.recovery.plan.id] : []),
+  ];
+  const accepted = [loss, facts.memoryLoss, irreparableLoss(situation).loss].flatMap((it) =>
+    it !== undefined && ids.includes(it.id) ? it : [],
+  );
+  const decided = {
+    givenUp: [...situation.givenUp, ...accepted.flatMap(({ ranges }) => ranges)],
+    confirmed: [
+      ...new Set([...given.confirmed, ...accepted.flatMap(({ id, covers = [] }) => [id, ...covers])]),
+    ],
+  };
+  if (loss !== undefined && !accepted.includes(loss)) {
+    const { choices = [], reasons, stopsAll } = repair;
+    const blocked = withoutRepair('blocked', situation, ...(stopsAll || choices.length > 0 ? reasons : []));
+    return { ...blocked, ...decided, loss, choices, decision, confirm: loss.id };
+  }
+  // A loss of data is decided first, because that decision can change the plan.
+  if (question !== undefined) {
+    const blocked = withoutRepair('blocked', situation);
+    return { ...blocked, ...decided, ...question, decision: 'confirmList', confirm: question.loss.id };
+  }
+  const unsafe = findUnsafe(
+    actions,
+    { ...situation, confirmed: decided.confirmed },
+    accepted.some((it) => it === facts.memoryLoss),
+  );
+  if (unsafe === undefined) return { ...repair, ...decided, confirm: null };
+  const server = unsafe.member === undefined ? messages.eachServer : memberName(unsafe.member);
+  const reason = messages.unsafe({ action: unsafe.kind, server });
+  return { ...withoutRepair('blocked', situation, reason), ...decided, decision: 'unsafe', confirm: null };
+}
+
+/** Postpones an edit of a server list that the quorum does not need, or else adds the question about it. */
+function withListConsent(repair: ReturnType<typeof decide>, situation: Situation): Proposed {
+  const question = listQuestion(repair.actions, situation);
+  if (question === null) return repair;
+  const part = beforeListEdit(repair.actions, situation);
+  return part.length > 0 ? { ...repair, kind: 'evidence', actions: part } : { ...repair, question };
+}
+
+function withoutDiscardedCopies(situation: Situation): Situation {
+  const { earlier, confirmed } = situation;
+  return {
+    ...situation,
+    earlier: earlier && {
+      ...earlier,
+      copies: earlier.copies.filter(({ endId }) => !confirmed.includes(endId)),
+    },
+  };
+}

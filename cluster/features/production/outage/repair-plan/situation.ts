@@ -1,0 +1,288 @@
+/** The input of the planner: what the evidence shows about each server. It holds observations and no conclusions. */
+
+import type { ApiError } from '../../../../api/errors.ts';
+import type { IndexRange } from '../../../../api/history/log.ts';
+import type { CopiesComparison, CopiesPlan, ExportedHistory } from '../../../../api/outage/data-copies.ts';
+import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
+import type { PlanStep } from '../../../../api/outage/repair-plan.ts';
+import type { Permission } from '../../../../api/tree/acl.ts';
+import type { Result } from '../../../../base/result.ts';
+import type { Acl } from '../../../../engine/store/records.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import type { Site } from './site.ts';
+
+/** The transactions of another copy that this one does not have. Those that may be uncommitted do not count. */
+export interface Difference {
+  readonly transactions: number;
+  /** The transactions that change znodes. */
+  readonly writes: number;
+  /** They all continue this copy's own history. */
+  readonly isContinuation: boolean;
+  /** The files prove that both copies have committed transactions of their own. */
+  readonly isDiverged: boolean;
+  /** The transactions of the other copy that may be uncommitted, and that a later leader lacks. */
+  readonly proposals?: IndexRange & { readonly writes?: readonly string[] };
+  /** The other server has since joined the history of this one, and has them only in files that it no longer loads. */
+  readonly isInOldFiles?: boolean;
+}
+
+/** Identifies the content of `dataDir` and `dataLogDir`, so that a step can notice a change. */
+export interface Listing {
+  /** The snapshots and logs. */
+  readonly names: readonly string[];
+  /** The SHA-256 of the files that may change in place: the epoch files, and the newest and the damaged logs. */
+  readonly checksums: Readonly<Record<string, string>>;
+}
+
+/** What a server reports in `srvr`, and the larger state that its own files hold. */
+export type Shortfall = Readonly<
+  Record<'served' | 'stored', { readonly zxid: number; readonly znodes: number }>
+>;
+
+/** One copy of a server's data files. */
+export interface DataFiles {
+  /** The files and folders in the input that hold it. */
+  readonly paths: readonly string[];
+  /** 0 without transactions. */
+  readonly lastZxid: number;
+  /** The size of the tree that these files give. */
+  readonly znodes?: number;
+  /** Identifies its last transaction. It is among the confirmed ids once a person has chosen to do without this copy. */
+  readonly endId: string;
+  /** The zxid with which it votes, which can be the start of a later epoch. */
+  readonly votedZxid: number;
+  readonly hasLogs: boolean;
+  /** As a leader, it could send a follower an incomplete list of transactions. */
+  readonly hasFlawedLogs: boolean;
+  /** The zxid from which the logs are complete, if gaps are their only defect. A snapshot from the leader leaves a gap. */
+  readonly logsCompleteFrom?: number | undefined;
+  /** Empty logs and unreadable snapshots. */
+  readonly invalidFiles: readonly string[];
+  /** The kinds of files that are only in the folder of the other kind. */
+  readonly misplaced: readonly ('snapshots' | 'logs')[];
+  readonly epochs: {
+    readonly current: number;
+    readonly accepted: number;
+    readonly needRepair: boolean;
+    /** What the two files hold now. */
+    readonly stored?: Readonly<Record<'currentEpoch' | 'acceptedEpoch', number | string | null>>;
+  };
+  /** The first snapshot and the first log that a start needs. Null if there are no older files. */
+  readonly needed: { readonly snapshot: number; readonly log: number } | null;
+  readonly snapshotBytes: number;
+  readonly listing: Listing;
+  /** The server of these files is serving without having loaded them. */
+  readonly shortfall?: Shortfall | undefined;
+  /** Has no entry for a copy that could not be compared. */
+  readonly lacks: Map<DataFiles, Difference>;
+}
+
+export type MemberData =
+  /** `empty`: its configured folders were read completely, and hold no transaction. */
+  | { readonly kind: 'known' | 'empty'; readonly files: DataFiles }
+  | { readonly kind: 'unknown'; readonly files?: undefined; readonly reasons: readonly DisplayText[] };
+
+export interface SettingEdit {
+  readonly name: string;
+  readonly before: string | undefined;
+  readonly after: string;
+  /** It is needed only for one start, and is harmful afterwards. */
+  readonly isTemporary?: true;
+}
+
+/** A step that neither starts a server nor changes its data. */
+export interface AdviceStep extends Pick<PlanStep, 'text' | 'command' | 'runOn'> {
+  readonly user?: string | undefined;
+  /** The setting that its command changes. */
+  readonly edit?: SettingEdit | undefined;
+  /** It asks for a restart, so it is left out if the plan has one. */
+  readonly isRestart?: boolean | undefined;
+  /** A start would fail again until a person has followed this step. */
+  readonly isRequired?: boolean | undefined;
+  /** It concerns all servers and not only the one with the fault. */
+  readonly isForAll?: boolean | undefined;
+}
+
+/** An active cause. */
+export interface Fault {
+  readonly cause: OutageCause;
+  readonly what: DisplayText;
+  readonly affects: 'server' | 'peers' | 'quorum' | 'requests' | 'client';
+  readonly isConsequence: boolean;
+  /** Nothing may be done about it before the servers' data files have been compared. */
+  readonly needsData: boolean;
+  /** Its advice changes `dataDir` or `dataLogDir`. */
+  readonly changesFolders: boolean;
+  readonly advice: readonly AdviceStep[];
+}
+
+export interface Member {
+  /** The id that it should have. Null for a standalone server, or if the evidence does not show it. */
+  readonly id: number | null;
+  readonly site: Site;
+  /** `unlisted`: the newest server list omits it, so it is never started. */
+  readonly role: 'voter' | 'observer' | 'unlisted';
+  /** Only a response shows that a server is `serving`. One whose state is `unknown` may be. */
+  readonly state: 'serving' | 'running' | 'stopped' | 'unknown';
+  /** The previous plan has stopped it, so no supervisor restarts it. */
+  readonly isKeptStopped: boolean;
+  readonly isLeader: boolean;
+  /** It has answered that it is not serving, so its process exists. */
+  readonly isLooking: boolean;
+  /** It has found a leader, and is not yet serving. */
+  readonly isSynchronizing: boolean;
+  /** It reports a role, but has not committed a test transaction. */
+  readonly isStalled: boolean;
+  /** Its process has no socket on its election port. ZooKeeper gives up after a few attempts to bind it. */
+  readonly lacksElectionListener?: boolean;
+  /** The ports of other servers to which its host could not connect. */
+  readonly blockedPorts: readonly {
+    readonly id: number;
+    readonly isQuorumPort: boolean;
+    readonly port: number;
+    /** The host name of the other server did not resolve. */
+    readonly isUnresolved?: boolean;
+    /** The connection was refused, which also happens while the other server is starting. */
+    readonly isRefused?: boolean;
+  }[];
+  /** The last transaction in its memory, if it has reported one. */
+  readonly memoryZxid: number | null;
+  /** Its process has a tree that its files cannot produce. */
+  readonly hasUnsavedTree: boolean;
+  readonly data: MemberData;
+  /** Its files load to the correct tree, up to its last transaction. */
+  readonly isIntact: boolean;
+  /** The evidence is a whole copy of its data, and it has not been taking writes. */
+  readonly isCopied: boolean;
+  /** The operator has tried to collect its data. */
+  readonly wasCollected: boolean;
+  readonly isDiskFull: boolean;
+  /** `df` has just shown that one of its data volumes has less than 1 MiB free. */
+  readonly hasNoSpace?: boolean;
+  /** `generated`: the file is absent or was not seen, and the plan need not write it. */
+  readonly myid: 'correct' | 'wrong' | 'generated';
+  readonly storedId?: number | null | undefined;
+  /** The voters by which it counts a majority, if they are not those of the newest list. */
+  readonly otherVoters: readonly number[] | null;
+  /** The server lines that it needs before its next start. */
+  readonly correctedList: {
+    readonly lines: readonly string[];
+    readonly oldLines?: readonly string[];
+    readonly isDynamic: boolean;
+  } | null;
+  readonly isConfiguredStandalone: boolean;
+  readonly snapCount: number;
+  readonly faults: readonly Fault[];
+}
+
+/** Something that was known before the repair, and that the servers do not have now. */
+export interface Discrepancy {
+  /**
+   * `transactions`: an earlier copy continues the servers' history. `znodes`: an import can supply them.
+   * `conflicts`: another history has later values. `superseded`: the servers have later values, or a person has
+   * chosen to continue without these.
+   * `served`: a server had it only in memory. `exported`: only an export has it. `unread`: the input is unknown.
+   */
+  readonly kind: 'transactions' | 'znodes' | 'conflicts' | 'superseded' | 'served' | 'exported' | 'unread';
+  /** The last transaction concerned, or 0. */
+  readonly zxid: number;
+  /** The `endId` of the copy or history that holds the missing data. */
+  readonly endId?: string;
+  /** The paths that could not be read. */
+  readonly inputs?: readonly string[];
+  readonly what: DisplayText;
+}
+
+/** A permission that the ACL of a znode does not give to everyone. */
+export interface Restriction {
+  readonly path: string;
+  readonly permission: Permission;
+  readonly acl: readonly Acl[];
+}
+
+export interface OtherHistory extends Pick<ExportedHistory, 'history' | 'file'>, Pick<DataFiles, 'endId'> {
+  readonly paths: Readonly<Record<'added' | 'changed' | 'deleted' | 'changedInBoth', readonly string[]>>;
+  /** The permissions that its import needs, and that not everyone has. */
+  readonly restrictions?: readonly Restriction[];
+}
+
+/** What `muster recover --from` would do with the evidence. */
+export interface Recovery extends Pick<CopiesComparison, 'copies' | 'histories'> {
+  readonly plan: CopiesPlan;
+  /** The arguments of `--from`. */
+  readonly inputs: readonly string[];
+  /** The argument of `--survivor`, if one is needed. */
+  readonly survivor: string | null;
+  readonly exportFile: string;
+  /** The other histories that have changes of their own. */
+  readonly branches: readonly OtherHistory[];
+}
+
+/** `keepsLeader` selects the history of the leader instead of the recommended one, and `endId` that of another copy. */
+export type PreviewRecovery = (keepsLeader: boolean, endId?: string) => Promise<Result<Recovery, ApiError>>;
+
+/** What a repair has recorded on the servers, until it is verified. */
+export interface UnfinishedRepair {
+  /** Identifies its incident. */
+  readonly id: string;
+  readonly time: string;
+  /** The `endId` of each history that it has to import. Empty if it has saved a tree from memory instead. */
+  readonly endIds: readonly string[];
+  /** Where its incident is. */
+  readonly computer: string;
+  readonly folder: string;
+}
+
+/** What a person has decided. */
+export interface Decisions {
+  /** The history to keep. */
+  readonly survivor: string | null;
+  /** The ids of the losses that are accepted. */
+  readonly confirmed: readonly string[];
+  /** The transactions whose loss was accepted for an earlier plan. */
+  readonly givenUp: readonly IndexRange[];
+  /** The `roles` of the server list with which the repair began. */
+  readonly approvedRoles?: string | undefined;
+}
+
+export interface NamedList {
+  /** A person confirms the list with this id. */
+  readonly id: string;
+  /** Such as "1, 2, 3, 4 (observer)". */
+  readonly roles: string;
+  readonly lines: readonly string[];
+}
+
+export interface Situation extends Decisions {
+  /** Without those that the operator has given up. */
+  readonly members: readonly Member[];
+  readonly omitted: readonly Member[];
+  /** The sources that the newest list omits, and that have no write of their own. No plan concerns them. */
+  readonly retired: readonly { readonly id: number | null; readonly name: string }[];
+  /** The list of the newest data. Null for a standalone server, or if it is unknown. */
+  readonly serverList: NamedList | null;
+  /** Another list that may be the right one, until a person has chosen. */
+  readonly rivalList: NamedList | null;
+  readonly topology: 'standalone' | 'ensemble' | 'hierarchical' | 'unknown';
+  /** The groups of a hierarchical quorum. Each maps a server id to its weight. */
+  readonly groups: readonly ReadonlyMap<number, number>[];
+  readonly majority: number;
+  /** The fewest servers that can form a quorum according to any server's list. */
+  readonly smallestMajority: number;
+  /** All of them, including those of the members. */
+  readonly faults: readonly Fault[];
+  /** Each names an input that does not belong to this ensemble. */
+  readonly foreign: readonly DisplayText[];
+  /** Where each backup came from, if the servers' data does not show that it is theirs. */
+  readonly unproven: readonly DisplayText[];
+  readonly unfinished?: readonly UnfinishedRepair[];
+  /** The id of the repair whose earlier evidence this has. */
+  readonly ownRepairId?: string | undefined;
+  /** Null unless a verification was requested. */
+  readonly earlier: {
+    readonly copies: readonly DataFiles[];
+    readonly discrepancies: readonly Discrepancy[];
+  } | null;
+  /** Null if the input cannot be read a second time. */
+  readonly previewRecovery: PreviewRecovery | null;
+}

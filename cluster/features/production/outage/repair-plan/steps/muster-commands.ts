@@ -1,0 +1,60 @@
+/** The arguments of the `muster` commands that a plan runs on the operator's computer. */
+
+import { escapeControls, shellQuote } from '../../../../../base/command-text.ts';
+import { transactionsForSnapshots } from '../../../../../base/forced-snapshots.ts';
+import { recoveredFolder } from '../actions.ts';
+import type { Member, Recovery, Situation } from '../situation.ts';
+
+export const musterCommand = (words: readonly string[]): string =>
+  ['muster', ...words.map((word) => shellQuote(escapeControls(word)))].join(' ');
+
+export const savedTreeFile = ({ site }: Member, folder: string): string =>
+  `before-${folder}-${site.name}.jsonl`;
+
+const forWriting = (connection: string) => ['--connection', connection, '--allow-writes', connection];
+
+export const exportArguments = (file: string, connection: string) => [
+  'export',
+  '/',
+  file,
+  '--connection',
+  connection,
+];
+
+export const importArguments = (file: string, connection: string) => [
+  'import',
+  file,
+  ...forWriting(connection),
+  '--existing',
+  'unchanged',
+];
+
+const snapCountOf = ({ members }: Situation) => Math.max(...members.map(({ snapCount }) => snapCount));
+
+/** What `force-snapshot` sends with `snapshotArguments`. */
+export const forcedTransactions = (situation: Situation): number =>
+  transactionsForSnapshots(snapCountOf(situation));
+
+export const snapshotArguments = (situation: Situation, connection: string) => [
+  'force-snapshot',
+  ...forWriting(connection),
+  '--snap-count',
+  String(snapCountOf(situation)),
+];
+
+/** `recover` exits with 1 even after a confirmed loss, so only `result` shows its success. Null if it has nothing to write. */
+export function recoverArguments(kind: 'recover' | 'export', recovery: Recovery, { confirmed }: Situation) {
+  const { plan, inputs, survivor, exportFile, branches } = recovery;
+  const folder = recoveredFolder(recovery);
+  const typed = confirmed.find((id) => id === plan.id);
+  const words = [
+    'recover',
+    '--from',
+    ...inputs.map((path) => path.replace(/^-/, './-')),
+    ...(survivor === null ? [] : ['--survivor', survivor]),
+    ...(branches.length === 0 ? [] : ['--export', exportFile]),
+    ...(kind === 'export' ? [] : ['--out', folder, ...(typed === undefined ? [] : ['--confirm', typed])]),
+  ];
+  const result = kind === 'export' ? branches.at(-1)?.file : `${folder}/version-2`;
+  return result === undefined ? null : { words, result };
+}

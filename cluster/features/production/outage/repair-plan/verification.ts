@@ -1,0 +1,158 @@
+/** Decides whether one quorum of all servers serves, and has on disk, everything that was known before the repair. */
+
+import { mergeRanges } from '../../../../api/history/log-ranges.ts';
+import { assert } from '../../../../base/assert.ts';
+import { escapeControls } from '../../../../base/command-text.ts';
+import { hex } from '../../../../base/ids.ts';
+import { type DisplayText, joinText } from '../../../../i18n/message.ts';
+import { membershipPlanMessages } from '../../../../i18n/messages/membership-plan.en.ts';
+import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
+import { membershipChange } from './list-consent.ts';
+import { openDiscrepancies } from './losses.ts';
+import { memberName, memberNames } from './names.ts';
+import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
+import { refusedClientsTexts } from './refused-clients.ts';
+import { shortfallText } from './shortfall.ts';
+import type { DataFiles, Member, Situation } from './situation.ts';
+import { differenceTexts } from './start-check.ts';
+import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
+
+/** Empty if the data is verified. */
+export function verificationFailures(situation: Situation): readonly DisplayText[] {
+  const { members, topology } = situation;
+  const listed = members.filter(isListed);
+  const [leader, rival] = members.filter(({ isLeader }) => isLeader);
+  const discrepancies = [
+    ...differenceTexts(members, { losesSecurity: true }),
+    ...openDiscrepancies(situation).map(({ what }) => what),
+    ...openRepairs(situation).map(describeRepair),
+    ...(membershipChange(situation)?.texts ?? []),
+  ];
+  if (situation.foreign.length > 0) return situation.foreign;
+  if (topology === 'unknown') return [messages.needsList];
+  if (leader === undefined || rival !== undefined) return [messages.noSingleLeader, ...discrepancies];
+  const hasOwnWrites = (member: Member) =>
+    member.data.kind === 'known' && !holds(leader, member) && !isDiscarded(member, situation);
+  return [
+    ...discrepancies,
+    ...members.flatMap((member) =>
+      listed.includes(member) || hasOwnWrites(member) ? (failureOf(member, leader, situation) ?? []) : [],
+    ),
+  ];
+}
+
+function failureOf(member: Member, leader: Member, { earlier }: Situation): DisplayText | null {
+  const server = memberName(member);
+  if (!isServing(member)) return messages.isNotServing({ server });
+  if (member.isStalled) return messages.isStalled({ server });
+  if (member.data.kind === 'unknown')
+    return joinText([messages.isUnknown({ server }), ...member.data.reasons.slice(0, 1)], ' ');
+  const [own, leaders] = [member.data.files, leader.data.files];
+  if (own.shortfall !== undefined) return shortfallText(server, own.shortfall);
+  if (member.hasUnsavedTree) return messages.isUnsaved({ server });
+  if (!member.isIntact) return messages.isDamaged({ server });
+  // The leader's own failure is listed instead.
+  if (leaders === undefined || !leader.isIntact) return null;
+  const hasEarlier = (earlier?.copies ?? []).every((copy) => includes(own, copy) || !includes(leaders, copy));
+  return holds(leader, member) && holds(member, leader) && hasEarlier && !leaders.lacks.get(own)?.proposals
+    ? null
+    : messages.differsFromLeader({ server, zxid: hex(own.lastZxid), other: hex(leaders.lastZxid) });
+}
+
+export const rangeText = ({ from, to }: Situation['givenUp'][number]): string =>
+  from === to ? hex(to) : `${hex(from)}-${hex(to)}`;
+
+/** Everything that a successful verification does not cover. */
+export function givenUpTexts(situation: Situation): readonly DisplayText[] {
+  const { earlier, givenUp, omitted } = situation;
+  return [
+    ...abandonedRepairTexts(situation),
+    ...(earlier?.discrepancies ?? []).map(({ what }) => what),
+    ...(givenUp.length === 0
+      ? []
+      : [messages.givenUpRanges({ ranges: mergeRanges(givenUp).map(rangeText).join(', ') })]),
+    ...(omitted.length === 0 ? [] : [messages.givenUpServers({ servers: memberNames(omitted) })]),
+  ];
+}
+
+const placeOf = ({ paths }: DataFiles) => escapeControls(paths.join(', '));
+
+/** The possibly uncommitted transactions in these copies that a member lacks. The longest copy of each is named. */
+export function savedProposals(copies: readonly DataFiles[], { members }: Situation): readonly DisplayText[] {
+  const found = copies
+    .flatMap((copy) =>
+      members.flatMap(({ data }) => {
+        const range = data.files?.lacks.get(copy)?.proposals;
+        return range === undefined ? [] : { range, copy };
+      }),
+    )
+    .sort((a, b) => a.range.to - b.range.to);
+  return [...new Map(found.map((it) => [it.range.from, it])).values()].map(({ range, copy }) =>
+    messages.proposalsSaved({
+      count: range.to - range.from + 1,
+      zxids: range.writes?.length ? `${rangeText(range)}: ${range.writes.join(', ')}` : rangeText(range),
+      path: placeOf(copy),
+    }),
+  );
+}
+
+export function retiredTexts({ retired, members }: Situation): readonly DisplayText[] {
+  const names = [
+    ...retired.map(({ id, name }) => memberName({ id, site: { name } })),
+    ...members.filter((member) => !isListed(member) && isServing(member)).map(memberName),
+  ];
+  return names.length === 0
+    ? []
+    : [membershipPlanMessages.retired({ count: names.length, servers: joinText(names, ', ') })];
+}
+
+export interface EndState {
+  /** False if some server would not start again. The state is then not verified. */
+  readonly canRestart: boolean;
+  /** Why not and the fix, or else the starts that could not be judged. */
+  readonly texts: readonly DisplayText[];
+}
+
+interface VerdictOptions {
+  readonly commits?: DisplayText;
+  /** Replaces the sentence that says what was compared. */
+  readonly heading?: DisplayText;
+  /** A cause is still active, so the verdict does not say "Verified". */
+  readonly hasCause?: boolean;
+}
+
+/**
+ * No file shows whether the ensemble commits. Without `endState`, the servers' next starts were not judged, so the
+ * data must have failed the verification.
+ */
+export function verdictText(
+  situation: Situation,
+  endState?: EndState,
+  { commits = messages.commitNotInFiles, heading, hasCause }: VerdictOptions = {},
+): DisplayText {
+  const { members, omitted, majority, earlier, confirmed } = situation;
+  const failures = verificationFailures(situation);
+  if (failures.length > 0) return joinText([messages.notVerified, ...failures], ' ');
+  assert(endState !== undefined, 'a verdict on verified data includes the next starts');
+  const exceptions = givenUpTexts(situation);
+  const verified = exceptions.length === 0 ? (heading ?? messages.verified) : messages.verifiedExcept;
+  const isFragile = omitted.length > 0 && members.filter(isVoter).length === majority;
+  const copies = earlier?.copies ?? [];
+  return joinText(
+    [
+      ...(endState.canRestart ? [hasCause ? messages.causeRemains : verified] : endState.texts),
+      ...exceptions,
+      ...(isFragile ? [messages.noSpareVoter] : []),
+      ...copies.flatMap((it) =>
+        confirmed.includes(it.endId) ? messages.writesSaved({ path: placeOf(it) }) : [],
+      ),
+      ...savedProposals(copies, situation),
+      ...refusedClientsTexts(situation),
+      commits,
+      ...(endState.canRestart ? endState.texts : []),
+      ...retiredTexts(situation),
+      ...differenceTexts(members, { losesSecurity: false }),
+    ],
+    ' ',
+  );
+}

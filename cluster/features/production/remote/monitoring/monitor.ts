@@ -1,0 +1,194 @@
+/** Turns polls of a remote ensemble into its health, findings, timeline and metrics. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { healthAgeMsMax, isOutage } from '../../../../api/remote/connection-rules.ts';
+import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../../api/remote/remote-status.ts';
+import { zxidsPerEpoch } from '../../../../control/drivers/zookeeper/server-report.ts';
+import { Timeline } from '../../../../control/supervisor/timeline.ts';
+import {
+  countSamplesMax,
+  differingCounts,
+  noCounts,
+  recordCounts,
+} from '../../../practice/health/znode-counts.ts';
+import { MetricHistory } from '../../../shared/metrics/history.ts';
+import type { ConnectionTarget } from '../connection-target.ts';
+import type { ServerPoller } from '../server-poller.ts';
+import { epochOf, servingStats } from '../server-stats.ts';
+import { EventDetector, isFirstAssessment } from './events.ts';
+import { diagnose, recentMinutes } from './findings.ts';
+import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
+import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
+import type { LocalNetwork } from './local-network.ts';
+import { MetricSampler } from './metrics.ts';
+import { Prober } from './prober.ts';
+
+/** Polling is infrequent because servers log every four-letter word. */
+export const defaultPollIntervalMs = 5_000;
+/** Between the additional polls that check a difference in znode counts. */
+const recountPauseMs = 50;
+
+/** What the console's own session has found. */
+type ClientView = Pick<RemoteStatus, 'session' | 'hasRoot'>;
+
+export class EnsembleMonitor {
+  readonly poller: ServerPoller;
+  readonly timeline = new Timeline({ nowMs: Date.now });
+  readonly metrics = new MetricHistory(defaultPollIntervalMs);
+  matched: IdentifiedEnsemble;
+  /** Set while the ensemble is monitored continuously. A single poll reports only what it has found. */
+  network: LocalNetwork | null = null;
+  #health: RemoteHealth;
+  readonly #prober: Prober;
+  readonly #chroot: string;
+  readonly #detector = new EventDetector();
+  readonly #sampler = new MetricSampler();
+  #findingsSinceMs = new Map<string, number>();
+  #counts = noCounts;
+  #votersSeen = 0;
+  #updatedMs = Number.NEGATIVE_INFINITY;
+  #sampledMs = Number.NEGATIVE_INFINITY;
+
+  constructor(poller: ServerPoller, target: ConnectionTarget) {
+    this.poller = poller;
+    this.#chroot = target.chroot;
+    this.#prober = new Prober(target);
+    this.matched = this.#identify();
+    const total = poller.latest.length;
+    this.#health = { level: 'unknown', working: 0, total, tolerance: null, sinceMs: Date.now() };
+    this.timeline.subscribe((event) => this.metrics.addEvent(event));
+  }
+
+  /** The time of the oldest response on which the health is based. */
+  get checkedAtMs(): number | null {
+    return Math.min(...this.matched.servers.map(({ atMs }) => atMs ?? 0)) || null;
+  }
+
+  get health(): RemoteHealth {
+    const { checkedAtMs } = this;
+    const isOutdated =
+      this.network !== null && checkedAtMs !== null && Date.now() - checkedAtMs > healthAgeMsMax;
+    return isOutdated ? { ...this.#unknown('outdated'), sinceMs: checkedAtMs } : this.#health;
+  }
+
+  /** Polls and updates, unless the last update is more recent than `ageMsMax`. */
+  async refresh(ageMsMax = 0): Promise<void> {
+    if (performance.now() - this.#updatedMs < ageMsMax) return;
+    await this.poll();
+    this.update();
+  }
+
+  async poll(): Promise<void> {
+    await this.poller.poll();
+    if (await this.#prober.refresh(this.poller.latest)) await this.#compareCounts();
+  }
+
+  /** Opens a session on each server that the last poll found, however recent the previous probe is. */
+  async probe(): Promise<void> {
+    await this.#prober.probe(this.poller.latest);
+    // A server compares its digest with the leader's only in a transaction, such as those of the probe's sessions.
+    if (this.poller.latest.some(({ sample }) => sample?.metrics.has(digestMismatchMetric))) {
+      this.poller.expireMetrics();
+      await this.poller.poll();
+    }
+    await this.#compareCounts();
+  }
+
+  /** Evaluates the responses received so far. */
+  update(): void {
+    const atMs = Date.now();
+    this.#updatedMs = performance.now();
+    this.matched = this.#identify();
+    const { servers } = this.matched;
+    if (servers.some(({ state }) => state.kind === 'unknown')) return;
+    this.#votersSeen = Math.max(this.#votersSeen, syncedVoters(servers) ?? 0);
+    this.#recordCounts(this.matched);
+    const haveTreesDiverged = differingCounts(this.#counts) !== null;
+    const health = this.network?.isDown(servers, atMs)
+      ? this.#unknown('offline')
+      : assessHealth({ ...this.matched, votersSeen: this.#votersSeen, haveTreesDiverged });
+    const events = this.#detector.next({ servers, health, atMs });
+    const { level, sinceMs, changedAtMs: previousChangeMs } = this.#health;
+    const isUnchanged =
+      previousChangeMs === undefined ? events.every(isFirstAssessment) : events.length === 0;
+    const changedAtMs = isUnchanged ? previousChangeMs : atMs;
+    const isContinued = health.level === level || (isOutage(health.level) && isOutage(level));
+    this.#health = {
+      ...health,
+      ...(changedAtMs !== undefined && { changedAtMs }),
+      sinceMs: isContinued ? sinceMs : Math.max(...servers.map((it) => it.atMs ?? atMs)),
+    };
+    for (const event of events) this.timeline.add(event);
+    // Faster polling does not add samples. The margin allows for varying response times.
+    if (this.#updatedMs - this.#sampledMs < defaultPollIntervalMs * 0.9) return;
+    this.#sampledMs = this.#updatedMs;
+    this.metrics.addSample(atMs, this.#sampler.sample(ownServers(servers)));
+  }
+
+  status(client: ClientView): Pick<RemoteStatus, 'servers' | 'health' | 'findings'> {
+    return {
+      servers: this.matched.servers.map(
+        ({ sample, serverId, refusal, sameAs, otherVoters, ...status }) => status,
+      ),
+      health: this.health,
+      findings: this.#findings(client),
+    };
+  }
+
+  #unknown(unknownReason: RemoteHealth['unknownReason']): Omit<RemoteHealth, 'sinceMs'> {
+    return { level: 'unknown', working: 0, total: this.#health.total, tolerance: null, unknownReason };
+  }
+
+  #identify(): IdentifiedEnsemble {
+    return identifyServers(this.poller.latest, this.#prober.results);
+  }
+
+  /** Polls again while the znode counts differ, until there are enough samples to tell lag from divergence. */
+  async #compareCounts(): Promise<void> {
+    for (let polls = 1; polls < countSamplesMax; polls += 1) {
+      const counts = this.#recordCounts(this.#identify());
+      if (new Set(counts).size <= 1 || differingCounts(this.#counts) !== null) return;
+      await sleep(recountPauseMs);
+      await this.poller.poll();
+    }
+  }
+
+  #recordCounts({ servers }: IdentifiedEnsemble): readonly number[] {
+    const serving = ownServers(servers).flatMap((server) => {
+      const stats = servingStats(server);
+      return stats === null ? [] : [{ member: server.number, stats, atMs: server.sample?.atMs ?? 0 }];
+    });
+    // A synchronized follower reports a zxid of the previous epoch until the first new transaction.
+    const epochStart = Math.max(0, ...serving.map(({ stats }) => epochOf(stats) ?? 0)) * zxidsPerEpoch;
+    const samples = serving.map(({ stats: { zxid, znodes }, ...server }) => ({
+      ...server,
+      znodes,
+      zxid: Math.max(Number(zxid), epochStart),
+    }));
+    this.#counts = recordCounts(this.#counts, samples);
+    return samples.map(({ znodes }) => znodes);
+  }
+
+  #findings(client: ClientView): RemoteFinding[] {
+    // Failures of this computer are no evidence about the servers.
+    if (this.health.unknownReason !== undefined) return [];
+    const nowMs = Date.now();
+    const findings = diagnose({
+      ...this.matched,
+      health: this.health,
+      ...client,
+      words: this.poller.words,
+      chroot: this.#chroot,
+      differingCounts: differingCounts(this.#counts),
+      recent: this.timeline.after(0).filter(({ atMs }) => nowMs - atMs < recentMinutes * 60_000),
+    });
+    const before = this.#findingsSinceMs;
+    this.#findingsSinceMs = new Map();
+    return findings.map((finding) => {
+      const key = `${finding.kind} ${finding.member}`;
+      const sinceMs = before.get(key) ?? nowMs;
+      this.#findingsSinceMs.set(key, sinceMs);
+      return { ...finding, sinceMs };
+    });
+  }
+}

@@ -1,0 +1,34 @@
+/** The subtree operations that a local console runs in its own session, as it would on a remote ensemble. */
+import { requestRate } from '../../../../base/limits.ts';
+import { ok } from '../../../../base/result.ts';
+import type { OwnedZnodes } from '../../../shared/znodes/client/znodes.ts';
+import type { SessionOperations } from '../../../shared/znodes/handlers.ts';
+import { deleteSubtrees } from '../../../shared/znodes/subtree/delete-subtrees.ts';
+import { RateLimiter } from '../../../shared/znodes/subtree/rate-limiter.ts';
+import { planAcls, setAcls } from '../../../shared/znodes/subtree/set-acls.ts';
+import { sessionIdentities } from '../../../shared/znodes/subtree/tree-access.ts';
+import { clientTarget } from './client-target.ts';
+import { exportTree } from './export-tree.ts';
+
+export function sessionOperations(znodes: OwnedZnodes): SessionOperations {
+  const limiter = new RateLimiter();
+  limiter.perSecond = requestRate.max;
+  const access = {
+    name: '',
+    chroot: '',
+    request: znodes.runRequest,
+    limiter,
+    identities: () => sessionIdentities(znodes),
+    extendedTypesError: async () => null,
+  };
+  const target = clientTarget(access);
+  return {
+    async planAcls(change, reporter) {
+      const planned = await planAcls(target, change, reporter);
+      return planned.ok ? ok(planned.value.outcome) : planned;
+    },
+    exportTree: (request, reporter) => exportTree(access, request, reporter),
+    setAcls: (change, reporter) => setAcls(target, change, reporter),
+    deleteSubtrees: (selection, reporter) => deleteSubtrees(target, selection, reporter),
+  };
+}

@@ -1,0 +1,135 @@
+/**
+ * The format of an undo file: one JSON object per line.
+ *
+ *   {"format":"muster-undo","version":2,"cluster":["zk-1:2181"],"operation":"restore","path":"/app",…}
+ *   {"path":"/app/a","change":"deleted","old":{"text":"on","version":3,"aversion":0,"sequence":0}}
+ *   {"path":"/app/b","change":"created","value":{"digest":"…","version":0},"acl":{"version":0}}
+ *   {"sent":["/app/a"]}
+ *   {"end":true,"zxid":4294967338}
+ *
+ * The header and the records are on disk before the first write. The other lines follow the writes, so a crash can
+ * lose them. In a file without an end, every record may have been written.
+ */
+
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { type UndoSubject, undoSubject } from '../../../../../api/tree/write-impact.ts';
+import { znodePath } from '../../../../../api/tree/znode.ts';
+import { MalformedInput } from '../../../../../base/bytes.ts';
+import { fail, ok, type Result } from '../../../../../base/result.ts';
+import { isSystemError } from '../../../../../control/jobs/file-errors.ts';
+import { readLines, readRange } from '../../../../../engine/runtime/text-file.ts';
+import { errorText } from '../../../../../i18n/error.ts';
+import type { DisplayText } from '../../../../../i18n/message.ts';
+import { backupMessages } from '../../../../../i18n/messages/backup.en.ts';
+import { bulkWriteMessages } from '../../../../../i18n/messages/bulk-write.en.ts';
+
+const knownZnode = z.object({ path: znodePath, czxid: z.number(), ctimeMs: z.number() });
+export type KnownZnode = z.infer<typeof knownZnode>;
+
+/** Version 1 lacks the optional fields. */
+const undoHeader = undoSubject.extend({
+  format: z.literal('muster-undo'),
+  version: z.literal([1, 2]),
+  /** The address of each server, with the chroot and any SSH destination. */
+  cluster: z.array(z.string()),
+  /** The name of the connection that saved the file. */
+  connection: z.string().optional(),
+  chroot: z.string().optional(),
+  /** The znodes by which the cluster is recognized. */
+  knownZnodes: z.array(knownZnode).optional(),
+  /** The values that the write puts below `to` are copies of those below `from`. */
+  copies: z.object({ from: znodePath, to: znodePath }).optional(),
+  savedAtMs: z.number(),
+  /** The last transaction before the write. */
+  zxid: z.number(),
+});
+export type UndoHeader = z.infer<typeof undoHeader>;
+
+/** The description that a write gives of itself. */
+export type WriteSubject = UndoSubject & Pick<UndoHeader, 'copies'> & { readonly isSingle?: boolean };
+
+/** The entries have the syntax of `zkCli.sh`, and are absent for the open ACL. */
+const aclEntries = z.array(z.string()).min(1).optional();
+
+const undoRecord = z.strictObject({
+  path: znodePath,
+  change: z.enum(['created', 'changed', 'deleted']),
+  isEphemeral: z.literal(true).optional(),
+  /**
+   * The znode before the write, which has data only if the write destroys the value. A bulk write omits this field
+   * for a deleted znode that is unreadable or ephemeral.
+   */
+  old: z
+    .strictObject({
+      text: z.string().nullable().optional(),
+      base64: z.string().optional(),
+      acl: aclEntries,
+      version: z.number(),
+      aversion: z.number(),
+      sequence: z.number(),
+    })
+    .optional(),
+  /** The value and the ACL that the write leaves, by which a later change is recognized. */
+  value: z.strictObject({ digest: z.string(), version: z.number() }).optional(),
+  acl: z.strictObject({ entries: aclEntries, version: z.number() }).optional(),
+});
+export type UndoRecord = z.infer<typeof undoRecord>;
+
+const undoLine = z.union([
+  undoRecord,
+  z.strictObject({ sent: z.array(z.string()) }),
+  /** `zxid` is the last transaction after the write, or null if the connection was lost. */
+  z.strictObject({ end: z.literal(true), zxid: z.number().nullable() }),
+  undoHeader,
+]);
+export type UndoLine = z.infer<typeof undoLine>;
+
+/** The header has a few paths, which are far shorter in practice. */
+const headerBytesMax = 64 * 1024;
+/** A line can hold a value of 16 MiB with every byte escaped. */
+const lineLengthMax = 96 * 1024 * 1024;
+
+/** Null data differs from empty data. */
+export function digestOf(data: Uint8Array | null): string {
+  return data === null ? 'null' : createHash('sha256').update(data).digest('base64').slice(0, 22);
+}
+
+/** A file of version 1 has no name, so its addresses stand for the connection. */
+export const connectionOf = ({ connection, cluster }: UndoHeader): string => connection ?? cluster.join(',');
+
+export function readHeader(file: string): Result<UndoHeader, DisplayText> {
+  try {
+    const [text = ''] = readRange(file, 0, headerBytesMax).toString().split('\n', 1);
+    const header = parseLine(undoHeader, text);
+    return header === null ? fail(errorText(damagedAt(1))) : ok(header);
+  } catch (failure) {
+    if (!isSystemError(failure)) throw failure;
+    return fail(errorText(failure));
+  }
+}
+
+/** Throws `MalformedInput` and system errors. A crash can leave the last line incomplete. */
+export async function readUndoLines(file: string, take: (line: UndoLine) => void): Promise<void> {
+  let damaged: MalformedInput | null = null;
+  await readLines(file, { lineLengthMax, unpackedBytesMax: 0 }, (text, number) => {
+    if (damaged !== null) throw damaged;
+    const line = parseLine(undoLine, text);
+    if (line !== null) take(line);
+    else if (/^\{"[se]/.test(text) || text.length < 3) damaged = damagedAt(number);
+    else throw damagedAt(number);
+  });
+}
+
+function parseLine<Line>(schema: z.ZodType<Line>, text: string): Line | null {
+  try {
+    return schema.safeParse(JSON.parse(text)).data ?? null;
+  } catch (failure) {
+    if (failure instanceof SyntaxError) return null;
+    throw failure;
+  }
+}
+
+function damagedAt(line: number): MalformedInput {
+  return new MalformedInput(backupMessages.atLine({ line, problem: bulkWriteMessages.notUndoLine }));
+}

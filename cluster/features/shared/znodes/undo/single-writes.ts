@@ -1,0 +1,138 @@
+/** Saves an undo file before a `set`, `delete` or `setACL` of one znode, without changing whether the write succeeds. */
+import type { Outcome } from '../../../../api/errors.ts';
+import { isMasked } from '../../../../api/tree/acl.ts';
+import type { UndoRule } from '../../../../api/tree/write-impact.ts';
+import { fail, ok } from '../../../../base/result.ts';
+import type { Handlers } from '../../../../control/console-server/handlers.ts';
+import type { Znodes } from '../../../../control/console-server/ports.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { bulkWriteErrors, bulkWriteMessages } from '../../../../i18n/messages/bulk-write.en.ts';
+import { decodeBytes } from '../client/znode-convert.ts';
+import { undoLoginWarnings } from '../subtree/set-acls.ts';
+import { isConnectionError, type LoggedWrite, withUndoLog } from '../subtree/undo-log.ts';
+import { Warnings, warningsField } from '../subtree/warnings.ts';
+import { childrenCreated } from '../subtree/znode-facts.ts';
+import { digestOf, type UndoRecord } from './files/undo-format.ts';
+import { encodeAcl, encodeOld } from './files/undo-records.ts';
+import { notSavedWarning } from './files/undo-space.ts';
+import type { UndoTarget } from './list-files.ts';
+
+const conditionalAttemptsMax = 5;
+const anyVersion = -1;
+
+interface SingleWrite<Value> {
+  readonly operation: 'set' | 'delete' | 'acl';
+  readonly path: string;
+  /** The data version, or for `acl` the ACL version, that the user expects. */
+  readonly version: number;
+  readonly undo?: UndoRule;
+  /** Describes what the write leaves, given the version that the znode then has. */
+  readonly leaves: (version: number) => Pick<UndoRecord, 'change' | 'value' | 'acl'>;
+  readonly send: (version: number) => Outcome<Value>;
+}
+
+export function singleWriteHandlers(target: UndoTarget, znodes: Pick<Znodes, 'set' | 'setAcl' | 'remove'>) {
+  const resultOf = <Value>({ written, warnings, ...undo }: LoggedWrite<Value>) => ({
+    ...written,
+    ...undo,
+    ...warningsField(warnings),
+  });
+  return {
+    async 'znode.set'(input) {
+      const set = await writeWithUndo(target, {
+        ...input,
+        operation: 'set',
+        leaves: (version) => ({
+          change: 'changed',
+          value: { digest: digestOf(decodeBytes(input.data)), version },
+        }),
+        send: (version) => znodes.set({ ...input, version }),
+      });
+      return set.ok ? ok(resultOf(set.value)) : set;
+    },
+    async 'znode.setAcl'(input) {
+      const identities = await target.identities();
+      if (!identities.ok) return identities;
+      const set = await writeWithUndo(target, {
+        ...input,
+        operation: 'acl',
+        leaves: (version) => ({ change: 'changed', acl: { entries: encodeAcl(input.acl), version } }),
+        send: (version) => znodes.setAcl({ ...input, version }),
+      });
+      if (!set.ok) return set;
+      const ofLogin = set.value.undo === undefined ? [] : undoLoginWarnings(input, identities.value);
+      return ok(resultOf({ ...set.value, warnings: [...set.value.warnings, ...ofLogin] }));
+    },
+    async 'znode.delete'(input) {
+      const deleted = await writeWithUndo(target, {
+        ...input,
+        operation: 'delete',
+        leaves: () => ({ change: 'deleted' }),
+        send: (version) => znodes.remove({ ...input, version }),
+      });
+      return deleted.ok ? ok(resultOf({ ...deleted.value, written: {} })) : deleted;
+    },
+  } satisfies Handlers;
+}
+
+/** The write is conditional on the saved version, and starts again if another client was faster. */
+async function writeWithUndo<Value>(
+  target: UndoTarget,
+  write: SingleWrite<Value>,
+): Outcome<LoggedWrite<Value>> {
+  const { operation, path, undo: rule } = write;
+  if (!target.undoFolder.isEnabled || rule === 'off') return sendUnsaved(write, null);
+  const withoutFile = async (problem: DisplayText) =>
+    rule === 'required' ? fail(bulkWriteErrors.undoNotSaved({ problem })) : sendUnsaved(write, problem);
+  for (let attempt = 1; attempt <= conditionalAttemptsMax; attempt += 1) {
+    const read = await readOld(target, write);
+    if (!read.ok && isConnectionError(read.error)) return read;
+    if (!read.ok && read.error.code === 'noNode' && rule === 'required') return read;
+    if (!read.ok) return withoutFile(bulkWriteMessages.undoUnreadable({ path, code: read.error.code }));
+    const { stat, acl, data } = read.value;
+    const version = operation === 'acl' ? stat.aversion : stat.version;
+    // The server reports a version that does not match.
+    if (write.version !== anyVersion && write.version !== version)
+      return sendUnsaved(write, bulkWriteMessages.undoContended({ path }));
+    const old = encodeOld({ ...stat, data, acl, sequence: childrenCreated(stat) });
+    const isEphemeral = stat.ephemeralOwner !== 0;
+    const logged = await withUndoLog(target, { operation, path, rule, isSingle: true }, async (log) => {
+      log.save({ path, ...write.leaves(version + 1), old, ...(isEphemeral && { isEphemeral }) });
+      const unsaved = await log.commit();
+      if (unsaved !== null) return fail(unsaved);
+      const sent = await write.send(version);
+      if (sent.ok || isConnectionError(sent.error)) log.sent([path]);
+      return sent;
+    });
+    if (!logged.ok && logged.error.code === 'badVersion' && write.version === anyVersion) continue;
+    if (!logged.ok || operation !== 'delete') return logged;
+    const limits = new Warnings();
+    if (isEphemeral || isMasked(acl)) limits.add(isEphemeral ? 'ephemeralsDeleted' : 'notSaved', path);
+    return ok({ ...logged.value, warnings: [...logged.value.warnings, ...limits.list] });
+  }
+  return withoutFile(bulkWriteMessages.undoContended({ path }));
+}
+
+async function sendUnsaved<Value>(
+  { send, version }: SingleWrite<Value>,
+  problem: DisplayText | null,
+): Outcome<LoggedWrite<Value>> {
+  const sent = await send(version);
+  return sent.ok
+    ? ok({ written: sent.value, warnings: problem === null ? [] : [notSavedWarning(problem)] })
+    : sent;
+}
+
+/** An ACL change leaves the value, so it needs no READ permission. */
+function readOld({ request }: UndoTarget, { operation, path }: SingleWrite<unknown>) {
+  return request(path, async (client) => {
+    const [synced, header, value] = await Promise.all([
+      client.sync(path),
+      client.getAcl(path),
+      operation === 'acl' ? null : client.getNullableData(path),
+    ]);
+    if (!synced.ok) return synced;
+    if (value?.ok === false) return value;
+    return header.ok ? ok({ ...header.value, ...value?.value }) : header;
+  });
+}
