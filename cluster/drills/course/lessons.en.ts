@@ -17,6 +17,8 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'Writes pause until the other two members, which are a quorum, have elected a new leader. They need no help if they can reach each other. One more failure would stop all writes, so the crashed member must still be started.',
+    conditions:
+      'Only voting members count towards the majority, and observers do not. The outcome assumes that both followers are running and have kept their data.',
   },
   'rolling-restart': {
     title: 'Restarting without an outage',
@@ -28,6 +30,8 @@ export const englishLessons: LessonTexts = {
     choices: ['The leader first.', 'The order makes no difference.', 'The leader last.'],
     outcome:
       'If the leader goes first, its successor must be restarted too, which causes a second election. Restart the followers first. Begin only if every member is healthy, and stop if one does not return.',
+    conditions:
+      'A rolling restart keeps the quorum only with at least three voting members. With one or two, every restart is an outage.',
   },
   'quorum-loss': {
     title: 'When the quorum is lost',
@@ -40,12 +44,14 @@ export const englishLessons: LessonTexts = {
     choices: ['One.', 'Two.', 'All three.'],
     outcome:
       'One more member makes three, which is a quorum. Any two quorums share a member, so the new leader has every committed write. A forced recovery is only for data that is lost for good.',
+    conditions:
+      'The three members must reach each other and have the same membership. With `forceSync=no`, ZooKeeper confirms a write before it is on disk, so a power failure can lose committed writes.',
   },
   sessions: {
     title: 'Znodes and sessions',
     paragraphs: [
       'A znode has a path, such as `/config/db`, a small value and possibly children. A persistent znode stays until it is deleted. An ephemeral znode belongs to the session that created it, and is deleted when that session ends.',
-      'A client keeps its session alive with heartbeats. The session survives a lost connection if the client reaches any member of the quorum within the session timeout. Otherwise the leader expires it. No session expires while there is no leader.',
+      'A client keeps its session alive with heartbeats. The session survives a lost connection if the client reaches any member of the quorum within the session timeout. Otherwise the leader expires it. The ensemble expires no session while it has no leader.',
       'Applications build locks from these parts. Each client creates a numbered ephemeral znode, and the lowest number holds the lock. The next client sets a watch, which notifies it when that znode is deleted.',
     ],
     question:
@@ -57,17 +63,21 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'The leader expires the session and deletes its znode, but cannot tell A. A must therefore stop its work as soon as it is disconnected. An outage can take away locks and registrations even if no write is lost.',
+    conditions:
+      "A new ZooKeeper leader gives every session its full timeout again. A client can still give up its own session during a long outage, as Apache's Java client does since release 3.9.3.",
   },
   partition: {
     title: 'A network partition',
     paragraphs: [
       'In a partition, every member runs, but the links between two groups are down. A member cannot tell a partition from a crash of the others.',
-      'You can repair the links on the Recovery screen. Do not change the membership, which is the list of members that vote: each side could then form a quorum of its own.',
+      'You can repair the links on the Recovery screen. Do not force a change of the membership, which is the list of members that vote: each side could then form a quorum of its own.',
     ],
     question: 'The link between these two sites fails. Which site can commit writes?',
     choices: ['Site A, because it has the leader.', 'Site B, because it has a majority.', 'Both sites.'],
     outcome:
       'Site B elects a new leader. The old leader cannot reach a quorum, so it acknowledges no further write. When the links return, it discards the entries that the new leader lacks. A write that had already reached site B can still be committed, although its client saw an error.',
+    conditions:
+      'All five members must have an equal vote. Until site A notices the partition, its members can still answer reads with stale data.',
   },
   'slow-member': {
     title: 'One slow disk',
@@ -80,6 +90,8 @@ export const englishLessons: LessonTexts = {
     choices: ['It hardly changes.', 'It rises to that of the slow disk.'],
     outcome:
       'While the leader and the other follower are healthy, they are a quorum and do not wait. A slow leader is different, because it can delay every write while it still passes its health checks.',
+    conditions:
+      'The slow disk delays every write as soon as another member fails. A ZooKeeper leader does not wait for its own fsync if its followers alone are a quorum.',
   },
   'four-letter-words': {
     title: 'Asking a server',
@@ -91,6 +103,8 @@ export const englishLessons: LessonTexts = {
     choices: ['It is healthy.', 'Its process has exited.', 'It is running, but is not part of a quorum.'],
     outcome:
       '`imok` shows only that the process answers. A server that serves clients reports a `Mode`. No answer means that it is stopped, frozen or refusing connections. Ask every server: exactly one must be the leader.',
+    conditions:
+      'A server in the mode `read-only` or `standalone` serves clients, but is not part of a quorum. `nc` cannot query a port that accepts only TLS.',
     shortcut: '`muster status` asks all servers at once.',
   },
   'data-directory': {
@@ -108,6 +122,8 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'It logs `Getting a snapshot from leader` and rejoins. This is safe only if the quorum has every transaction of that server, which the next lesson checks. Keep `myid`, without which the server does not start.',
+    conditions:
+      'A server that has transaction logs but no snapshot refuses to start by default, which happens if you forget `dataLogDir`. If `zookeeper.datadir.autocreate` is `false`, create the empty `version-2` folders yourself.',
   },
   routine: {
     title: 'One routine for every outage',
@@ -120,6 +136,8 @@ export const englishLessons: LessonTexts = {
     choices: ['`0x100000090`', '`0x100000320`', '`0x100000400`'],
     outcome:
       'A snapshot from a leader can be newer than every log. The line `Snapshot loaded` describes the data at an earlier start, so never compare servers by it. The name of a log gives its first zxid, and not its last.',
+    conditions:
+      "The comparison assumes that the snapshots are valid and that no log after them is missing. A snapshot whose zxid ends in eight zeros can contain writes that its server never logged, so the search cannot check those. `zkTxnLogToolkit.sh` exists since release 3.4.13. With Apache's default configuration, the server's log is `logs/*.out`, and `zkCli.sh` needs `-server HOST:PORT` for a port other than 2181.",
     shortcut:
       '`muster recover --from` compares copies of all data directories, and says whether one has writes that the others lack.',
   },
@@ -136,7 +154,9 @@ export const englishLessons: LessonTexts = {
       'It tries to listen on the address of server 1.',
     ],
     outcome:
-      'The database does not record an id. The server uses the line `server.1` and exits with a `BindException`, unless `quorumListenOnAllIPs` lets it run with the duplicate id. If no line matches, it logs `My id 2 not in the peer list`. Correct the file, and leave the database as it is.',
+      'The database does not record an id. The server uses the line `server.1` and exits with a `BindException`. If no line matches, it logs `My id 2 not in the peer list`. Correct the file, and leave the database as it is.',
+    conditions:
+      'The server does not fail if `quorumListenOnAllIPs` is set, or if that line has the address `0.0.0.0`. On a host of its own, it then runs with the duplicate id.',
   },
   settings: {
     title: 'The settings in use',
@@ -149,6 +169,8 @@ export const englishLessons: LessonTexts = {
     choices: ['At once.', 'After its next start.', 'After the next election.'],
     outcome:
       'An edit has no effect until that server restarts. The same holds for a mistake, which can stay unnoticed for months. Before you restart a server, compare its `zoo.cfg` and `myid` with its answer to `conf`.',
+    conditions:
+      'With `reconfigEnabled=true`, the command `reconfig` changes the server list without a restart. `conf` must be in `4lw.commands.whitelist`, and it does not show every setting.',
   },
   heap: {
     title: 'The tree is in memory',
@@ -161,12 +183,14 @@ export const englishLessons: LessonTexts = {
     choices: ['It runs out of heap again.', 'It starts, because its memory is now empty.'],
     outcome:
       "It must load the same tree again. Stop whatever makes the tree grow, and give the server a larger heap that still fits into its host's memory. Type the size carefully, because Java does not start with an option such as `-Xmx512mb`.",
+    conditions:
+      "A restart does help for a while if connections or watches filled the heap, and not the tree. Apache's scripts read `conf/java.env` and default to 1,000 MB. Packages and containers may set the heap elsewhere.",
   },
   'empty-majority': {
     title: 'Why an empty majority is dangerous',
     paragraphs: [
-      'A server with an empty database starts without complaint and votes like any other, unless `zookeeper.db.autocreate` is `false`. As soon as a majority is running, it elects one of its own servers. It does not wait for the rest.',
-      "A server that joins later must synchronize with that leader, and discards what the leader lacks. It stays out only while its file `acceptedEpoch` is higher than the leader's epoch, a number that rises with each election.",
+      'By default, a server with an empty database starts normally and votes like any other. As soon as a majority is running, it elects one of its own servers. It does not wait for the rest.',
+      "A server that joins later must synchronize with that leader, and can lose whatever the leader lacks. It stays out only while its file `acceptedEpoch` is higher than the leader's epoch, a number that rises with each election.",
     ],
     question: 'All three servers are down. You start servers 2 and 3 first. What happens?',
     choices: [
@@ -176,13 +200,15 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'Two empty servers are a quorum, and their leader can make server 1 discard the only copy. Copy its data first. Then start server 1 and one empty server, and start the last when those two have synchronized.',
+    conditions:
+      'Since release 3.6, `zookeeper.db.autocreate=false` keeps an empty server from voting. This repair then needs an empty file `initialize` beside its `version-2`, in `dataLogDir` if that is set.',
   },
   zxids: {
     title: 'Zxids and epochs',
     paragraphs: [
       'Each new leader begins a new epoch. A zxid has the epoch in its upper 32 bits, and counts the transactions of that epoch in the lower 32. `0x100000320` is transaction 0x320 of epoch 1.',
       'Intact files can still be stale, for example after a restore from a disk image. Restored or emptied servers can begin a new epoch from old data, and can even use an epoch a second time. The same zxid then names two different transactions.',
-      'The server with the highest zxid therefore has all the data only if its logs contain the last transaction of each other server. If they do, and no other server has a higher `currentEpoch`, copy its data and start it first. Add a bare majority, and wait for a leader before you start the rest.',
+      'You can therefore rely on the server with the highest zxid only if its logs contain the last transaction of each other server. If they do, and no other server has a higher `currentEpoch`, copy its data and start it first. Add a bare majority, and wait for a leader before you start the rest.',
     ],
     question:
       'Servers 2 and 3 were restored from old images, and then ran for a moment. Do they have every write?',
@@ -193,6 +219,8 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'Their zxid is higher, but a search of their logs for `0x100000320` finds nothing. Server 1 would discard its writes if it joined them. A later epoch contains every committed write only if the server lists agree, and no server has lost its disk or was restored.',
+    conditions:
+      'A search also finds nothing if the logs were purged, or if the server received those transactions in a snapshot. ZooKeeper synchronizes by zxid alone: after an epoch was used twice, a server can join and keep data that differs from that of the leader.',
     shortcut: '`muster recover --from` makes this comparison for every transaction.',
   },
   proposals: {
@@ -205,11 +233,13 @@ export const englishLessons: LessonTexts = {
     choices: ['No.', 'Yes.', 'The logs cannot tell.'],
     outcome:
       'If all three have the same server list, and servers 2 and 3 kept their disks, it was never committed: copy the data of server 1, start it, and do not repeat the write. They kept their disks if both have been running since before that transaction. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
+    conditions:
+      'The logs of servers 2 and 3 must cover that time. A server that has since purged its logs or received a snapshot can have a committed transaction that none of its logs shows.',
   },
   'deleted-logs': {
     title: 'Data that is only in memory',
     paragraphs: [
-      'A running server answers from memory, and keeps writing to its open log even if that file has been deleted. It reports no error. Until its next snapshot, its last zxid on disk stays far below the one in `srvr`.',
+      'A running server answers from memory, and keeps writing to its open log even if that file has been deleted. It reports no error. Until its next snapshot, its last zxid on disk stays below the one in `srvr`.',
       "A copy of the folder then lacks the recent writes. On Linux, add the open log from `/proc`. That completes the copy if the log begins no later than just after the newest snapshot. macOS has no `/proc`, and ZooKeeper's scripts cannot export a tree, so there you need a tool such as `muster export / FILE`.",
     ],
     question:
@@ -220,6 +250,8 @@ export const englishLessons: LessonTexts = {
     ],
     outcome:
       'ZooKeeper writes no snapshot when it stops. Save the data first. Then restart one server at a time, the leader last, and wait until each has a `Mode`. It gets what it lacks from the running leader, and begins a new log.',
+    conditions:
+      "If a log between two others is missing, the leader can send an incomplete history. Compare the `Node count` in `srvr` after each restart, and stop if it stays different. Apache's script keeps `zookeeper_server.pid` in `dataDir`. Since release 3.9, the AdminServer's command `snapshot` can also save the tree.",
   },
   'election-winner': {
     title: 'Who wins an election',
@@ -232,6 +264,8 @@ export const englishLessons: LessonTexts = {
     choices: ['Server 1, which has the newest transactions.', 'Server 2, which has stale data.'],
     outcome:
       "The epoch decides before the zxid is compared, and server 1 must then discard its newer transactions. Set `currentEpoch` to the epoch of that server's own last zxid, here 1, and never higher. The file is decimal, while a zxid is hexadecimal. If a stale server would still win, move its database aside.",
+    conditions:
+      'Change `currentEpoch` only on a stopped server whose file is wrong, and raise `acceptedEpoch` to the same value if it is lower. After an election without a later write, a correct `currentEpoch` can be higher than the epoch of the last zxid.',
   },
   'corrupt-logs': {
     title: 'When every log is corrupt',
@@ -244,6 +278,8 @@ export const englishLessons: LessonTexts = {
     choices: ['Up to the first corrupt record.', 'Up to the corrupt record of server 3.', 'Up to the end.'],
     outcome:
       'Each corrupt record is intact on two other servers, so the logs can be combined without loss. This holds only for logs of one history, in which no epoch was used twice. Copy the data of every server first, and delete nothing.',
+    conditions:
+      "The checksum does not cover a record's length or its end marker. If one of those is corrupt, the server can skip the rest of that log and start without its transactions. `--chop` exists since release 3.6.",
   },
   'two-histories': {
     title: 'A quorum with the wrong history',
@@ -254,9 +290,14 @@ export const englishLessons: LessonTexts = {
     ],
     question:
       'Every server of a working quorum keeps logging this line, for a client that has used no other ensemble. What does it show?',
-    choices: ['The quorum lacks writes that were acknowledged.', 'The client is faulty and needs a restart.'],
+    choices: [
+      'The quorum lacks transactions that were committed.',
+      'The client is faulty and needs a restart.',
+    ],
     outcome:
-      'The client has seen a transaction that these servers lack. Find the server that has it, and start that one first. Move the stale databases aside, so that their servers synchronize from it. The absence of this line proves nothing, because a stale quorum with a higher epoch accepts the client.',
+      'The client has seen a transaction that these servers lack. Stop them and move their databases aside. Then start the server that has the transaction, and the others one at a time, so that they synchronize from it. The absence of this line proves nothing, because a stale quorum with a higher epoch accepts the client.',
+    conditions:
+      'If both sides have used the same epoch, list every transaction after the last one that they share. After the repair, restart any client that is refused because it saw a higher zxid on the abandoned side. Since release 3.9.3, a server deletes a newest log of 0 bytes itself.',
     shortcut: '`muster recover --from` lists the writes that each side alone has.',
   },
 };
@@ -271,7 +312,7 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   dataFiles: 'List its snapshots and transaction logs',
   lastTransactions: 'Show the last transaction of each log',
   findTransaction: 'On another server, search for that `ZXID`, including its `0x`',
-  copy: 'Copy its data',
+  copy: 'Copy its data to a folder that does not exist yet',
   moveDatabase: 'Move the database of a stopped server aside',
   stop: 'Stop it',
   start: 'Remove the cause, and start the server with the newest data first',

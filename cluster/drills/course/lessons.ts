@@ -160,6 +160,8 @@ export interface LessonText {
   readonly question: string;
   readonly choices: readonly string[];
   readonly outcome: string;
+  /** The assumptions of the lesson's rules, and the settings and releases with which ZooKeeper behaves differently. */
+  readonly conditions: string;
   /** How Muster does the same, which the lesson shows last. */
   readonly shortcut?: string;
 }

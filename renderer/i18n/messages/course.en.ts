@@ -76,6 +76,7 @@ export const en = {
   'decision.title': 'Your decision',
   'decision.missing': 'The ensemble has recovered. Answer the question to pass.',
   'course.drill': 'Drill: {title}',
+  'course.conditions': 'Conditions and exceptions:',
   'course.shortcut': 'The shortcut with Muster:',
   'course.noShell':
     'The ZooKeeper tracks teach commands for a POSIX shell, which Windows lacks. To type them, run Muster in WSL. Here, use Process logs, Four-letter words and the file controls on the Recovery screen instead.',

@@ -78,6 +78,7 @@ export const zh = {
   'decision.title': '您的判断',
   'decision.missing': '集群已恢复。回答问题即可通过。',
   'course.drill': '演练：{title}',
+  'course.conditions': '前提与例外：',
   'course.shortcut': '使用 Muster 的快捷方式：',
   'course.noShell':
     'ZooKeeper 课程讲授的命令需要 POSIX shell，而 Windows 没有。如需输入这些命令，请在 WSL 中运行 Muster。在这里，请改用“进程日志”“四字命令”以及“恢复”页面上的文件操作。',

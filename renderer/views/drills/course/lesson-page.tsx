@@ -35,7 +35,7 @@ export function LessonPage({
   const { setPreferences } = useOperations();
   const { finishedLessons } = useSelect(selectPreferences);
   const [position, setPosition] = useState<number | null>(null);
-  const { title, paragraphs, question, choices, outcome, shortcut } = useLessonTexts()[name];
+  const { title, paragraphs, question, choices, outcome, conditions, shortcut } = useLessonTexts()[name];
   const { answer, excerpt, commands = [] } = lessons[name];
   const siblings = lessonsBefore(lessons[name].drill);
   const following = siblings[siblings.indexOf(name) + 1];
@@ -66,6 +66,9 @@ export function LessonPage({
       />
       {position !== null && (
         <div className="flex flex-col items-start gap-3 text-sm">
+          <p className="text-ink-2">
+            {t('course.conditions')} <CodeText text={conditions} />
+          </p>
           {shortcut !== undefined && (
             <p className="text-ink-2">
               {t('course.shortcut')} <CodeText text={shortcut} />
