@@ -1,4 +1,4 @@
-/** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
+/** Sends a four-letter word to a server, like `printf mntr | nc localhost 2181`. */
 
 import { wordResponseMax } from '../api/ensemble/four-letter-words.ts';
 import type { UnreachableReason } from '../api/remote/remote-status.ts';

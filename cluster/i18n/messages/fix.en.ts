@@ -436,7 +436,7 @@ export const fixMessages = defineMessages('fix', {
     'If it happens at every restart, stop the application before ZooKeeper, or give it a restart policy such as `restart: on-failure`.',
 
   blockedClient:
-    'Open the client port in the server’s firewall, security group or network policy, and check that `{address}` is its current address. Test from the client: `echo srvr | nc {host} {port}`.',
+    'Open the client port in the server’s firewall, security group or network policy, and check that `{address}` is its current address. Test from the client: `printf srvr | nc {host} {port}`.',
   refusedLocally:
     'If ZooKeeper should run on this host, start it, or diagnose its log if it exits. Otherwise, replace `{address}`, usually a default, in the application’s settings. In a container, use ZooKeeper’s service name.',
   orIpv6: '`localhost` may resolve to IPv6: try `127.0.0.1`.',
@@ -447,7 +447,7 @@ export const fixMessages = defineMessages('fix', {
   orLocalhost:
     'The application may ignore your setting: check `connectString` in its log. In a container, `localhost` is that container.',
   closedByServer:
-    'The server closes the connection, most often because it has no quorum. If `echo srvr | nc {host} {port}` shows no `Mode`, bring a majority of the servers up and diagnose their logs.',
+    'The server closes the connection, most often because it has no quorum. If `printf srvr | nc {host} {port}` shows no `Mode`, bring a majority of the servers up and diagnose their logs.',
   orConnectionLimit:
     'If the server logs `Too many connections`, close leaked clients or raise `maxClientCnxns`.',
   orTlsPort:
@@ -457,7 +457,7 @@ export const fixMessages = defineMessages('fix', {
   orLargeRequest:
     'If the same request always fails and the server logs `Len error`, shrink the request or raise `jute.maxbuffer`.',
   clientCannotConnect:
-    'Run `echo srvr | nc {host} {port}` from the client. Without a `Mode`, start ZooKeeper, or correct the address or firewall. With one, raise the client’s connection timeout (Kafka: `zookeeper.connection.timeout.ms`).',
+    'Run `printf srvr | nc {host} {port}` from the client. Without a `Mode`, start ZooKeeper, or correct the address or firewall. With one, raise the client’s connection timeout (Kafka: `zookeeper.connection.timeout.ms`).',
   orSlowLookup:
     'A slow reverse DNS lookup can use up the timeout: if `getent hosts ADDRESS` takes seconds, add the server to the client’s hosts file.',
 

@@ -401,7 +401,7 @@ export const fix: Translation<typeof fixMessages> = {
     '如果每次重启都会发生，请先停止应用再停止 ZooKeeper，或为应用设置 `restart: on-failure` 之类的重启策略。',
 
   blockedClient:
-    '在服务器的防火墙、安全组或网络策略中放行客户端端口，并检查 `{address}` 是否为其当前地址。在客户端测试：`echo srvr | nc {host} {port}`。',
+    '在服务器的防火墙、安全组或网络策略中放行客户端端口，并检查 `{address}` 是否为其当前地址。在客户端测试：`printf srvr | nc {host} {port}`。',
   refusedLocally:
     '如果 ZooKeeper 应在本主机运行，请启动它；若它退出，请诊断其日志。否则请在应用的设置中替换 `{address}`（通常是默认值）。在容器中请使用 ZooKeeper 的服务名。',
   orIpv6: '`localhost` 可能解析为 IPv6：请尝试 `127.0.0.1`。',
@@ -412,13 +412,13 @@ export const fix: Translation<typeof fixMessages> = {
   orLocalhost:
     '应用可能没有采用你的设置：请检查其日志中的 `connectString`。在容器中，`localhost` 指该容器自身。',
   closedByServer:
-    '服务器关闭了连接，最常见的原因是没有法定人数。如果 `echo srvr | nc {host} {port}` 没有显示 `Mode`，请让多数服务器运行起来并诊断其日志。',
+    '服务器关闭了连接，最常见的原因是没有法定人数。如果 `printf srvr | nc {host} {port}` 没有显示 `Mode`，请让多数服务器运行起来并诊断其日志。',
   orConnectionLimit: '如果服务器记录了 `Too many connections`，请关闭泄漏的客户端或调高 `maxClientCnxns`。',
   orTlsPort: '该端口可能需要 TLS，或属于代理或其他服务：请与服务器的 `clientPort` 比较。',
   orNewerZxid: '如果服务器记录了 `Refusing session request`，且其数据是有意重置的，请重启客户端。',
   orLargeRequest: '如果总是同一个请求失败，且服务器记录了 `Len error`，请缩小请求或调高 `jute.maxbuffer`。',
   clientCannotConnect:
-    '在客户端运行 `echo srvr | nc {host} {port}`。如果没有 `Mode`，请启动 ZooKeeper，或更正地址或防火墙。如果有，请调高客户端的连接超时（Kafka 为 `zookeeper.connection.timeout.ms`）。',
+    '在客户端运行 `printf srvr | nc {host} {port}`。如果没有 `Mode`，请启动 ZooKeeper，或更正地址或防火墙。如果有，请调高客户端的连接超时（Kafka 为 `zookeeper.connection.timeout.ms`）。',
   orSlowLookup:
     '缓慢的反向 DNS 查询可能耗尽超时：如果 `getent hosts ADDRESS` 需要数秒，请把服务器加入客户端的 hosts 文件。',
 

@@ -352,11 +352,11 @@ ask() {
   if have bash; then
     $limit bash --norc -c 'exec 3<>"/dev/tcp/$0/$1" && printf "$2" >&3 && while read -r -t 5 line; do echo "$line"; done <&3' "$1" "$2" "${3:-srvr}"
   elif have nc; then
-    echo "${3:-srvr}" | $limit nc -w 5 "$1" "$2"
+    printf %s "${3:-srvr}" | $limit nc -w 5 "$1" "$2"
   elif have busybox; then
-    echo "${3:-srvr}" | $limit busybox nc -w 5 "$1" "$2"
+    printf %s "${3:-srvr}" | $limit busybox nc -w 5 "$1" "$2"
   elif have curl; then
-    echo "${3:-srvr}" | curl -s -m 5 --noproxy '*' "telnet://$1:$2"
+    printf %s "${3:-srvr}" | curl -s -m 5 --noproxy '*' "telnet://$1:$2"
   fi 2>/dev/null
 }
 

@@ -159,7 +159,7 @@ export const clientRules = {
     explains: ['unresolvableHost', 'clientCannotConnect'],
     what: messages.incompatibleClient,
     steps: (situation) => [
-      step(texts.compareVersions, `echo srvr | nc ${serverAddress(situation, ' ')}`),
+      step(texts.compareVersions, `printf srvr | nc ${serverAddress(situation, ' ')}`),
       step(texts.replaceLibrary),
     ],
     drill: null,
@@ -323,7 +323,7 @@ export const clientRules = {
     explains: ['sessionExpired'],
     what: messages.clientCannotConnect,
     steps: (situation) => [
-      step(texts.askFromClient, `echo srvr | nc -w 5 ${serverAddress(situation, ' ')}`),
+      step(texts.askFromClient, `printf srvr | nc -w 5 ${serverAddress(situation, ' ')}`),
       step(texts.checkConnectString),
       step(texts.diagnoseServers),
     ],

@@ -49,7 +49,7 @@ export function askCommand(
   word: string,
   { host = 'localhost', port = '2181' }: Partial<Site['client']> = {},
 ): string {
-  return `exec 3<>/dev/tcp/${host}/${port} && echo ${word} >&3 && while read -r -t 5 line; do echo "$line"; done <&3`;
+  return `exec 3<>/dev/tcp/${host}/${port} && printf ${word} >&3 && while read -r -t 5 line; do echo "$line"; done <&3`;
 }
 
 /**
