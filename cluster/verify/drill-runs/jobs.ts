@@ -100,7 +100,8 @@ function operatorsOf(drill: Drill, kind: JobKind): readonly string[] {
     case 'copying':
       return usesCommand(drill, 'serverFile.copyAside') ? ['person'] : [];
     case 'course':
-      return engines[0] === 'zookeeper' && lessonsUpTo(drill.id).length > 0 ? ['person'] : [];
+      // The drills of the first track also run on ZooKeeper, but their lessons teach no shell command.
+      return engines[0] === 'zookeeper' && lessonsUpTo(drill.id).includes('routine') ? ['person'] : [];
     case 'shell':
     case 'incident':
       return engines[0] === 'zookeeper' ? ['person'] : [];
