@@ -34,19 +34,22 @@ const zookeeperFormat = 'zookeeper-files/format';
 const storage = [...engine, 'zookeeper-files', zookeeperFormat];
 const control = inGroup('control', ['supervisor', 'console-server', 'jobs']);
 const services = [faultInjection, memberProtocol, ...storeTypes, 'client', ...control];
+const connections = 'features/production/connections';
 const subtree = 'features/shared/znodes/subtree';
 const undo = 'features/shared/znodes/undo';
 const undoFiles = `${undo}/files`;
 const workers = [
   'shared/tree-files',
+  'shared/server-survey',
   'practice/backups',
-  'production/remote-backups',
+  'production/outage/backups',
   'practice/faults',
   'practice/recovery',
+  'practice/tree',
   'shared/znodes',
   'shared/workload',
   'production/outage/diagnosis',
-  'production/file-browser',
+  'production/outage/file-browser',
   'production/outage/incident',
 ]
   .map((name) => `features/${name}/worker`)
@@ -140,7 +143,9 @@ export const layers = [
       'features/practice/lab',
       observation,
       // A repair logs in with the credentials of a saved connection.
-      ...inGroup('features/production/remote', ['connection-store.ts', 'connection-target.ts']),
+      ...inGroup(connections, ['connection-store.ts', 'connection-target.ts']),
+      // These files of the comparison of copies use no storage internals.
+      ...inGroup('features/shared/copies', ['recovered-files.ts', 'restriction.ts']),
     ],
     ['unbash', 'yaml', 'zod'],
   ),
@@ -173,7 +178,7 @@ export const layers = [
     zookeeperFormat,
     'features',
     undoFiles,
-    ...inGroup('features', ['shared/tree-files/worker', 'practice/backups/worker']),
+    'features/shared/tree-files/worker',
   ]),
   // An undo is planned and written by the subtree operations.
   nodeLayer(undo, [
@@ -184,6 +189,7 @@ export const layers = [
     subtree,
     undoFiles,
   ]),
+  nodeLayer(connections, [...services, 'engine/runtime/text-file.ts', 'features'], ['zod']),
   // Remote clusters reuse the ZooKeeper driver's parsers, the workers' export format and the subtree operations.
   nodeLayer(
     'features/production/remote',
@@ -195,6 +201,7 @@ export const layers = [
       'features',
       'features/shared/tree-files/worker',
       subtree,
+      connections,
       undo,
       undoFiles,
     ],
@@ -235,6 +242,7 @@ export const layers = [
       'features/shared/checkers',
       'features/production/outage/diagnosis/report',
       'features',
+      connections,
       'features/production/remote',
       'app',
       'drills',

@@ -36,7 +36,7 @@ const groups = {
   // It decides which inputs are foreign.
   inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
   start: { folders: [`${outage}/start-inspection`], tests: [] },
-  backups: { folders: ['cluster/features/production/remote-backups'], tests: [] },
+  backups: { folders: ['cluster/features/production/outage/backups'], tests: [] },
   undo: { folders: ['cluster/features/shared/znodes/undo'], tests: [] },
   steps: { folders: ['cluster/features/practice/next-step'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },

@@ -65,7 +65,7 @@ const slowFiles = [
   'cluster/features/shared/process-logs/read-logs.test.ts',
   'cluster/features/practice/recording/**',
   'cluster/features/practice/recovery/worker/partial-multi.test.ts',
-  'cluster/features/production/remote-backups/worker/read-server.test.ts',
+  'cluster/features/production/outage/backups/worker/read-server.test.ts',
   'cluster/features/production/remote/monitoring/monitor.test.ts',
   'cluster/features/production/remote/tree/interruptions.test.ts',
   'cluster/features/production/remote/tree/previews.test.ts',

@@ -14,8 +14,8 @@ import type {
 } from '../control/console-server/ports.ts';
 import type { Feed, FeedSink } from '../control/console-server/subscription.ts';
 import { errorFeed, throttledFeed } from '../control/console-server/subscription.ts';
+import { openLogFeed } from '../features/practice/inspect/log-feed.ts';
 import type { EnsembleRecorder } from '../features/practice/recording/recorder.ts';
-import { openLogFeed } from '../features/shared/inspect/log-feed.ts';
 import { openTimelineFeed } from '../features/shared/inspect/timeline-feed.ts';
 import { openMetricsFeed } from '../features/shared/metrics/feed.ts';
 import type { MetricRecorder } from '../features/shared/metrics/recorder.ts';

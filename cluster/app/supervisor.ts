@@ -37,6 +37,7 @@ import type { ExplanationSource } from '../features/practice/explanation/explana
 import { FaultService } from '../features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '../features/practice/health/check-scheduler.ts';
 import { StateCollector } from '../features/practice/health/state-collector.ts';
+import { InspectionService } from '../features/practice/inspect/inspection-service.ts';
 import { planAction, runMemberAction } from '../features/practice/membership/actions.ts';
 import { MembershipService } from '../features/practice/membership/membership-service.ts';
 import { reconfigure } from '../features/practice/membership/reconfigure.ts';
@@ -47,12 +48,11 @@ import { OutageRehearsal, type RehearsalSource } from '../features/practice/reco
 import { resetFolder } from '../features/practice/recovery/reset.ts';
 import { ServerFileService } from '../features/practice/server-files/server-file-service.ts';
 import { SettingsService } from '../features/practice/settings/settings-service.ts';
-import { InspectionService } from '../features/shared/inspect/inspection-service.ts';
+import { TreeService } from '../features/practice/tree/tree-service.ts';
 import { logProcessExit } from '../features/shared/process-logs/exit-log.ts';
 import { readProcessLogs } from '../features/shared/process-logs/read-logs.ts';
 import { supervisedTarget } from '../features/shared/workload/target.ts';
 import { WorkloadService } from '../features/shared/workload/workload-service.ts';
-import { TreeService } from '../features/shared/znodes/tree-service.ts';
 import { nextStepErrors } from '../i18n/messages/next-step.en.ts';
 import { supervisorErrors } from '../i18n/messages/supervisor.en.ts';
 import { EnsembleMonitor } from './ensemble-monitor.ts';

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import { readInstances } from '../../cluster/control/console-server/instance-file.ts';
+import { ConnectionStore } from '../../cluster/features/production/connections/connection-store.ts';
+import { defaultSettings } from '../../cluster/features/production/connections/connection-target.ts';
 import { runningServers } from '../../cluster/features/production/outage/incident/testing/real-servers.ts';
-import { ConnectionStore } from '../../cluster/features/production/remote/connection-store.ts';
-import { defaultSettings } from '../../cluster/features/production/remote/connection-target.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 const clusters = 10;

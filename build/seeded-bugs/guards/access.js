@@ -9,12 +9,12 @@ export const bugs = [
     breaks: 'a backup from the console needs the key of the terminal',
     edits: [
       {
-        file: 'cluster/features/production/remote-backups/connection-backups.ts',
+        file: 'cluster/features/production/outage/backups/connection-backups.ts',
         original: 'if (!access.ok) return access;',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/production/remote-backups/connection-backups.test.ts'],
+    tests: ['cluster/features/production/outage/backups/connection-backups.test.ts'],
   },
   {
     name: 'socket-accepts-any-token',

@@ -22,24 +22,24 @@ export const bugs = [
     breaks: 'only a complete backup of a remote cluster replaces another',
     edits: [
       {
-        file: 'cluster/features/production/remote-backups/backup-folders.ts',
+        file: 'cluster/features/production/outage/backups/backup-folders.ts',
         original: ' || taken.incomplete !== undefined',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/production/remote-backups/worker/take-backup.test.ts'],
+    tests: ['cluster/features/production/outage/backups/worker/take-backup.test.ts'],
   },
   {
     name: 'retention-deletes-later-backup',
     breaks: 'a backup survives the loss of its data in the cluster',
     edits: [
       {
-        file: 'cluster/features/production/remote-backups/backup-folders.ts',
+        file: 'cluster/features/production/outage/backups/backup-folders.ts',
         original: ' && !later.includes(it)',
         replacement: '',
       },
     ],
-    tests: ['cluster/features/production/remote-backups/worker/take-backup.test.ts'],
+    tests: ['cluster/features/production/outage/backups/worker/take-backup.test.ts'],
   },
   {
     name: 'backup-delete-takes-any-file',

@@ -37,19 +37,19 @@ import {
 } from '../../features/practice/recovery/worker/recovery-jobs.ts';
 import { checkRehearsalJob } from '../../features/practice/recovery/worker/rehearsal/check-job.ts';
 import { prepareRehearsalJob } from '../../features/practice/recovery/worker/rehearsal/prepare-job.ts';
-import { fileBrowserJobs } from '../../features/production/file-browser/jobs.ts';
-import { diagnosisJobs } from '../../features/production/outage/diagnosis/jobs.ts';
-import { diagnoseFolderJob } from '../../features/production/outage/diagnosis/worker/diagnose-job.ts';
-import { incidentJobs } from '../../features/production/outage/incident/jobs.ts';
-import { remoteBackupJobs } from '../../features/production/remote-backups/jobs.ts';
-import { treeJobs } from '../../features/shared/znodes/jobs.ts';
+import { treeJobs } from '../../features/practice/tree/jobs.ts';
 import {
   deleteJob,
   mergeJob,
   searchJob,
   surveyJob,
   usageJob,
-} from '../../features/shared/znodes/worker/tree-jobs.ts';
+} from '../../features/practice/tree/worker/tree-jobs.ts';
+import { remoteBackupJobs } from '../../features/production/outage/backups/jobs.ts';
+import { diagnosisJobs } from '../../features/production/outage/diagnosis/jobs.ts';
+import { diagnoseFolderJob } from '../../features/production/outage/diagnosis/worker/diagnose-job.ts';
+import { fileBrowserJobs } from '../../features/production/outage/file-browser/jobs.ts';
+import { incidentJobs } from '../../features/production/outage/incident/jobs.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { jobsErrors, jobsMessages } from '../../i18n/messages/jobs.en.ts';
 
@@ -76,7 +76,7 @@ const handlers = new Map([
   ),
   handle(incidentJobs.compareIncident, async (input) => (await loadIncidentJobs()).compareIncidentJob(input)),
   handle(remoteBackupJobs.takeRemoteBackup, async (input, reportProgress) =>
-    (await import('../../features/production/remote-backups/worker/take-backup.ts')).takeRemoteBackupJob(
+    (await import('../../features/production/outage/backups/worker/take-backup.ts')).takeRemoteBackupJob(
       input,
       reportProgress,
     ),
@@ -84,7 +84,7 @@ const handlers = new Map([
   handle(diagnosisJobs.diagnoseFolder, diagnoseFolderJob),
   // No other job needs a console server.
   handle(fileBrowserJobs.browseCopies, async (input, reportProgress) =>
-    (await import('../../features/production/file-browser/worker/browse-job.ts')).browseCopiesJob(
+    (await import('../../features/production/outage/file-browser/worker/browse-job.ts')).browseCopiesJob(
       input,
       reportProgress,
     ),

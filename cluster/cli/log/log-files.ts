@@ -7,12 +7,12 @@ import { ok } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { timestampText } from '../../base/timestamp.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
-import type { Total } from '../../features/production/file-browser/worker/log-totals.ts';
+import type { Total } from '../../features/production/outage/file-browser/worker/log-totals.ts';
 import {
   type LogAnswer,
   type LogQuery,
   queryLog,
-} from '../../features/production/file-browser/worker/query-log.ts';
+} from '../../features/production/outage/file-browser/worker/query-log.ts';
 import { rangesOfRuns } from '../../features/shared/copies/trace-history.ts';
 import { isInFolder } from '../../features/shared/tree-files/in-folder.ts';
 import { countText } from '../shared/count-text.ts';

@@ -1,7 +1,7 @@
 /** `wal inspect|verify|export` for the data directories of Apache ZooKeeper. */
 
 import { isSystemError } from '../../control/jobs/file-errors.ts';
-import { surveyServer } from '../../features/practice/recovery/worker/server-survey.ts';
+import { surveyServer } from '../../features/shared/server-survey/worker/server-survey.ts';
 import { incompleteWarning } from '../../features/shared/tree-files/incomplete-tree.ts';
 import { errorText } from '../../i18n/error.ts';
 import { recordView } from '../../zookeeper-files/log/record-view.ts';

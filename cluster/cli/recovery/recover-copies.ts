@@ -6,6 +6,7 @@ import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { withRemoval } from '../../control/jobs/temporary-folder.ts';
+import { writeForInstallation } from '../../features/production/outage/file-browser/worker/manual-installation.ts';
 import { compareCopies } from '../../features/shared/copies/compare-copies.ts';
 import { exportBranches } from '../../features/shared/copies/export-branch.ts';
 import { listLosses } from '../../features/shared/copies/list-losses.ts';
@@ -15,7 +16,6 @@ import {
   checkOutside,
   confirmedPlan,
   incompleteFolder,
-  writeRecovered,
 } from '../../features/shared/copies/write-recovered.ts';
 import { type FileOptions, selectionOf } from '../shared/file-options.ts';
 import { withScanner } from '../shared/open-files.ts';
@@ -55,7 +55,7 @@ export function recoverCopies(options: CopiesOptions): Promise<void> {
     const written =
       out === undefined || plan === null
         ? null
-        : await withRemoval(incompleteFolder(out), () => writeRecovered(comparison, plan, out));
+        : await withRemoval(incompleteFolder(out), () => writeForInstallation(comparison, plan, out));
     const human = [comparisonText(view, losses), ...exported.map(exportedText)].join('\n\n');
     printResult(formatOf(options), { human, isUserData: true, json: { ...view, losses, exported, written } });
     // Commands are not wrapped, so that they can be copied.

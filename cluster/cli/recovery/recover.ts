@@ -17,8 +17,8 @@ import { memberFolders, saveRecord } from '../../control/supervisor/data-folder.
 import { afterForcedRecovery } from '../../features/practice/recovery/after-recovery.ts';
 import { recoverFolder } from '../../features/practice/recovery/worker/force.ts';
 import { previewRecovery } from '../../features/practice/recovery/worker/preview.ts';
-import { surveyServers } from '../../features/practice/recovery/worker/server-survey.ts';
 import { surveyFolder } from '../../features/practice/recovery/worker/survey.ts';
+import { surveyServers } from '../../features/practice/recovery/worker/survey-servers.ts';
 import { recoveryErrors } from '../../i18n/messages/recovery.en.ts';
 import { parseMember } from '../member/members.ts';
 import { reportAssistance } from '../shared/drill-assistance.ts';

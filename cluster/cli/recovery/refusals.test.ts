@@ -10,13 +10,13 @@ import type { CommandInput, CommandName, CommandOutput } from '../../api/command
 import { epochZxids } from '../../api/history/log-ranges.ts';
 import { hostContext, incidentsFolder } from '../../control/console-server/state-folder.ts';
 import { opcodes } from '../../engine/store/wire/opcodes.ts';
+import { defaultSettings } from '../../features/production/connections/connection-target.ts';
 import { writeEvidence } from '../../features/production/outage/diagnosis/testing/outages.ts';
 import { Incident } from '../../features/production/outage/incident/incident-folder.ts';
 import { IncidentService } from '../../features/production/outage/incident/incident-service.ts';
 import { spawnInProcess } from '../../features/production/outage/incident/testing/in-process-jobs.ts';
 import { type Files, soundFiles } from '../../features/production/outage/incident/testing/sound-server.ts';
 import { runIncidentJob } from '../../features/production/outage/incident/worker/incident-jobs.ts';
-import { defaultSettings } from '../../features/production/remote/connection-target.ts';
 import { created, txn, txnLog } from '../../zookeeper-files/format/write-txn.ts';
 import { runCli } from '../run-cli.ts';
 import { runtime } from '../shared/runtime.ts';

@@ -12,9 +12,9 @@ import {
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
+import { backUpHosts } from '../../features/production/outage/backups/worker/take-backup.ts';
 import type { Host } from '../../features/production/outage/hosts/host.ts';
 import { testHosts } from '../../features/production/outage/hosts/testing/test-hosts.ts';
-import { backUpHosts } from '../../features/production/remote-backups/worker/take-backup.ts';
 import { connectTo, readTree } from '../../features/shared/copies/testing/record-outage.ts';
 import { loadBackup } from '../../features/shared/tree-files/worker/stored-tree.ts';
 import { MusterHome } from '../../verify/e2e/testing/muster-process.ts';

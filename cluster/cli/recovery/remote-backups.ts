@@ -8,14 +8,14 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { sizeText } from '../../base/size-text.ts';
 import { hostContext, stateFolder } from '../../control/console-server/state-folder.ts';
 import { tryFileOperation } from '../../control/jobs/file-errors.ts';
+import { findBackups } from '../../features/production/outage/backups/backup-folders.ts';
+import type { BackupRequest } from '../../features/production/outage/backups/jobs.ts';
+import { takeRemoteBackup } from '../../features/production/outage/backups/worker/take-backup.ts';
 import {
   checkSources,
   isHostSource,
   refusedSourceText,
 } from '../../features/production/outage/hosts/sources.ts';
-import { findBackups } from '../../features/production/remote-backups/backup-folders.ts';
-import type { BackupRequest } from '../../features/production/remote-backups/jobs.ts';
-import { takeRemoteBackup } from '../../features/production/remote-backups/worker/take-backup.ts';
 import { backupErrors } from '../../i18n/messages/backup.en.ts';
 import { remoteBackupErrors } from '../../i18n/messages/remote-backup.en.ts';
 import { countText } from '../shared/count-text.ts';

@@ -10,9 +10,9 @@ import {
   type OpenHistory,
   openHistory,
   openTree,
-} from '../../features/production/file-browser/worker/open-copies.ts';
-import type { OpenState } from '../../features/production/file-browser/worker/open-state.ts';
-import { loadedTreeHandlers } from '../../features/production/file-browser/worker/tree-handlers.ts';
+} from '../../features/production/outage/file-browser/worker/open-copies.ts';
+import type { OpenState } from '../../features/production/outage/file-browser/worker/open-state.ts';
+import { loadedTreeHandlers } from '../../features/production/outage/file-browser/worker/tree-handlers.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import type { CollectOptions } from '../../zookeeper-files/input/collect-files.ts';
 import { currentFiles, resolveCopies } from '../../zookeeper-files/input/resolve-paths.ts';

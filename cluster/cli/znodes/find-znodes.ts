@@ -140,7 +140,9 @@ async function find(path: string, text: string, options: FindOptions, command: C
 }
 
 async function findInFiles(request: SearchRequest, options: FindOptions): Promise<void> {
-  const { searchLoadedTree } = await import('../../features/production/file-browser/worker/tree-handlers.ts');
+  const { searchLoadedTree } = await import(
+    '../../features/production/outage/file-browser/worker/tree-handlers.ts'
+  );
   const { withFiles } = await import('../shared/open-files.ts');
   await withFiles(options, async (files) => {
     const matches: Matches = { found: 0, hits: [] };

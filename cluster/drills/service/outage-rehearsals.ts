@@ -13,7 +13,7 @@ import { tryFileOperation } from '../../control/jobs/file-errors.ts';
 import { JobRunner } from '../../control/jobs/job-runner.ts';
 import { deferred } from '../../control/supervisor/deferred.ts';
 import { recoveryJobs } from '../../features/practice/recovery/jobs.ts';
-import type { OutageRequest } from '../../features/practice/recovery/rehearsal.ts';
+import type { OutageRequest } from '../../features/shared/rehearsal/outage-request.ts';
 import { remoteTreeMessages } from '../../i18n/messages/remote-tree.en.ts';
 import { missingSoftwareError } from './drill-instance.ts';
 import type { InstanceContext } from './drill-options.ts';

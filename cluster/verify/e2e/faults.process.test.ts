@@ -9,7 +9,7 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
-import { sendWordToMember } from '../../features/shared/inspect/member-words.ts';
+import { sendWordToMember } from '../../features/practice/inspect/member-words.ts';
 import { followersOf } from './testing/ensemble-queries.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 

@@ -12,7 +12,11 @@ import {
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
 import { selectedRelease } from '../../client/testing/selected-release.ts';
-import { hasSshd, startSshd, type TestSshd } from '../../features/production/remote/access/testing/sshd.ts';
+import {
+  hasSshd,
+  startSshd,
+  type TestSshd,
+} from '../../features/production/connections/access/testing/sshd.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
 const jvm = {

@@ -20,9 +20,9 @@ import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
 import { readBackupHeader } from '../../shared/tree-files/backup-format.ts';
+import { backupSuffix } from '../../shared/tree-files/backup-name.ts';
 import { jobTimeoutMs } from './jobs.ts';
 
-const suffix = '.gz';
 const draftSuffix = '.draft';
 const metadataFile = 'notes.json';
 
@@ -140,7 +140,7 @@ export class BackupStore {
   get #names(): readonly string[] {
     if (statSync(this.folder, { throwIfNoEntry: false }) === undefined) return [];
     return readdirSync(this.folder)
-      .filter((name) => name.endsWith(suffix) && backupName.safeParse(name).success)
+      .filter((name) => name.endsWith(backupSuffix) && backupName.safeParse(name).success)
       .sort();
   }
 
@@ -156,12 +156,6 @@ export class BackupStore {
     this.open();
     writeJson(join(this.folder, metadataFile), content);
   }
-}
-
-/** Names sort by time and end with the hexadecimal zxid, like ZooKeeper's snapshot names. */
-export function backupFileName({ takenAtMs, zxid }: Pick<BackupTitle, 'takenAtMs' | 'zxid'>): string {
-  const time = new Date(takenAtMs).toISOString().replaceAll(':', '');
-  return `${time}-${BigInt(zxid).toString(16)}${suffix}`;
 }
 
 /** The cluster ID as stored in backup headers. */

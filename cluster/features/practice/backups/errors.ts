@@ -1,23 +1,9 @@
 /** API errors for backup and restore operations. */
 
 import type { ApiError } from '../../../api/errors.ts';
-import type { BackupView, RestorePlan } from '../../../api/recovery/backups.ts';
+import type { BackupView } from '../../../api/recovery/backups.ts';
 import { concatText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
-
-/** `confirmed` is the mismatching plan ID, or null if none was supplied. */
-export function notConfirmed({ id, difference }: RestorePlan, confirmed: string | null): ApiError {
-  return {
-    code: 'refused',
-    what:
-      confirmed === null
-        ? backupMessages.confirmationRequired({ changed: difference.changed, removed: difference.removed })
-        : backupMessages.planOutdated({ confirmed, id }),
-    meaning: backupMessages.confirmationDetail,
-    todo: backupMessages.confirmationAdvice({ id }),
-    facts: { reason: 'notConfirmed', plan: id },
-  };
-}
 
 /** Adds that up to `written` znodes were written and are not rolled back. */
 export function withPartialRestore(error: ApiError, written: number): ApiError {

@@ -20,9 +20,10 @@ import type { ChangeEnvironment } from '../../../control/supervisor/environment.
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { ownerCredential } from '../../../engine/member/protocol/owner-key.ts';
 import { backupErrors } from '../../../i18n/messages/backup.en.ts';
+import { notConfirmed } from '../../shared/tree-files/not-confirmed.ts';
 import type { JobSource } from '../../shared/tree-files/source.ts';
 import { servingMembers } from './committed-log.ts';
-import { notConfirmed, withPartialRestore, withSafetyBackup } from './errors.ts';
+import { withPartialRestore, withSafetyBackup } from './errors.ts';
 import { backupJobs, treeJobPart } from './jobs.ts';
 import { confirmsFullRestore } from './plan-id.ts';
 import type { TreeSources } from './sources.ts';

@@ -6,7 +6,8 @@ import type { BackupTitle } from '../../../api/recovery/backups.ts';
 import { ok } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { writeBackup } from '../../shared/tree-files/backup-format.ts';
-import { BackupStore, backupFileName } from './backup-store.ts';
+import { backupFileName } from '../../shared/tree-files/backup-name.ts';
+import { BackupStore } from './backup-store.ts';
 import { Schedule } from './schedule.ts';
 
 let backupStore: BackupStore;

@@ -13,7 +13,7 @@ import { progressRule } from './progress.ts';
 import { instantiateRule, type RuleInstance } from './rule.ts';
 import { selfReportedRule } from './self-reported.ts';
 import { starvationRule } from './starvation.ts';
-import { znodeCountRule } from './znode-counts.ts';
+import { znodeCountRule } from './znode-count-rule.ts';
 import { notServingRule, serverListRule } from './zookeeper-servers.ts';
 
 const engineRules = byImplementation<() => readonly RuleInstance[]>({

@@ -1,4 +1,4 @@
-/** The settings and the history of a supervised server that decide whether its files are usable. */
+/** Reads the settings, the history and the data folders of a supervised ZooKeeper server. */
 
 import { relative, sep } from 'node:path';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
@@ -7,29 +7,7 @@ import { readIfPresent, ServerDirectory } from '../../../control/drivers/zookeep
 import { recordedZxid } from '../../../control/supervisor/boot-record.ts';
 import type { MemberRecord } from '../../../control/supervisor/ensemble-file.ts';
 import type { Moment } from '../../../zookeeper-files/input/configured-directories.ts';
-
-/** Only `id` can be known for a directory outside the ensemble. */
-export interface KnownServer {
-  /** The expected `myid`. */
-  readonly id: number | null;
-  /** The value of `jute.maxbuffer`. */
-  readonly maxBuffer?: number;
-  readonly settings?: {
-    /** The longest transaction or value that the server reads. */
-    readonly recordBytesMax: number;
-  };
-  /** True for release 3.4, and with `snapshot.trust.empty`. */
-  readonly startsWithoutSnapshot?: boolean;
-  /** ZooKeeper compares the text of `dataDir` and `dataLogDir`, so to it `./data` and `data` are two folders. */
-  readonly hasSeparateLogFolder?: boolean;
-  /** The last transaction that the server is known to have applied. */
-  readonly seenZxid?: number;
-}
-
-/** As in `BinaryInputArchive`, from `jute.maxbuffer` and `zookeeper.jute.maxbuffer.extrasize`. */
-export function recordBytesMax(maxBuffer = clientFrameBytesMax, extraSize = maxBuffer): number {
-  return maxBuffer + Math.max(1_024, extraSize);
-}
+import { type KnownServer, recordBytesMax } from '../../shared/server-survey/server-settings.ts';
 
 export function knownServer(
   dataFolder: string,

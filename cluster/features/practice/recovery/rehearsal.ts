@@ -25,18 +25,9 @@ import type { JobOutput } from '../../../control/jobs/jobs.ts';
 import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
 import { ownerCredential } from '../../../engine/member/protocol/owner-key.ts';
 import { rehearsalErrors, rehearsalMessages } from '../../../i18n/messages/rehearsal.en.ts';
+import type { OutageRequest } from '../../shared/rehearsal/outage-request.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { type RehearsedServer, recoveryJobs } from './jobs.ts';
-
-export interface OutageRequest {
-  readonly paths: readonly string[];
-  /** Names the copies relative to this folder. */
-  readonly relativeTo?: string;
-  readonly start: boolean;
-  /** For the rehearsal of a plan: the original ids of the servers to start. By default, all are started. */
-  readonly running?: readonly (number | null)[] | undefined;
-  readonly signal: AbortSignal;
-}
 
 export type RehearsalSource = JobOutput<typeof recoveryJobs.prepareRehearsal> &
   Pick<OutageRequest, 'running'> & {

@@ -8,8 +8,8 @@ import type { Result } from '../../../base/result.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../../../client/testing/apache.ts';
 import { type ConsoleClient, connectConsole } from '../../../control/console-server/console-client.ts';
 import { encodeBytes } from '../../shared/znodes/client/znode-convert.ts';
+import { ConnectionStore } from '../connections/connection-store.ts';
 import { ConnectionService } from './connection-service.ts';
-import { ConnectionStore } from './connection-store.ts';
 
 const text = (value: string) => encodeBytes(Buffer.from(value));
 const open = { mode: 'persistent', acl: null } as const;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { ConnectionStore } from '../connections/connection-store.ts';
+import { defaultSettings } from '../connections/connection-target.ts';
 import { writeEvidence } from '../outage/diagnosis/testing/outages.ts';
 import { ConnectionService } from './connection-service.ts';
-import { ConnectionStore } from './connection-store.ts';
-import { defaultSettings } from './connection-target.ts';
 import { notServingText, startWordServer, testConnection } from './testing/word-server.ts';
 
 function openService(connections: readonly object[] = []) {

@@ -18,9 +18,9 @@ import {
 } from '../../../control/console-server/server.ts';
 import type { TerminalAccess } from '../../shared/terminal/terminal-service.ts';
 import type { ClientsHost } from '../../shared/workload/clients-process.ts';
-import { clusterIdOf } from '../remote-backups/backup-folders.ts';
-import { type BackupHost, ConnectionBackups } from '../remote-backups/connection-backups.ts';
-import type { ConnectionTarget } from './connection-target.ts';
+import type { ConnectionTarget } from '../connections/connection-target.ts';
+import { clusterIdOf } from '../outage/backups/backup-folders.ts';
+import { type BackupHost, ConnectionBackups } from '../outage/backups/connection-backups.ts';
 import { GameDayService } from './game-day/game-day-service.ts';
 import { HostLogs } from './hosts/host-logs.ts';
 import { LocalNetwork } from './monitoring/local-network.ts';

@@ -7,7 +7,7 @@ import { queryTimeoutMs } from '../../../control/drivers/zookeeper/queries/read-
 import { isNotServing } from '../../../control/drivers/zookeeper/queries/word-formats.ts';
 import { type Metrics, parseMetrics } from '../../../control/drivers/zookeeper/server-report.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
-import type { ConnectionTarget } from './connection-target.ts';
+import type { ConnectionTarget } from '../connections/connection-target.ts';
 import { ServerWords } from './monitoring/server-words.ts';
 import { moreStats, parseServerState } from './server-stats.ts';
 

@@ -5,7 +5,7 @@ import { hasSameAcl, hasSameData } from '../../../engine/store/merge/compare-tre
 import type { HistoryChange, HistoryChanges } from '../../../engine/store/merge/merge-history.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import type { Znode } from '../../../engine/store/znode.ts';
-import type { Restriction } from '../../production/outage/repair-plan/situation.ts';
+import type { Restriction } from './restriction.ts';
 
 /** The tree that receives the import, and the znodes that it writes. */
 interface Trees {

@@ -2,27 +2,21 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { epochZxids } from '../../../api/history/log-ranges.ts';
-import type { CopiesPlan, RecoveredDirectory } from '../../../api/outage/data-copies.ts';
-import { hex, zxid } from '../../../base/ids.ts';
+import type { CopiesPlan } from '../../../api/outage/data-copies.ts';
+import { zxid } from '../../../base/ids.ts';
 import { Refusal, withFileContext } from '../../../control/jobs/unusable-file.ts';
 import { makeFolder } from '../../../control/supervisor/make-folder.ts';
 import { renameDurably } from '../../../engine/runtime/durable-file.ts';
-import { copiesErrors, copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
+import { copiesErrors } from '../../../i18n/messages/copies.en.ts';
 import { TreeMatcher } from '../../../zookeeper-files/format/export-tree.ts';
 import type { ImportedTree } from '../../../zookeeper-files/format/imported-tree.ts';
 import { finishReplay } from '../../../zookeeper-files/format/txn-replay.ts';
 import { versionFolder } from '../../../zookeeper-files/input/data-files.ts';
 import { readSnapshotFile } from '../../../zookeeper-files/tree/server-tree.ts';
-import {
-  checksumFile,
-  checksumOfFiles,
-  installCommand,
-  recoveredFiles,
-  requiredVariable,
-} from '../../production/outage/repair-plan/steps/install-commands.ts';
 import { isInFolder } from '../tree-files/in-folder.ts';
 import { snapshotName, writeVersionFolder } from '../tree-files/worker/version-folder.ts';
 import type { Comparison } from './compare-copies.ts';
+import { checksumFile, checksumOfFiles, recoveredFiles } from './recovered-files.ts';
 
 export const incompleteFolder = (out: string): string => join(out, 'incomplete');
 
@@ -63,7 +57,7 @@ export async function writeRecovered(
   comparison: Comparison,
   plan: CopiesPlan,
   out: string,
-): Promise<RecoveredDirectory> {
+): Promise<{ readonly folder: string; readonly checksum: string }> {
   const imported = recoveredTree(comparison, plan);
   const draft = incompleteFolder(out);
   const folder = join(out, versionFolder);
@@ -80,18 +74,8 @@ export async function writeRecovered(
     const checksum = await checksumOfFiles(recoveredFiles(plan.epoch).map((name) => join(draft, name)));
     writeFileSync(join(out, checksumFile), `${checksum}\n`);
     renameDurably(draft, folder);
-    return { folder, steps: installSteps(plan, folder, checksum) };
+    return { folder, checksum };
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
-}
-
-function installSteps({ epoch }: CopiesPlan, folder: string, checksum: string): RecoveredDirectory['steps'] {
-  return [
-    { text: messages.stepStop, command: null },
-    { text: messages.stepTransfer({ folder }), command: null },
-    { text: messages.stepInstall, command: installCommand(epoch, checksum) },
-    { text: messages.stepMyid, command: `cat ${requiredVariable('DATA_DIR')}/myid` },
-    { text: messages.stepStart({ zxid: hex(epoch * epochZxids) }), command: null },
-  ];
 }

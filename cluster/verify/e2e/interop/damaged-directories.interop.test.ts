@@ -11,8 +11,8 @@ import { findInstallation } from '../../../control/drivers/zookeeper/installatio
 import { freePorts } from '../../../control/supervisor/testing/free-ports.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { takeBackupJob } from '../../../features/practice/backups/worker/backup-jobs.ts';
-import { recordBytesMax } from '../../../features/practice/recovery/known-server.ts';
-import { surveyServer } from '../../../features/practice/recovery/worker/server-survey.ts';
+import { recordBytesMax } from '../../../features/shared/server-survey/server-settings.ts';
+import { surveyServer } from '../../../features/shared/server-survey/worker/server-survey.ts';
 import { loadBackup } from '../../../features/shared/tree-files/worker/stored-tree.ts';
 import { listDataFiles, type ServerDirectories } from '../../../zookeeper-files/input/data-files.ts';
 import { readServerDirectory } from '../../../zookeeper-files/tree/server-tree.ts';

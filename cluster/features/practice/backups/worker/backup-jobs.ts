@@ -8,6 +8,7 @@ import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
 import { logOrigin } from '../../../../engine/wal/point.ts';
 import { backupErrors } from '../../../../i18n/messages/backup.en.ts';
+import { backupFileName } from '../../../shared/tree-files/backup-name.ts';
 import { rebuiltIncompleteness } from '../../../shared/tree-files/incomplete-tree.ts';
 import type { RaftSource } from '../../../shared/tree-files/source.ts';
 import { listChainBackups } from '../../../shared/tree-files/worker/backup-chain.ts';
@@ -23,7 +24,6 @@ import {
   saveTree,
   saveVerified,
 } from '../../../shared/tree-files/worker/stored-tree.ts';
-import { backupFileName } from '../backup-store.ts';
 import type { backupJobs } from '../jobs.ts';
 
 const sliceEntries = 1_000;

@@ -1,18 +1,14 @@
 /** Jobs that compare two trees or preview a full restore. */
 
 import { createHash } from 'node:crypto';
-import {
-  differencesListedMax,
-  restoreReplacesFiles,
-  type TreeDifference,
-} from '../../../../api/recovery/backups.ts';
+import { restoreReplacesFiles } from '../../../../api/recovery/backups.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
 import { createInitialTree } from '../../../../engine/store/initial-tree.ts';
 import { compareTrees, resolveInSubtree } from '../../../../engine/store/merge/compare-trees.ts';
-import type { MergeStep } from '../../../../engine/store/merge/merge-trees.ts';
 import { withIncompleteWarnings } from '../../../shared/tree-files/incomplete-tree.ts';
+import { DifferenceCounter } from '../../../shared/tree-files/worker/difference-counter.ts';
 import {
   openEnsembleTree,
   openSource,
@@ -91,32 +87,4 @@ function planId(facts: Iterable<string>): string {
   const hash = createHash('sha256');
   for (const fact of facts) hash.update(fact).update('\n');
   return hash.digest('hex').slice(0, 12);
-}
-
-export class DifferenceCounter {
-  readonly #counts = { added: 0, changed: 0, removed: 0, unchanged: 0, kept: 0, skipped: 0 };
-  readonly #listed: Record<'first' | 'other' | 'skipped', TreeDifference['listed']> = {
-    first: [],
-    other: [],
-    skipped: [],
-  };
-  readonly #first: MergeStep['what'] | null;
-
-  /** The differences of the kind `first` precede the others, and skipped znodes follow, so that the limit hides the least important. */
-  constructor(first: MergeStep['what'] | null = null) {
-    this.#first = first;
-  }
-
-  add(path: string, what: MergeStep['what']): void {
-    this.#counts[what] += 1;
-    const list = this.#listed[what === this.#first ? 'first' : what === 'skipped' ? what : 'other'];
-    if (what !== 'unchanged' && list.length < differencesListedMax) list.push({ path, what });
-  }
-
-  get difference(): TreeDifference {
-    return {
-      ...this.#counts,
-      listed: Object.values(this.#listed).flat().slice(0, differencesListedMax),
-    };
-  }
 }

@@ -5,9 +5,9 @@ import { ok } from '../../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
 import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
 import { openServerTree } from '../../../../zookeeper-files/tree/open-server.ts';
+import { backupFileName } from '../../../shared/tree-files/backup-name.ts';
 import { incompleteness } from '../../../shared/tree-files/incomplete-tree.ts';
 import { saveTree, saveVerified } from '../../../shared/tree-files/worker/stored-tree.ts';
-import { backupFileName } from '../backup-store.ts';
 import type { backupJobs } from '../jobs.ts';
 
 export function importServerJob({

@@ -14,7 +14,7 @@ import {
   storedRecording,
   writeServers,
 } from '../../../shared/copies/testing/recording.ts';
-import { surveyServer } from './server-survey.ts';
+import { surveyServer } from '../../../shared/server-survey/worker/server-survey.ts';
 
 const recording = storedRecording('3.4.14');
 const { files: intact, zxid: multiZxid } = partialMulti();

@@ -9,9 +9,9 @@ import { serverCopy } from '../../../../zookeeper-files/input/group-copies.ts';
 import { compareCopies } from '../../../shared/copies/compare-copies.ts';
 import { scanCopies, scanPaths } from '../../../shared/copies/scan-copies.ts';
 import { confirmedPlan, recoveredTree } from '../../../shared/copies/write-recovered.ts';
+import { surveyServer } from '../../../shared/server-survey/worker/server-survey.ts';
 import { epochsOf, installServers } from '../../backups/worker/install-job.ts';
 import type { recoveryJobs } from '../jobs.ts';
-import { surveyServer } from './server-survey.ts';
 
 export function recoverServersJob(
   input: JobInput<typeof recoveryJobs.recoverServers>,

@@ -13,9 +13,9 @@ import type { recoveryJobs } from '../jobs.ts';
 import { recoverFolder } from './force.ts';
 import { recommendedSurvivor } from './preconditions.ts';
 import { previewRecovery } from './preview.ts';
-import { surveyServers } from './server-survey.ts';
 import { stageRebuild } from './stage-rebuild.ts';
 import { surveyFolder } from './survey.ts';
+import { surveyServers } from './survey-servers.ts';
 
 export async function planRecoveryJob({
   dataFolder,

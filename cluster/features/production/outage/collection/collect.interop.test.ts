@@ -21,7 +21,7 @@ import {
 } from '../../../../client/testing/apache.ts';
 import { expectSuccess } from '../../../../client/testing/outcomes.ts';
 import { connectTo } from '../../../shared/copies/testing/record-outage.ts';
-import { hasSshd, startSshd } from '../../remote/access/testing/sshd.ts';
+import { hasSshd, startSshd } from '../../connections/access/testing/sshd.ts';
 import { activeCauses, diagnoseAt, writeEvidence } from '../diagnosis/testing/outages.ts';
 import { diagnosePaths } from '../diagnosis/worker/diagnose.ts';
 import { type CollectSettings, collectScript } from './script.ts';

@@ -22,7 +22,7 @@ import { copiesErrors } from '../../../../i18n/messages/copies.en.ts';
 import { diagnosisReportErrors } from '../../../../i18n/messages/diagnosis-report.en.ts';
 import { incidentErrors } from '../../../../i18n/messages/incident.en.ts';
 import { rehearsalErrors } from '../../../../i18n/messages/rehearsal.en.ts';
-import { fileBrowserJobs } from '../../file-browser/jobs.ts';
+import { fileBrowserJobs } from '../file-browser/jobs.ts';
 import { diagnosisJobs } from './jobs.ts';
 
 const concurrentMax = 3;

@@ -10,7 +10,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { remoteBackupMessages as messages } from '../../../../i18n/messages/remote-backup.en.ts';
 import { verifyChecksum } from '../../../shared/tree-files/backup-format.ts';
 import { isInFolder } from '../../../shared/tree-files/in-folder.ts';
-import { findBackups } from '../../remote-backups/backup-folders.ts';
+import { findBackups } from '../backups/backup-folders.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { isServing, isUnknown } from '../repair-plan/predicates.ts';
 import type { Incident } from './incident-folder.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Outcome } from '../../../../api/errors.ts';
 import { fail, ok } from '../../../../base/result.ts';
 import { incidentErrors, incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
-import type { OutageRequest } from '../../../practice/recovery/rehearsal.ts';
+import type { OutageRequest } from '../../../shared/rehearsal/outage-request.ts';
 import type { Incident } from './incident-folder.ts';
 import type { RehearsalEnsemble } from './jobs.ts';
 import { Progress } from './progress.ts';

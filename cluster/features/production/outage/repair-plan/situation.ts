@@ -5,10 +5,9 @@ import type { IndexRange } from '../../../../api/history/log.ts';
 import type { CopiesComparison, CopiesPlan, ExportedHistory } from '../../../../api/outage/data-copies.ts';
 import type { OutageCause } from '../../../../api/outage/outage-causes.ts';
 import type { PlanStep } from '../../../../api/outage/repair-plan.ts';
-import type { Permission } from '../../../../api/tree/acl.ts';
 import type { Result } from '../../../../base/result.ts';
-import type { Acl } from '../../../../engine/store/records.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
+import type { Restriction } from '../../../shared/copies/restriction.ts';
 import type { Site } from './site.ts';
 
 /** The transactions of another copy that this one does not have. Those that may be uncommitted do not count. */
@@ -191,13 +190,6 @@ export interface Discrepancy {
   /** The paths that could not be read. */
   readonly inputs?: readonly string[];
   readonly what: DisplayText;
-}
-
-/** A permission that the ACL of a znode does not give to everyone. */
-export interface Restriction {
-  readonly path: string;
-  readonly permission: Permission;
-  readonly acl: readonly Acl[];
 }
 
 export interface OtherHistory extends Pick<ExportedHistory, 'history' | 'file'>, Pick<DataFiles, 'endId'> {

@@ -10,14 +10,14 @@ import { apiFailure } from '../../../../control/console-server/failures.ts';
 import { connectionsFile, hostContext } from '../../../../control/console-server/state-folder.ts';
 import { secretEnvironment } from '../../../../control/supervisor/secret-environment.ts';
 import { runnerErrors } from '../../../../i18n/messages/runner.en.ts';
-import { ConnectionStore } from '../../remote/connection-store.ts';
+import { ConnectionStore } from '../../connections/connection-store.ts';
 import {
   type ConnectionTarget,
   connectionTarget,
   defaultSettings,
   prepareLogin,
   throughRelay,
-} from '../../remote/connection-target.ts';
+} from '../../connections/connection-target.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../repair-plan/site.ts';
 

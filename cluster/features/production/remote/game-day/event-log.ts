@@ -5,7 +5,7 @@ import { type GameDayMeasurements, gameDayListedMax } from '../../../../api/remo
 import type { Stop } from '../../../../base/scope.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { gameDayMessages } from '../../../../i18n/messages/game-day.en.ts';
-import type { SshTunnel } from '../access/ssh-tunnel.ts';
+import type { SshTunnel } from '../../connections/access/ssh-tunnel.ts';
 import type { RemoteEnsemble } from '../remote-ensemble.ts';
 
 const pollIntervalMs = 1_000;

@@ -21,7 +21,7 @@ import { gameDayMessages } from '../../../../i18n/messages/game-day.en.ts';
 import type { ClientsHost } from '../../../shared/workload/clients-process.ts';
 import type { WorkloadTarget } from '../../../shared/workload/target.ts';
 import { WorkloadService } from '../../../shared/workload/workload-service.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 import type { RemoteEnsemble } from '../remote-ensemble.ts';
 import { DowntimeMeter } from './downtime.ts';
 import { EventLog } from './event-log.ts';

@@ -17,7 +17,7 @@ import { serverMessages } from '../../../../i18n/messages/server.en.ts';
 import { supervisorErrors } from '../../../../i18n/messages/supervisor.en.ts';
 import { workloadErrors } from '../../../../i18n/messages/workload.en.ts';
 import { idleView } from '../../../shared/workload/workload-service.ts';
-import { unsupportedForRemote } from '../failures.ts';
+import { unsupportedForRemote } from '../../connections/failures.ts';
 import { type GameDayContext, GameDayRun } from './game-day-run.ts';
 
 const command = 'workload.start';

@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { parseDump } from '../../../../control/drivers/zookeeper/queries/word-formats.ts';
+import { parseAdminServers } from '../../connections/admin-ports.ts';
 import { testConnection } from '../testing/word-server.ts';
 import { adminResponseText } from './admin-formats.ts';
-import { parseAdminServers } from './admin-ports.ts';
 import { runAdminCommand } from './admin-server.ts';
 
 it('applies one port to every host, or one port to each server', () => {

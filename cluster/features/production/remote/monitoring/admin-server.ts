@@ -8,7 +8,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { inspectMessages } from '../../../../i18n/messages/inspect.en.ts';
 import { monitoringMessages } from '../../../../i18n/messages/monitoring.en.ts';
 import { zookeeperDataMessages } from '../../../../i18n/messages/zookeeper-data.en.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 import { adminResponseText, type MonitoringWord } from './admin-formats.ts';
 
 /** Returns the response in the format of the four-letter word of the same name. */

@@ -3,7 +3,7 @@
 import { networkInterfaces } from 'node:os';
 import { healthAgeMsMax, isLoopbackHost } from '../../../../api/remote/connection-rules.ts';
 import type { RemoteServerStatus } from '../../../../api/remote/remote-status.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 
 /** After system sleep, the network and a VPN need some time to reconnect. */
 const reconnectMsMax = 30_000;

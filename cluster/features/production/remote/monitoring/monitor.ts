@@ -5,14 +5,14 @@ import { healthAgeMsMax, isOutage } from '../../../../api/remote/connection-rule
 import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../../api/remote/remote-status.ts';
 import { zxidsPerEpoch } from '../../../../control/drivers/zookeeper/server-report.ts';
 import { Timeline } from '../../../../control/supervisor/timeline.ts';
+import { MetricHistory } from '../../../shared/metrics/history.ts';
 import {
   countSamplesMax,
   differingCounts,
   noCounts,
   recordCounts,
-} from '../../../practice/health/znode-counts.ts';
-import { MetricHistory } from '../../../shared/metrics/history.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+} from '../../../shared/metrics/znode-counts.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 import type { ServerPoller } from '../server-poller.ts';
 import { epochOf, servingStats } from '../server-stats.ts';
 import { EventDetector, isFirstAssessment } from './events.ts';

@@ -7,7 +7,7 @@ import type { Result } from '../../../../base/result.ts';
 import type { ZkClient } from '../../../../client/client.ts';
 import { openProbeSession, type ProbeFailure } from '../../../../client/probe-session.ts';
 import { zxidsPerEpoch } from '../../../../control/drivers/zookeeper/server-report.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf } from '../server-stats.ts';
 import { type Membership, parseMembership } from './membership.ts';

@@ -9,7 +9,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { monitoringMessages } from '../../../../i18n/messages/monitoring.en.ts';
 import { remoteMessages } from '../../../../i18n/messages/remote.en.ts';
 import { zookeeperDataMessages } from '../../../../i18n/messages/zookeeper-data.en.ts';
-import type { ConnectionTarget } from '../connection-target.ts';
+import type { ConnectionTarget } from '../../connections/connection-target.ts';
 import type { MonitoringWord } from './admin-formats.ts';
 import { runAdminCommand } from './admin-server.ts';
 

@@ -11,7 +11,7 @@ import type { ZkError } from '../../../../engine/store/errors.ts';
 import { encodeConnectResponse } from '../../../../engine/store/wire/connect.ts';
 import { encodeReply, type ResponseBody } from '../../../../engine/store/wire/reply.ts';
 import { decodeRequest } from '../../../../engine/store/wire/request.ts';
-import { type ConnectionTarget, connectionTarget } from '../connection-target.ts';
+import { type ConnectionTarget, connectionTarget } from '../../connections/connection-target.ts';
 
 export interface MockSessions {
   readonly serverId: number;

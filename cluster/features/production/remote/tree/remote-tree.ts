@@ -44,7 +44,7 @@ import type { UndoTarget } from '../../../shared/znodes/undo/list-files.ts';
 import { undoTransfer } from '../../../shared/znodes/undo/plan-undo.ts';
 import { singleWriteHandlers } from '../../../shared/znodes/undo/single-writes.ts';
 import { requestedLimit } from '../../../shared/znodes/usage-limit.ts';
-import { unsupportedForRemote } from '../failures.ts';
+import { unsupportedForRemote } from '../../connections/failures.ts';
 import { withZooKeeperAdvice } from './advice.ts';
 import { clientTarget } from './client-target.ts';
 import { exportTree } from './export-tree.ts';

@@ -19,7 +19,7 @@ import { mergeHistory } from '../../../../engine/store/merge/merge-history.ts';
 import { type MergeStep, mergeTrees } from '../../../../engine/store/merge/merge-trees.ts';
 import { planVersion } from '../../../../engine/store/merge/znode-writes.ts';
 import type { TreeWrite } from '../../../../engine/store/requests.ts';
-import { DifferenceCounter } from '../../../practice/backups/worker/compare-job.ts';
+import { DifferenceCounter } from '../../tree-files/worker/difference-counter.ts';
 import { preserveUnspecified } from '../../tree-files/worker/partial-tree.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { cancelled } from './errors.ts';

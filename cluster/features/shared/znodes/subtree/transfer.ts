@@ -14,7 +14,7 @@ import { remoteTreeErrors } from '../../../../i18n/messages/remote-tree.en.ts';
 import { serverMessages } from '../../../../i18n/messages/server.en.ts';
 import { treeFileErrors, treeFileMessages } from '../../../../i18n/messages/tree-file.en.ts';
 import { znodesMessages } from '../../../../i18n/messages/znodes.en.ts';
-import { notConfirmed } from '../../../practice/backups/errors.ts';
+import { notConfirmed } from '../../tree-files/not-confirmed.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import type { WriteSubject } from '../undo/files/undo-format.ts';
 import { applyMerge } from './apply-merge.ts';

@@ -11,13 +11,13 @@ import { isPatchedLog } from '../../../../../zookeeper-files/input/classify-file
 import type { ServerDirectories } from '../../../../../zookeeper-files/input/data-files.ts';
 import type { Copy } from '../../../../../zookeeper-files/input/group-copies.ts';
 import { checkFile, type FileCheck } from '../../../../../zookeeper-files/tree/file-checks.ts';
-import { surveyChecks, surveyServer } from '../../../../practice/recovery/worker/server-survey.ts';
 import { compareCopies, latestState } from '../../../../shared/copies/compare-copies.ts';
 import { differingPaths } from '../../../../shared/copies/rebuild-tree.ts';
+import { checksumLength } from '../../../../shared/copies/recovered-files.ts';
 import type { Replay } from '../../../../shared/copies/replay-history.ts';
 import { scanCopies } from '../../../../shared/copies/scan-copies.ts';
+import { surveyChecks, surveyServer } from '../../../../shared/server-survey/worker/server-survey.ts';
 import { endIdOf } from '../../repair-plan/losses.ts';
-import { checksumLength } from '../../repair-plan/steps/shell-script.ts';
 import type { Evidence, FileDamage } from '../input/evidence.ts';
 import { pathOfManifest } from '../input/manifest.ts';
 import { documentsOf, isServing, needsSnapshot, versionOf } from '../servers/queries.ts';

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type RestartCheck, restartCheck } from '../../../../../api/outage/restart-check.ts';
 import { restartMessages as messages } from '../../../../../i18n/messages/restart.en.ts';
-import { clusterIdOf, findBackups } from '../../../remote-backups/backup-folders.ts';
+import { clusterIdOf, findBackups } from '../../backups/backup-folders.ts';
 import { readDerived, writeDerived } from '../progress.ts';
 
 const backupDaysMax = 2;

@@ -5,18 +5,17 @@ import { shellQuote as quote } from '../../../../../base/command-text.ts';
 import { hex } from '../../../../../base/ids.ts';
 import { concatText, type DisplayText } from '../../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../../i18n/messages/plan.en.ts';
+import { checksumFile, recoveredFiles } from '../../../../shared/copies/recovered-files.ts';
 import { type Action, recoveredFolder } from '../actions.ts';
 import { lineList, memberName } from '../names.ts';
 import { isContainer, type Site } from '../site.ts';
 import type { Listing, Member, Recovery } from '../situation.ts';
 import {
   checkStagedCommand,
-  checksumFile,
   checksumOfText,
   type Installation,
   installStatements,
   isInstalledTest,
-  recoveredFiles,
 } from './install-commands.ts';
 import { endIfDone, refuseUnless } from './shell-script.ts';
 

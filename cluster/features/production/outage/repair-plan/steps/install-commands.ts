@@ -1,24 +1,10 @@
 /** Shell commands that replace a server's data, for `muster recover` and for repair plans. The arguments are quoted. */
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
-import { checksumLength, endIfDone, refuseUnless, shellScript } from './shell-script.ts';
-
-/** The file beside a recovered `version-2` that holds the checksum of `recoveredFiles`. */
-export const checksumFile = 'checksum';
-
-export const recoveredFiles = (epoch: number) =>
-  ['acceptedEpoch', 'currentEpoch', `snapshot.${epoch.toString(16)}00000000`] as const;
+import { checksumLength, recoveredFiles } from '../../../../shared/copies/recovered-files.ts';
+import { endIfDone, refuseUnless, shellScript } from './shell-script.ts';
 
 export const checksumOfText = (text: string): string =>
   createHash('sha256').update(text).digest('hex').slice(0, checksumLength);
-
-/** Equals the output of `cat PATHS | sha`. */
-export async function checksumOfFiles(paths: readonly string[]): Promise<string> {
-  const hash = createHash('sha256');
-  for (const path of paths)
-    for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 })) hash.update(chunk);
-  return hash.digest('hex').slice(0, checksumLength);
-}
 
 /** Expands a shell variable, and fails the command if the variable is unset or empty. */
 export const requiredVariable = (name: string): string => `"\${${name}:?}"`;

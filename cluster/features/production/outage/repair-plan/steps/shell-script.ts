@@ -8,8 +8,6 @@ import units from './units.sh?raw';
 
 /** A script exits with this code if it has changed nothing, because one of its assumptions is false. */
 export const refusedExitCode = 3;
-/** The leading hexadecimal digits of a SHA-256 that `sha` prints. */
-export const checksumLength = 16;
 const lineLengthMax = 140;
 
 /** Joins the lines of a function while they fit. An interactive zsh would run its comments. */

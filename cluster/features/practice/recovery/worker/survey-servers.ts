@@ -1,0 +1,41 @@
+/** Inspects the files of every server of a local ZooKeeper ensemble. */
+import { join } from 'node:path';
+import {
+  directoryState,
+  type RecoverySurvey,
+  type SurveyedMember,
+} from '../../../../api/recovery/recovery.ts';
+import { majorityOf } from '../../../../base/majority.ts';
+import { memberFolders } from '../../../../control/supervisor/data-folder.ts';
+import type { EnsembleRecord } from '../../../../control/supervisor/ensemble-file.ts';
+import { runningProcess } from '../../../../control/supervisor/process-record.ts';
+import { configuredDirectories } from '../../../../zookeeper-files/input/configured-directories.ts';
+import { versionFolder } from '../../../../zookeeper-files/input/data-files.ts';
+import { surveyServer } from '../../../shared/server-survey/worker/server-survey.ts';
+import { knownServer } from '../known-server.ts';
+import { summarizeFiles } from './survey.ts';
+
+/** Recommends no survivor, because ZooKeeper's election chooses the most recent log itself. */
+export async function surveyServers(dataFolder: string, record: EnsembleRecord): Promise<RecoverySurvey> {
+  const members: SurveyedMember[] = [];
+  for (const member of record.members) {
+    const { id, standing, incarnation } = member;
+    const directories = configuredDirectories(dataFolder, id);
+    const directory = await surveyServer(directories, knownServer(dataFolder, member));
+    members.push({
+      member: id,
+      folder: directories.data,
+      standing,
+      recordedIncarnation: incarnation.toString(16),
+      runs: runningProcess(memberFolders(dataFolder, id).processFile) !== null,
+      olderCopy: false,
+      files: directory.kind === 'server' ? summarizeFiles(join(directories.data, versionFolder)) : null,
+      directory,
+    });
+  }
+  const voters = members.filter(({ standing }) => standing === 'voter');
+  const intact = voters
+    .filter(({ directory }) => directoryState(directory) === 'intact')
+    .map(({ member }) => member);
+  return { recommended: null, majority: intact.length >= majorityOf(voters.length) ? intact : null, members };
+}

@@ -1,0 +1,155 @@
+/** Runs the subtree operations of a local ensemble in a job process. */
+
+import type { ApiError, Outcome } from '../../../../api/errors.ts';
+import type { RestorePlan } from '../../../../api/recovery/backups.ts';
+import { ok, type Result } from '../../../../base/result.ts';
+import type { JobInput, JobOutcome, ReportProgress } from '../../../../control/jobs/jobs.ts';
+import { catchFileErrors } from '../../../../control/jobs/unusable-file.ts';
+import { withIncompleteWarnings } from '../../../shared/tree-files/incomplete-tree.ts';
+import type { EnsembleSource } from '../../../shared/tree-files/source.ts';
+import {
+  type LoadedTree,
+  openEnsembleTree,
+  openSource,
+} from '../../../shared/tree-files/worker/load-tree.ts';
+import { resolveSourcePath } from '../../../shared/tree-files/worker/source-path.ts';
+import { deleteSubtrees, surveySubtrees } from '../../../shared/znodes/subtree/delete-subtrees.ts';
+import { describeFile, placeFile } from '../../../shared/znodes/subtree/place-file.ts';
+import { searchTree } from '../../../shared/znodes/subtree/search.ts';
+import { mergeSource, type TreeReader } from '../../../shared/znodes/subtree/target.ts';
+import { planTransfer, runTransfer, type Transfer } from '../../../shared/znodes/subtree/transfer.ts';
+import type { Reporter } from '../../../shared/znodes/tree-tasks.ts';
+import { measureLoadedTree } from '../../../shared/znodes/worker/file-usage.ts';
+import { ownerReader, searchReader, withOwnerSession } from '../../../shared/znodes/worker/owner-target.ts';
+import type { backupJobs, TreeJobPart } from '../../backups/jobs.ts';
+import type { treeJobs } from '../jobs.ts';
+
+export function searchJob(
+  { source, query }: JobInput<typeof treeJobs.searchTree>,
+  reportProgress: ReportProgress,
+): JobOutcome<typeof treeJobs.searchTree> {
+  return catchFileErrors(async () => {
+    const opened = await openSource(source);
+    if (!opened.ok) return opened;
+    const { zxid } = opened.value;
+    const root = resolveSourcePath(opened.value, query.path);
+    if (!root.ok) return root;
+    const searched = await searchTree(
+      searchReader(opened.value),
+      { ...query, path: root.value },
+      jobReporter(reportProgress),
+    );
+    return searched.ok
+      ? ok(withIncompleteWarnings({ zxid: String(zxid), warnings: searched.value.warnings }, [opened.value]))
+      : searched;
+  });
+}
+
+export function usageJob(
+  { source, ...measurement }: JobInput<typeof treeJobs.measureTree>,
+  reportProgress: ReportProgress,
+): JobOutcome<typeof treeJobs.measureTree> {
+  return catchFileErrors(async () => {
+    const opened = await openSource(source);
+    return opened.ok ? measureLoadedTree(opened.value, measurement, jobReporter(reportProgress)) : opened;
+  });
+}
+
+export function surveyJob(
+  { live, paths }: JobInput<typeof treeJobs.surveyTree>,
+  reportProgress: ReportProgress,
+): JobOutcome<typeof treeJobs.surveyTree> {
+  return withLiveTree(live, async (reader, tree) => {
+    const survey = await surveySubtrees(reader, paths, jobReporter(reportProgress));
+    return survey.ok ? ok(withIncompleteWarnings(survey.value, [tree])) : survey;
+  });
+}
+
+export function deleteJob(
+  input: JobInput<typeof treeJobs.deleteTrees>,
+  reportProgress: ReportProgress,
+): JobOutcome<typeof treeJobs.deleteTrees> {
+  return withLiveTree(input.live, (reader) =>
+    withOwnerSession(reader, input, (target) => deleteSubtrees(target, input, jobReporter(reportProgress))),
+  );
+}
+
+export function mergeJob(
+  input: JobInput<typeof backupJobs.mergeTree>,
+  reportProgress: ReportProgress,
+): JobOutcome<typeof backupJobs.mergeTree> {
+  const { live, existing, newAcl, move, compare, write } = input;
+  const reporter = jobReporter(reportProgress);
+  return withLiveTree(live, async (reader, tree) => {
+    const source = input.source === null ? null : await openSource(input.source, { hasApacheLimits: true });
+    if (source?.ok === false) return source;
+    const placed = placeSource(source?.value ?? null, input);
+    if (!placed.ok) return placed;
+    const withWarnings = (plan: RestorePlan): RestorePlan => ({
+      ...plan,
+      difference: withIncompleteWarnings(plan.difference, source === null ? [tree] : [source.value, tree]),
+    });
+    const { to } = placed.value;
+    const transfer = { ...placed.value, existing, newAcl, move, compare };
+    if (write === null) {
+      const planned = await planTransfer(reader, transfer, reporter);
+      return planned.ok
+        ? ok({ ...withWarnings(planned.value), path: to, differing: 0, source: null })
+        : planned;
+    }
+    const written = await withOwnerSession(reader, write, (target) =>
+      runTransfer(target, { ...transfer, confirm: write.confirm }, reporter),
+    );
+    if (!written.ok) return written;
+    const { plan, differing, source: deletion } = written.value;
+    return ok({ ...withWarnings(plan), path: to, differing, source: deletion });
+  });
+}
+
+/** Without a source, this is a copy within the live tree. */
+function placeSource(
+  loaded: LoadedTree | null,
+  { from, to, subtree }: JobInput<typeof backupJobs.mergeTree>,
+): Result<Pick<Transfer, 'from' | 'to'>, ApiError> {
+  if (loaded === null) return ok({ from: from ?? '/', to: to ?? '/' });
+  if (from === null) return placeFile(loaded, '', { path: to, subtree });
+  const path = resolveSourcePath(loaded, from);
+  if (!path.ok) return path;
+  const source = mergeSource(loaded, { path: path.value, origin: from });
+  return ok({ from: { ...source, description: describeFile(loaded, from) }, to: to ?? from });
+}
+
+function withLiveTree<Value>(
+  live: EnsembleSource,
+  operation: (reader: TreeReader, tree: LoadedTree) => Outcome<Value>,
+): Outcome<Value> {
+  return catchFileErrors(async () => {
+    const opened = await openEnsembleTree(live);
+    return opened.ok ? operation(ownerReader(opened.value, live.engine), opened.value) : opened;
+  });
+}
+
+/** The job learns of a cancellation from the response to a progress message. */
+function jobReporter(reportProgress: ReportProgress): Reporter {
+  const cancellation = new AbortController();
+  let step: TreeJobPart['step'] = 'reading';
+  let latest = { done: 0, total: 0 };
+  const send = (matches: Omit<TreeJobPart, 'step'> = {}): void => {
+    void reportProgress({ ...latest, part: { step, ...matches } }).then(
+      (goesOn) => goesOn || cancellation.abort(),
+    );
+  };
+  return {
+    signal: cancellation.signal,
+    step(next) {
+      step = next;
+      latest = { done: 0, total: 0 };
+      send();
+    },
+    progress({ done, total }) {
+      latest = { done, total };
+      send();
+    },
+    found: (found, hits) => send({ found, hits: [...hits] }),
+  };
+}

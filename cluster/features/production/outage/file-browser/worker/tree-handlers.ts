@@ -1,0 +1,83 @@
+/** Answers the commands that read znodes from a tree in memory. ACLs do not apply, as for anyone who has the files. */
+import type { Outcome } from '../../../../../api/errors.ts';
+import type { ZnodeLifetime } from '../../../../../api/tree/tree-listing.ts';
+import type { SearchRequest } from '../../../../../api/tree/tree-operations.ts';
+import { hex } from '../../../../../base/ids.ts';
+import { childPathOf } from '../../../../../base/path.ts';
+import { fail, ok } from '../../../../../base/result.ts';
+import type { Handlers } from '../../../../../control/console-server/handlers.ts';
+import { ttlOf } from '../../../../../engine/store/owner.ts';
+import type { Znode } from '../../../../../engine/store/znode.ts';
+import { copiesErrors } from '../../../../../i18n/messages/copies.en.ts';
+import { writeBundle } from '../../../../shared/tree-files/worker/write-bundle.ts';
+import { ApplicationFinder } from '../../../../shared/znodes/applications/application-finder.ts';
+import { ChildrenPages, type ChildrenSource } from '../../../../shared/znodes/client/children-pages.ts';
+import { encodeBytes, statView } from '../../../../shared/znodes/client/znode-convert.ts';
+import { patternError } from '../../../../shared/znodes/matcher.ts';
+import { searchTree } from '../../../../shared/znodes/subtree/search.ts';
+import type { Reporter } from '../../../../shared/znodes/tree-tasks.ts';
+import { kindOf, originalStat, searchReader } from '../../../../shared/znodes/worker/owner-target.ts';
+import { type OpenState, withWarnings } from './open-state.ts';
+
+export function loadedTreeHandlers(state: OpenState) {
+  const { tree, zxid } = state.loaded;
+  const stat = (znode: Znode) => originalStat(state.loaded, znode);
+  const read = async <Value>(path: string, describe: (znode: Znode) => Outcome<Value>): Outcome<Value> => {
+    const znode = tree.get(path);
+    return znode === undefined ? fail(copiesErrors.noZnode({ path, zxid: hex(zxid) })) : describe(znode);
+  };
+  const withStat = <Fields>(path: string, fields: (znode: Znode) => Fields) =>
+    read(path, async (znode) => ok({ path, stat: statView(stat(znode)), ...fields(znode) }));
+  const lifetimeOf = (path: string): ZnodeLifetime | null => {
+    const znode = tree.get(path);
+    return znode === undefined ? null : { kind: kindOf(znode), ttlMs: ttlOf(znode.owner), owner: null };
+  };
+  const pages = new ChildrenPages();
+  const childrenOf = (parent: Znode): ChildrenSource<never> => ({
+    async exists(path) {
+      const znode = tree.get(path);
+      return { ...ok(znode === undefined ? null : stat(znode)), zxid };
+    },
+    getData: async (path) => ({ ...ok({ data: tree.get(path)?.data ?? new Uint8Array() }), zxid }),
+    getChildrenWithStat: async () => ({ ...ok({ names: parent.childNames(), stat: stat(parent) }), zxid }),
+  });
+  const applications = new ApplicationFinder({
+    childCount: (path) => read(path, async (znode) => ok(stat(znode).numChildren)),
+    children: (path) => read(path, async (znode) => ok(znode.childNames())),
+    data: (path) => read(path, async ({ data }) => ok(data ?? new Uint8Array())),
+  });
+  return {
+    'znode.get': ({ path }) =>
+      withStat(path, ({ data }) => ({ data: encodeBytes(data ?? new Uint8Array()) })),
+    'znode.stat': ({ path }) => withStat(path, () => ({})),
+    'znode.acl': ({ path }) => withStat(path, ({ acl }) => ({ acl: [...acl.acl] })),
+    'znode.acls': async ({ paths }) => ok(paths.map((path) => tree.get(path)?.acl.acl.slice() ?? null)),
+    'znode.children': (input) => read(input.path, (znode) => pages.page(childrenOf(znode), input)),
+    'tree.table': (input) => read(input.path, (znode) => pages.table(childrenOf(znode), input)),
+    'tree.applications': ({ path }) => applications.find(path),
+    'tree.natures': async ({ paths }) => ok(paths.map(lifetimeOf)),
+    'tree.children': async (input) => {
+      const listing = await read(input.path, (znode) => pages.listing(childrenOf(znode), input));
+      if (!listing.ok) return listing;
+      const children = listing.value.children.map((child) => ({
+        ...child,
+        nature: lifetimeOf(childPathOf(input.path, child.name)),
+      }));
+      return ok({ ...listing.value, children });
+    },
+    'tree.export': ({ path, file }) =>
+      read(path, async () => {
+        const ensemble = state.comparison.scan.copies.map(({ name }) => name).join();
+        return ok(withWarnings(await writeBundle(file, { tree, path, origin: path, ensemble, zxid }), state));
+      }),
+  } satisfies Handlers;
+}
+
+export async function searchLoadedTree(
+  { loaded }: OpenState,
+  query: SearchRequest,
+  reporter: Reporter,
+): ReturnType<typeof searchTree> {
+  const invalid = patternError(query);
+  return invalid === null ? searchTree(searchReader(loaded), query, reporter) : fail(invalid);
+}
