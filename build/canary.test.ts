@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { folderCycles, forbiddenImports, importCycles, unreachableFiles } from './layer-rules.js';
+import {
+  folderCycles,
+  forbiddenImports,
+  groupViolations,
+  importCycles,
+  unreachableFiles,
+} from './layer-rules.js';
 import { repositoryRoot } from './make.js';
 import { readGraph } from './module-graph.js';
 
@@ -59,6 +65,17 @@ describe('layer check', () => {
     ]);
   });
 
+  it('reports direct and indirect imports that a group of features may not have', () => {
+    expect(groupViolations(graph).map((line) => line.replace(/cluster\/(features\/)?/g, ''))).toEqual([
+      'ungrouped/limit.ts belongs to no group of features in build/layers.js',
+      'practice may not import production: practice/health/imports-production.ts → production/status/limit.ts',
+      'production may not import practice: production/status/imports-practice.ts → practice/recovery/limit.ts',
+      'production may not import engine/fault-injection: production/status/loads-faults.ts → control/supervisor/faults.ts → engine/fault-injection/limit.ts',
+      'shared may not import practice: shared/metrics/imports-practice.ts → practice/recovery/limit.ts',
+      'shared may not import production: shared/metrics/imports-production.ts → production/status/limit.ts',
+    ]);
+  });
+
   it('reports import cycles', () => {
     expect(importCycles(graph)).toEqual([
       'import cycle: cluster/engine/store/cycle-a.ts → cluster/engine/store/cycle-b.ts → cluster/engine/store/cycle-a.ts',
@@ -68,6 +85,7 @@ describe('layer check', () => {
   it('reports folders that import each other', () => {
     expect(folderCycles(graph)).toEqual([
       'folder cycle: cluster/features/practice/backups → cluster/features/practice/recovery → cluster/features/practice/backups',
+      'folder cycle: cluster/features/production/status → cluster/features/production/outage → cluster/features/production/status',
     ]);
   });
 

@@ -2,6 +2,7 @@
 
 import { entries } from './entry-points.js';
 import {
+  featureGroups,
   hostChanges,
   isBelow,
   layerOf,
@@ -94,6 +95,40 @@ const importedFiles = (graph, file) =>
     target.kind === 'file' && graph.has(target.file) ? [target.file] : [],
   );
 
+/**
+ * Follows the imports of a group. Beyond the group's own files, an import of types does not count, because it runs
+ * no code: the supervisor's interfaces mention the type of a member's faults.
+ * @param {ModuleGraph} graph @param {string} group @param {readonly string[]} forbidden @returns {string[]}
+ */
+function forbiddenChains(graph, group, forbidden) {
+  const files = [...graph.keys()].filter((file) => isBelow(file, group) && !isTestCode(file));
+  const chains = new Map(files.map((file) => [file, file]));
+  /** @type {string[]} */
+  const found = [];
+  // The loop also visits the entries that it adds.
+  for (const [file, chain] of chains) {
+    const targets = (graph.get(file) ?? []).filter((target) => target.kind === 'file');
+    for (const { file: next, isLoaded } of targets.filter((it) => it.isLoaded || isBelow(file, group))) {
+      const folder = forbidden.find((it) => isBelow(next, it));
+      if (folder !== undefined) found.push(`${group} may not import ${folder}: ${chain} → ${next}`);
+      else if (isLoaded && !chains.has(next)) chains.set(next, `${chain} → ${next}`);
+    }
+  }
+  return found;
+}
+
+/** Finds features outside every group, and imports that `featureGroups` forbids. @param {ModuleGraph} graph @returns {string[]} */
+export function groupViolations(graph) {
+  const groups = Object.entries(featureGroups);
+  const ungrouped = [...graph.keys()].filter(
+    (file) => isBelow(file, 'cluster/features') && !groups.some(([group]) => isBelow(file, group)),
+  );
+  return [
+    ...ungrouped.map((file) => `${file} belongs to no group of features in build/layers.js`),
+    ...groups.flatMap(([group, forbidden]) => forbiddenChains(graph, group, forbidden)),
+  ];
+}
+
 /** @param {ReadonlyMap<string, Iterable<string>>} edges @returns {string[]} one path per edge that closes a cycle */
 function findCycles(edges) {
   /** @type {Set<string>} */
@@ -118,12 +153,18 @@ export function importCycles(graph) {
   return findCycles(edges).map((cycle) => `import cycle: ${cycle}`);
 }
 
-/** The folder in `cluster/` that holds the file, or in a group the subfolder. @param {string} file */
-const componentOf = (file) =>
-  /^cluster\/((engine|control|features\/production\/outage|features\/[^/]+)\/)?[^/]+(?=\/)/.exec(file)?.[0];
+/** Each pattern divides files into folders that must form no cycle: the components of `cluster/`, and the stages of an outage. */
+const folderPatterns = [
+  /^cluster\/((engine|control|features\/[^/]+)\/)?[^/]+(?=\/)/,
+  /^cluster\/features\/production\/outage\/[^/]+(?=\/)/,
+];
 
 /** Finds folders that import each other although their files do not. @param {ModuleGraph} graph @returns {string[]} */
-export function folderCycles(graph) {
+export const folderCycles = (graph) => folderPatterns.flatMap((pattern) => cyclesBetween(graph, pattern));
+
+/** @param {ModuleGraph} graph @param {RegExp} folderPattern @returns {string[]} */
+function cyclesBetween(graph, folderPattern) {
+  const componentOf = (/** @type {string} */ file) => folderPattern.exec(file)?.[0];
   /** @type {Map<string, Set<string>>} */
   const edges = new Map();
   for (const file of graph.keys()) {
@@ -162,6 +203,7 @@ export function layerViolations(graph) {
   if (graph.size === 0) throw new Error('no source files found');
   return [
     ...forbiddenImports(graph),
+    ...groupViolations(graph),
     ...importCycles(graph),
     ...folderCycles(graph),
     ...unreachableFiles(graph),

@@ -389,7 +389,20 @@ export const layers = [
   },
 ];
 
-const outage = 'cluster/features/production/outage';
+const practice = 'cluster/features/practice';
+const production = 'cluster/features/production';
+/**
+ * The groups of features, and the folders that each may neither import nor load through other files. The faults and
+ * the reset of a local ensemble are in `practice`.
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+export const featureGroups = {
+  [practice]: [production],
+  [production]: [practice, `cluster/${faultInjection}`],
+  'cluster/features/shared': [practice, production, `cluster/${faultInjection}`],
+};
+
+const outage = `${production}/outage`;
 /** The files with which a user's server can be changed, and the only product code that may import them. */
 export const hostChanges = {
   files: inGroup(`${outage}/hosts`, [

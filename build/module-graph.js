@@ -6,12 +6,12 @@ import { parseSync } from 'vite';
 import { sourceFile } from './layers.js';
 
 /**
- * @typedef {{ readonly kind: 'file', readonly file: string, readonly exists: boolean }} FileTarget
+ * @typedef {{ readonly kind: 'file', readonly file: string, readonly exists: boolean, readonly isLoaded: boolean }} FileTarget
  * @typedef {FileTarget | { readonly kind: 'package' | 'builtin', readonly name: string }} Target
  * @typedef {ReadonlyMap<string, readonly Target[]>} ModuleGraph imports of each file, as paths from the root
  */
 
-/** Visits `import('x')` types and expressions. @param {unknown} node @param {(name: string) => void} onImport */
+/** Visits `import('x')` types and expressions. @param {unknown} node @param {(name: string, isLoaded: boolean) => void} onImport */
 function visitDynamicImports(node, onImport) {
   if (Array.isArray(node)) {
     for (const item of node) visitDynamicImports(item, onImport);
@@ -20,19 +20,28 @@ function visitDynamicImports(node, onImport) {
   if (typeof node !== 'object' || node === null) return;
   const { type, source } = /** @type {{ type?: string, source?: { value?: unknown } | null }} */ (node);
   if ((type === 'TSImportType' || type === 'ImportExpression') && typeof source?.value === 'string')
-    onImport(source.value);
+    onImport(source.value, type === 'ImportExpression');
   for (const value of Object.values(node)) visitDynamicImports(value, onImport);
 }
 
-/** The module names a file imports, statically, dynamically or as a type. @param {string} file @param {string} text */
+/**
+ * The module names that a file imports, and for each whether it is loaded at run time. An import of types is not.
+ * @param {string} file @param {string} text
+ */
 export function parseImports(file, text) {
   const { module, program, errors } = parseSync(file, text);
   const [error] = errors;
   if (error !== undefined) throw new Error(`${file} cannot be parsed: ${error.message}`);
-  const names = new Set(module.staticImports.map((statement) => statement.moduleRequest.value));
+  /** @type {Map<string, boolean>} */
+  const names = new Map();
+  /** @param {string} name @param {boolean} isLoaded */
+  const add = (name, isLoaded) => names.set(name, isLoaded || names.get(name) === true);
+  // The compiler removes `import type { A }`, but `import { type A }` still loads the module.
+  for (const { moduleRequest, start } of module.staticImports)
+    add(moduleRequest.value, !text.startsWith('import type ', start));
   for (const { entries } of module.staticExports)
-    for (const { moduleRequest } of entries) if (moduleRequest) names.add(moduleRequest.value);
-  if (text.includes('import(')) visitDynamicImports(program.body, (name) => names.add(name));
+    for (const { moduleRequest, isType } of entries) if (moduleRequest) add(moduleRequest.value, !isType);
+  if (text.includes('import(')) visitDynamicImports(program.body, add);
   return [...names];
 }
 
@@ -43,12 +52,12 @@ const packageName = (name) =>
     .slice(0, name.startsWith('@') ? 2 : 1)
     .join('/');
 
-/** @param {{ root: string, importer: string, name: string }} options @returns {Target} */
-function resolve({ root, importer, name }) {
+/** @param {{ root: string, importer: string, name: string, isLoaded: boolean }} options @returns {Target} */
+function resolve({ root, importer, name, isLoaded }) {
   const [path = name] = name.split('?');
   if (path.startsWith('.')) {
     const file = posix.join(posix.dirname(importer), path);
-    return { kind: 'file', file, exists: existsSync(join(root, file)) };
+    return { kind: 'file', file, exists: existsSync(join(root, file)), isLoaded };
   }
   return isBuiltin(path) ? { kind: 'builtin', name: path } : { kind: 'package', name: packageName(path) };
 }
@@ -81,8 +90,8 @@ export function readGraph(root, files = sourceFiles(root)) {
   return new Map(
     files.map((file) => [
       file,
-      parseImports(file, readFileSync(join(root, file), 'utf8')).map((name) =>
-        resolve({ root, importer: file, name }),
+      parseImports(file, readFileSync(join(root, file), 'utf8')).map(([name, isLoaded]) =>
+        resolve({ root, importer: file, name, isLoaded }),
       ),
     ]),
   );

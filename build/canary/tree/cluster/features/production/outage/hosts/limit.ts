@@ -1,0 +1,2 @@
+// Another feature imports this file.
+export const limit = 1;

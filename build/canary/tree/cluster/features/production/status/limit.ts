@@ -1,0 +1,2 @@
+// Other features import this file.
+export const limit = 1;

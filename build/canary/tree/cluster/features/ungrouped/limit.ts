@@ -1,0 +1,2 @@
+// This feature is in no group.
+export const limit = 1;
