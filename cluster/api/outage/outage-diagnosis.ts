@@ -107,8 +107,8 @@ const activity = z.object({
 export type Activity = z.infer<typeof activity>;
 
 /** What Muster lacks to name a cause. `collect` reads it from the servers, and `report` saves a file for asking others. */
-const nextStep = z.object({ what: displayText, actions: z.array(z.enum(['collect', 'report'])) });
-export type NextStep = z.infer<typeof nextStep>;
+const missingEvidence = z.object({ what: displayText, actions: z.array(z.enum(['collect', 'report'])) });
+export type MissingEvidence = z.infer<typeof missingEvidence>;
 
 export const inputKinds = [
   'serverLog',
@@ -151,7 +151,7 @@ export const outageDiagnosis = z.object({
   ),
   activity: z.array(activity),
   /** Null if the cause is known, or if nothing is missing. A diagnosis that release 0.4 stored lacks it. */
-  nextStep: nextStep.nullable().default(null),
+  nextStep: missingEvidence.nullable().default(null),
   /** The evidence that is missing, with the commands that collect it. */
   missing: z.array(planStep),
   servers: z.array(serverHistory),

@@ -4,7 +4,7 @@ import type {
   DiagnosedCause,
   EvidenceLine,
   LogNote,
-  NextStep,
+  MissingEvidence,
   OutageDiagnosis,
 } from '../../api/outage/outage-diagnosis.ts';
 import type { PlanStep, RepairPlan } from '../../api/outage/repair-plan.ts';
@@ -162,13 +162,13 @@ function planText(
   ]);
 }
 
-const actionTexts: Readonly<Record<NextStep['actions'][number], string>> = {
+const actionTexts: Readonly<Record<MissingEvidence['actions'][number], string>> = {
   collect:
     'Run `muster diagnose ssh://HOST`, or name `docker://CONTAINER`, `k8s://NAMESPACE/POD` or `local://`.',
   report: 'To ask others, add `--report FILE --replace-hosts` and share that file.',
 };
 
-const nextStepText = ({ what, actions }: NextStep): string =>
+const nextStepText = ({ what, actions }: MissingEvidence): string =>
   prose([what, ...actions.map((action) => actionTexts[action])].join(' '));
 
 function noteText({ kind, what, evidence }: LogNote, showsAll: boolean, hasCause: boolean): string {

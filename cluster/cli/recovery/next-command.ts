@@ -16,7 +16,7 @@ export interface KeptOptions extends FormatOptions, ConnectionOptions {
   readonly verify?: readonly string[];
 }
 
-export interface NextStep {
+export interface NextCommand {
   readonly heading: string;
   readonly command: string;
 }
@@ -38,7 +38,7 @@ export function nextStep(
   sources: readonly string[],
   options: KeptOptions,
   hasTerminal: boolean,
-): NextStep | null {
+): NextCommand | null {
   const { outcome, confirm, next } = ending;
   if (outcome === 'verified' || next === null) return null;
   const confirmed = new Set(

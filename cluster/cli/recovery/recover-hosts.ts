@@ -14,7 +14,7 @@ import { restartMessages } from '../../i18n/messages/restart.en.ts';
 import { exitCodes, formatOf, printResult, reportFailure, toCliFailure } from '../shared/outcome.ts';
 import { runtime } from '../shared/runtime.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
-import { type KeptOptions, type NextStep, nextStep } from './next-command.ts';
+import { type KeptOptions, type NextCommand, nextStep } from './next-command.ts';
 import { selectTarget } from './select-target.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
@@ -51,7 +51,7 @@ export async function runInTerminal(
   options: HostsOptions,
   open: () => ReturnType<typeof Incident.open>,
   run: (session: Session) => Outcome<SessionEnd>,
-  stepAfter: (ending: SessionEnd) => NextStep | null = () => null,
+  stepAfter: (ending: SessionEnd) => NextCommand | null = () => null,
 ): Promise<void> {
   const interruption = new AbortController();
   const signals = stopSignals();
@@ -110,7 +110,7 @@ function describeForcedEnd({ state, progress }: Incident): readonly DisplayText[
 }
 
 function printEnding(
-  ending: SessionEnd & { readonly step: NextStep | null },
+  ending: SessionEnd & { readonly step: NextCommand | null },
   incident: Incident,
   operator: TerminalOperator,
   options: HostsOptions,

@@ -4,7 +4,7 @@ import type { DrillReport } from '../../api/drills/drill-report.ts';
 import { textIn } from '../../api/drills/drills.ts';
 import type { Drill } from '../drill-file.ts';
 
-type Finding = Drill['operators']['wrong'][number]['finds'][number];
+type ExpectedFinding = Drill['operators']['wrong'][number]['finds'][number];
 
 /** Empty if the run had the expected outcome. */
 export function findOutcomeDeviations({ operators }: Drill, report: DrillReport): readonly string[] {
@@ -29,7 +29,7 @@ export function findOutcomeDeviations({ operators }: Drill, report: DrillReport)
   ];
 }
 
-function hasFinding(finding: Finding, { actions, loss, moments }: DrillReport): boolean {
+function hasFinding(finding: ExpectedFinding, { actions, loss, moments }: DrillReport): boolean {
   if (finding === 'excessLoss') return loss !== null && loss.excess > 0;
   if (finding === 'notRecovered') return moments.recoveredMs === null;
   return actions.some(({ unsafe }) => unsafe.some(({ kind }) => kind === finding));

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import {
   classifyFrame,
   classifyLoss,
-  type Finding,
+  type FrameFinding,
   type Loss,
   matchingLossRules,
   matchingRules,
 } from './recovery.ts';
 
-const findings: Finding[] = [];
+const findings: FrameFinding[] = [];
 for (const reading of ['none', 'whole', 'bad'] as const)
   for (const place of ['first', 'appended'] as const)
     for (const segment of ['last', 'earlier'] as const)

@@ -20,7 +20,7 @@ import { AssertionFailure } from '../../base/assert.ts';
 
 export type Verdict = 'continue' | 'end' | 'cutTail' | 'lost';
 
-export interface Finding {
+export interface FrameFinding {
   /** The frame at this offset; `none` is the end of the file. */
   readonly reading: 'none' | 'whole' | 'bad';
   /** The first frame of a segment, or one that was appended. */
@@ -43,15 +43,15 @@ export const recoveryRules = [
   ['bad', 'appended', 'last', 'wasDurable', 'lost'],
   ['bad', 'appended', 'last', 'none', 'cutTail'],
 ] as const satisfies readonly (readonly [
-  Finding['reading'],
-  Finding['place'] | typeof ANY,
-  Finding['segment'] | typeof ANY,
-  Finding['proof'] | typeof ANY,
+  FrameFinding['reading'],
+  FrameFinding['place'] | typeof ANY,
+  FrameFinding['segment'] | typeof ANY,
+  FrameFinding['proof'] | typeof ANY,
   Verdict,
 ])[];
 
 /** Exported so that tests can check that exactly one row matches each finding. */
-export function matchingRules(finding: Finding): readonly Verdict[] {
+export function matchingRules(finding: FrameFinding): readonly Verdict[] {
   return recoveryRules
     .filter(
       ([reading, place, segment, proof]) =>
@@ -63,7 +63,7 @@ export function matchingRules(finding: Finding): readonly Verdict[] {
     .map(([, , , , verdict]) => verdict);
 }
 
-export function classifyFrame(finding: Finding): Verdict {
+export function classifyFrame(finding: FrameFinding): Verdict {
   return firstVerdict(matchingRules(finding), { ...finding });
 }
 

@@ -17,7 +17,7 @@ import { HistoryChart } from '../copies/history-chart.tsx';
 import { useOpenCopies } from '../copies/open-copies.tsx';
 import { RecoveryResult } from '../copies/result-panel.tsx';
 import { DiagnosisResult } from '../diagnose/diagnosis-result.tsx';
-import { MissingEvidence } from './missing-evidence.tsx';
+import { MissingEvidenceNotice } from './missing-evidence.tsx';
 import { Pending, RunResult } from './parts.tsx';
 import { type IncidentProps, useComparison, useDecision, useDiagnosis } from './use-incident.ts';
 
@@ -48,7 +48,7 @@ export function CauseTab({ incident }: IncidentProps) {
         progress={{ ...progress, ending: plan === null || ending?.outcome === 'failed' ? ending : null }}
       />
       {picker}
-      {nextStep && <MissingEvidence incident={incident} step={nextStep} />}
+      {nextStep && <MissingEvidenceNotice incident={incident} step={nextStep} />}
       {query.last === null ? <Pending query={query} /> : <DiagnosisResult diagnosis={query.last.value} />}
     </div>
   );

@@ -1,7 +1,7 @@
 /** Says what a diagnosis without a cause lacks, with the button that gets it. */
 
 import { useState } from 'react';
-import type { NextStep } from '../../../cluster/api/outage/outage-diagnosis.ts';
+import type { MissingEvidence } from '../../../cluster/api/outage/outage-diagnosis.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { useConnections } from '../connections/use-connections.ts';
@@ -10,7 +10,10 @@ import { ServerText } from '../server-text.tsx';
 import { HostsDialog } from './hosts-dialog.tsx';
 import { type IncidentProps, incidentRoute } from './use-incident.ts';
 
-export function MissingEvidence({ incident, step }: IncidentProps & { readonly step: NextStep }) {
+export function MissingEvidenceNotice({
+  incident,
+  step,
+}: IncidentProps & { readonly step: MissingEvidence }) {
   const t = useIncidentTranslate();
   const { navigate } = useOperations();
   const [isNaming, setNaming] = useState(false);

@@ -7,9 +7,9 @@ import type { BackgroundTasks } from '../../../control/supervisor/background-tas
 import { nextStepMessages as messages } from '../../../i18n/messages/next-step.en.ts';
 import { BackupStore } from '../backups/backup-store.ts';
 import { filesChangedAtMs, type InspectionSource, inspectDirectories } from './inspection.ts';
-import type { Inspection, MemberFacts, Situation } from './situation.ts';
+import type { EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
 
-type Facts = Pick<Situation, 'ensemble' | 'members'>;
+type Facts = Pick<EnsembleSituation, 'ensemble' | 'members'>;
 
 interface Source extends InspectionSource {
   readonly backgroundTasks: BackgroundTasks;

@@ -7,7 +7,7 @@ import { majorityOf } from '../../../base/majority.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { sampleMembers, stopped } from '../../../control/supervisor/testing/sample-ensemble.ts';
 import { applicableSteps, patienceMs } from './rules.ts';
-import type { Directory, MemberFacts, Situation } from './situation.ts';
+import type { Directory, EnsembleSituation, MemberFacts } from './situation.ts';
 import { step } from './steps.ts';
 
 interface Sample extends Partial<MemberFacts> {
@@ -24,8 +24,8 @@ const lost: Sample = { state: 'down', data: 'unusable' };
 /** The first running member leads if a majority runs, unless `hasLeader` is false. */
 function situation(
   samples: readonly Sample[],
-  options: { engine?: EngineName; isManual?: boolean; hasLeader?: boolean } & Partial<Situation> = {},
-): Situation {
+  options: { engine?: EngineName; isManual?: boolean; hasLeader?: boolean } & Partial<EnsembleSituation> = {},
+): EnsembleSituation {
   const { engine = 'raft', isManual = false, hasLeader = true, ...overrides } = options;
   const states = samples.map(({ state = 'running' }) => state);
   const needed = majorityOf(samples.length);
@@ -75,7 +75,7 @@ const stuck = { isWorking: false, stalledMs: patienceMs };
 const late = { quietMs: patienceMs };
 
 describe('the next step', () => {
-  it.each<[string, Situation, string | undefined]>([
+  it.each<[string, EnsembleSituation, string | undefined]>([
     ['nothing', situation([up, up, up]), undefined],
     ['a suspended member', situation([{ state: 'suspended' }, up, down]), 'resume 1'],
     [
@@ -118,7 +118,7 @@ describe('the next step', () => {
   });
 
   describe('discards or stops nothing on weak evidence', () => {
-    const commands = (given: Situation) =>
+    const commands = (given: EnsembleSituation) =>
       applicableSteps(given).flatMap(({ calls }) => calls.map((it) => it.command));
     const trees = (...znodes: number[]): Sample => ({
       finding: {
@@ -135,7 +135,7 @@ describe('the next step', () => {
     const outdated = { data: 'outdated' } as const;
     const moveAside = 'server move-aside 3 data/version-2';
 
-    it.each<[string, string, Situation, Situation]>([
+    it.each<[string, string, EnsembleSituation, EnsembleSituation]>([
       [
         'no majority has one digest',
         'member replace 3',

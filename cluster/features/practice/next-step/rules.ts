@@ -11,7 +11,7 @@ import { startAgain } from '../../../api/recovery/start-again.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { asSentence, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../../i18n/messages/next-step.en.ts';
-import type { Component, Directory, Inspection, MemberFacts, Situation } from './situation.ts';
+import type { Component, Directory, EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
 import * as steps from './steps.ts';
 
 /** An election or a synchronization that makes no progress for this long does not finish by itself. */
@@ -23,8 +23,8 @@ const measurementMs = 75_000;
 /** A member that is stuck after this many starts is not restarted again. */
 const startsMax = 2;
 
-type Rule = (situation: Situation) => readonly NextStep[];
-type Inspected = Situation & { readonly inspection: Inspection };
+type Rule = (situation: EnsembleSituation) => readonly NextStep[];
+type Inspected = EnsembleSituation & { readonly inspection: Inspection };
 
 /** The rows that need no knowledge of the data directories. */
 const environmentRules: Readonly<Record<string, Rule>> = {
@@ -94,7 +94,7 @@ const waitingRules: Readonly<Record<string, Rule>> = {
 };
 
 /** The steps that apply now, the next one first. Empty if nothing needs a repair. */
-export function applicableSteps(situation: Situation): readonly NextStep[] {
+export function applicableSteps(situation: EnsembleSituation): readonly NextStep[] {
   const first = Object.values(environmentRules).flatMap((rule) => rule(situation));
   if (first.length > 0) return first;
   const inspection = needsInspection(situation) ? situation.inspect() : undefined;
@@ -118,7 +118,7 @@ function combineLinks(components: readonly Component[]): readonly Component[] {
 }
 
 /** Reading every data directory is expensive, so it is done only if a row of `dataRules` could apply. */
-function needsInspection(situation: Situation): boolean {
+function needsInspection(situation: EnsembleSituation): boolean {
   const { ensemble, members, quietMs } = situation;
   const mayAnyLead = members.some(({ view }) => view.report?.repairing !== true);
   const isElectionOverdue = quietMs >= electionMs || !mayAnyLead || ensemble.settings.elections === 'manual';
@@ -157,7 +157,7 @@ function isUsable(member: MemberFacts, situation: Inspected): boolean {
 
 function isStuck(
   { state, isWorking, stalledMs }: MemberFacts,
-  { quietMs }: Pick<Situation, 'quietMs'>,
+  { quietMs }: Pick<EnsembleSituation, 'quietMs'>,
 ): boolean {
   return state === 'running' && !isWorking && Math.min(stalledMs, quietMs) >= patienceMs;
 }

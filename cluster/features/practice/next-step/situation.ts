@@ -6,7 +6,7 @@ import type { Finding } from '../../../api/findings/health.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 
-export interface Situation {
+export interface EnsembleSituation {
   readonly ensemble: EnsembleView;
   /** Followers come before the leader, which is therefore changed last. */
   readonly members: readonly MemberFacts[];

@@ -9,7 +9,7 @@ import type { Host } from '../hosts/host.ts';
 import { memberName } from '../repair-plan/names.ts';
 import { isListed, isServing } from '../repair-plan/predicates.ts';
 import type { Site } from '../repair-plan/site.ts';
-import type { Member, Situation } from '../repair-plan/situation.ts';
+import type { Member, RepairSituation } from '../repair-plan/situation.ts';
 import { verdictText } from '../repair-plan/verification.ts';
 import type { ClientAccess } from '../runner/client-access.ts';
 import type { CommitResult } from '../runner/commit-test.ts';
@@ -29,7 +29,7 @@ export interface LiveChecks {
 
 /** `stalled` names the servers that the next plan must restart. `text` is the verdict's sentence if there is none. */
 export async function testCommits(
-  { members }: Situation,
+  { members }: RepairSituation,
   { hosts, testCommit }: LiveChecks,
 ): Promise<{ readonly stalled: readonly string[]; readonly text: DisplayText }> {
   const results = await Promise.all(

@@ -7,7 +7,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { leftoverMessages as messages } from '../../../../i18n/messages/collection.en.ts';
 import { type Leftover, leftoversOf } from '../hosts/leftovers.ts';
 import { hasProposals, missingFrom } from '../repair-plan/predicates.ts';
-import type { DataFiles, Situation } from '../repair-plan/situation.ts';
+import type { DataFiles, RepairSituation } from '../repair-plan/situation.ts';
 import type { Incident } from './incident-folder.ts';
 import type { RecoveryEnvironment } from './recovery-run.ts';
 
@@ -24,11 +24,11 @@ type Verdict =
 export const leftoverFolderOf = ({ folder }: Incident): string => join(folder, 'leftovers');
 
 /** The servers whose last transactions may be uncommitted. */
-const withProposals = ({ members }: Situation) =>
+const withProposals = ({ members }: RepairSituation) =>
   members.flatMap((member) => (members.some((other) => hasProposals(member, other)) ? member.site.name : []));
 
 /** `situation` has this copy among its earlier ones, unless it holds no transaction. `before` has no such copy. */
-function judge(copy: string, situation: Situation, before: Situation): Verdict {
+function judge(copy: string, situation: RepairSituation, before: RepairSituation): Verdict {
   const { earlier, members } = situation;
   const own = earlier?.copies.find(({ paths }) => paths.some((path) => join(path).startsWith(copy)));
   if (own === undefined) return { kind: 'obsolete' };
@@ -49,7 +49,7 @@ function judge(copy: string, situation: Situation, before: Situation): Verdict {
 async function judgeAll(
   copies: readonly string[],
   compare: (copies: readonly string[]) => ReturnType<Examine>,
-  before: Situation,
+  before: RepairSituation,
 ): Outcome<readonly (readonly [string, Verdict])[]> {
   const all = (verdictOf: (copy: string) => Verdict) => ok(copies.map((it) => [it, verdictOf(it)] as const));
   const compared = await compare(copies);

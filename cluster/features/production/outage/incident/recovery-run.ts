@@ -32,6 +32,7 @@ import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
 import { stopUnloaded } from '../runner/stop-unloaded.ts';
 import { blockedByAccess, findAccessLoss, guardStop } from './access-guard.ts';
+import { completeRestarts, onlyRestarted } from './complete-restarts.ts';
 import type { DeferredInterruption } from './deferred-interruption.ts';
 import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
@@ -41,7 +42,6 @@ import { removeMarkers } from './remove-markers.ts';
 import { RepeatedDecisions } from './repeated-decisions.ts';
 import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
-import { onlyRestarted, startAgain } from './start-again.ts';
 import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
 
 export interface Proposal {
@@ -442,7 +442,7 @@ export class RecoveryRun {
     const runOrStartAgain = async () => {
       const result = await runPhases(phases, context, environment);
       if (!signal.aborted) return result;
-      const problem = await startAgain({ plan, done }, context, {
+      const problem = await completeRestarts({ plan, done }, context, {
         ...environment,
         signal: interruption.signal,
       });

@@ -6,7 +6,7 @@ import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { shortId } from '../repair-plan/losses.ts';
 import { isUnknown } from '../repair-plan/predicates.ts';
-import type { Situation } from '../repair-plan/situation.ts';
+import type { RepairSituation } from '../repair-plan/situation.ts';
 import type { Incident } from './incident-folder.ts';
 
 /** Their confirmation changes no server. */
@@ -21,7 +21,7 @@ const isDisruptive = ({ kind, member }: Action) =>
   kind === 'stop' ? member.state === 'serving' : kind === 'clear' || kind === 'install';
 
 /** Null for a plan that can be repeated without harm, such as the start of a server that has crashed again. */
-function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: Situation): string | null {
+function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: RepairSituation): string | null {
   if (onlyAccepting.includes(decision)) return null;
   const disrupted = actions.filter(isDisruptive).map(({ member }) => member?.site.name);
   if (loss === undefined && disrupted.length === 0) return null;
@@ -32,7 +32,7 @@ function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: Sit
 }
 
 /** A second resynchronization of a server from the same leader would give it the same tree. */
-const resynchronizationKey = ({ member }: Action, { members }: Situation) =>
+const resynchronizationKey = ({ member }: Action, { members }: RepairSituation) =>
   shortId(
     'clear',
     member?.site.name,
@@ -47,7 +47,7 @@ export class RepeatedDecisions {
   }
 
   /** Notes the decision, and returns whether it has already led to a completed repair. */
-  isRepeated(repair: ChosenRepair, situation: Situation): boolean {
+  isRepeated(repair: ChosenRepair, situation: RepairSituation): boolean {
     const key = decisionKey(repair, situation);
     const { open, completed } = this.#incident.state.decisions;
     if (key === null) return false;
@@ -60,7 +60,7 @@ export class RepeatedDecisions {
   }
 
   /** Notes a resynchronization that the last of these steps has completed, whatever becomes of the rest of its plan. */
-  record(done: readonly Action[], situation: Situation): void {
+  record(done: readonly Action[], situation: RepairSituation): void {
     const last = done.at(-1);
     if (last?.kind !== 'wait' || !done.some((it) => it.kind === 'clear' && it.member === last.member)) return;
     const { open, completed } = this.#incident.state.decisions;

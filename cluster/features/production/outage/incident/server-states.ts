@@ -3,7 +3,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { incidentMessages as messages } from '../../../../i18n/messages/incident.en.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import { memberNames } from '../repair-plan/names.ts';
-import type { Member, Situation } from '../repair-plan/situation.ts';
+import type { Member, RepairSituation } from '../repair-plan/situation.ts';
 
 export class ServerStates {
   /** These collections are keyed by site name. */
@@ -14,7 +14,7 @@ export class ServerStates {
   readonly #everStarted = new Set<string>();
 
   /** A server that could not be reached keeps its last known state. */
-  observe({ members, omitted }: Situation): void {
+  observe({ members, omitted }: RepairSituation): void {
     for (const member of [...members, ...omitted]) {
       if (member.state === 'stopped') this.#stopped.set(member.site.name, member);
       else if (member.state !== 'unknown') this.#stopped.delete(member.site.name);

@@ -7,7 +7,7 @@ import type { Action } from './actions.ts';
 import { memberName } from './names.ts';
 import { formsQuorum, isDown, isServing, isVoter } from './predicates.ts';
 import { isContainer } from './site.ts';
-import type { Listing, Member, Situation } from './situation.ts';
+import type { Listing, Member, RepairSituation } from './situation.ts';
 import { changesFiles, fileChangeOf, hasKnownFolders } from './steps/file-changes.ts';
 import { recoverArguments } from './steps/muster-commands.ts';
 
@@ -66,7 +66,11 @@ const response = (condition: PeerCondition): Check => ({ kind: 'response', ...co
 const succeeded = (action: Action): Check => ({ kind: 'succeeded', action });
 
 /** In the order in which a script makes them. */
-export function checksOf(action: Action, before: readonly Action[], situation: Situation): readonly Check[] {
+export function checksOf(
+  action: Action,
+  before: readonly Action[],
+  situation: RepairSituation,
+): readonly Check[] {
   const { kind, member } = action;
   if (member === undefined) return [];
   if (kind === 'snapshot')
@@ -91,7 +95,7 @@ export function checksOf(action: Action, before: readonly Action[], situation: S
   ];
 }
 
-function stopChecks(member: Member, before: readonly Action[], situation: Situation): readonly Check[] {
+function stopChecks(member: Member, before: readonly Action[], situation: RepairSituation): readonly Check[] {
   const { site, hasUnsavedTree, data } = member;
   const epochMax = hasUnsavedTree && isDown(member) ? data.files?.epochs.current : undefined;
   return [
@@ -103,7 +107,11 @@ function stopChecks(member: Member, before: readonly Action[], situation: Situat
 }
 
 /** For an action after which the server's own transactions can be gone. */
-function ensembleChecks(member: Member, before: readonly Action[], situation: Situation): readonly Check[] {
+function ensembleChecks(
+  member: Member,
+  before: readonly Action[],
+  situation: RepairSituation,
+): readonly Check[] {
   const savesHistory = (it: Action) =>
     it.kind === 'export' && recoverArguments(it.kind, it.recovery, situation) !== null;
   return [
@@ -142,7 +150,7 @@ const lastStepOf = (member: Member, before: readonly Action[]) =>
 function quorumWithout(
   member: Member,
   before: readonly Action[],
-  situation: Situation,
+  situation: RepairSituation,
 ): readonly PeerCondition[] | null {
   const { members } = situation;
   const leaders = members.filter(({ isLeader }) => isLeader);
@@ -166,7 +174,7 @@ function quorumWithout(
 function electorate(
   member: Member,
   before: readonly Action[],
-  situation: Situation,
+  situation: RepairSituation,
 ): readonly PeerCondition[] {
   const others = situation.members.filter((other) => other !== member && isVoter(other));
   const runs = (other: Member) =>

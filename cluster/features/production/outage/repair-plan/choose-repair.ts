@@ -8,21 +8,21 @@ import { irreparableLoss } from './losses.ts';
 import { memberName } from './names.ts';
 import { withoutRepair } from './procedures/gather-evidence.ts';
 import { findUnsafe } from './safety.ts';
-import type { Situation } from './situation.ts';
+import type { RepairSituation } from './situation.ts';
 
 export interface ChosenRepair extends Repair {
   readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess';
   /** The id that a person must confirm before the repair has steps. */
   readonly confirm: string | null;
   /** The transactions that a person has given up, for this repair or an earlier one. */
-  readonly givenUp: Situation['givenUp'];
+  readonly givenUp: RepairSituation['givenUp'];
   /** The ids that a person has confirmed, and those that they cover. */
-  readonly confirmed: Situation['confirmed'];
+  readonly confirmed: RepairSituation['confirmed'];
 }
 
 type Proposed = ReturnType<typeof decide> & { readonly question?: ListQuestion };
 
-export async function chooseRepair(given: Situation, propose = decide): Promise<ChosenRepair> {
+export async function chooseRepair(given: RepairSituation, propose = decide): Promise<ChosenRepair> {
   const situation = withoutDiscardedCopies(given);
   const facts = await computeFacts(situation);
   const { question, ...repair } = withListConsent(propose(facts), situation);
@@ -62,14 +62,14 @@ export async function chooseRepair(given: Situation, propose = decide): Promise<
 }
 
 /** Postpones an edit of a server list that the quorum does not need, or else adds the question about it. */
-function withListConsent(repair: ReturnType<typeof decide>, situation: Situation): Proposed {
+function withListConsent(repair: ReturnType<typeof decide>, situation: RepairSituation): Proposed {
   const question = listQuestion(repair.actions, situation);
   if (question === null) return repair;
   const part = beforeListEdit(repair.actions, situation);
   return part.length > 0 ? { ...repair, kind: 'evidence', actions: part } : { ...repair, question };
 }
 
-function withoutDiscardedCopies(situation: Situation): Situation {
+function withoutDiscardedCopies(situation: RepairSituation): RepairSituation {
   const { earlier, confirmed } = situation;
   return {
     ...situation,

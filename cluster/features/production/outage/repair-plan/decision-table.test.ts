@@ -5,7 +5,7 @@ import type { Repair } from './actions.ts';
 import { chooseRepair } from './choose-repair.ts';
 import type { Decision } from './decision-table.ts';
 import { endIdOf } from './losses.ts';
-import type { Recovery, Situation } from './situation.ts';
+import type { Recovery, RepairSituation } from './situation.ts';
 import {
   type Sketch,
   sampleFault,
@@ -52,7 +52,7 @@ const twoHistories = (changedInBoth: readonly string[]) =>
 type Case = readonly [
   expected: string,
   servers: readonly Sketch[],
-  rest?: Partial<Situation>,
+  rest?: Partial<RepairSituation>,
   diverged?: number[],
 ];
 
@@ -188,7 +188,7 @@ function outline({ kind, actions }: Repair): string {
   return [`${kind}:`, ...steps].join(' ');
 }
 
-async function confirmed(situation: Situation, kind?: string) {
+async function confirmed(situation: RepairSituation, kind?: string) {
   const { confirm, choices } = await chooseRepair(situation);
   const id = kind === undefined ? confirm : choices?.find((it) => it.kind === kind)?.id;
   return chooseRepair({ ...situation, confirmed: [id ?? ''] });
@@ -349,7 +349,7 @@ it.each<[RegExp, readonly Sketch[]]>([
   expect(String((await chooseRepair(situationOf(['', servers]))).reasons)).toMatch(reason);
 });
 
-it.each<[string, Partial<Situation>]>([
+it.each<[string, Partial<RepairSituation>]>([
   ['^Not verified.*noon.*/incident on desk', {}],
   ['^Verified.*evidence\\. Whether', { ownRepairId: 'a1' }],
   ['^Verified.*except.*/incident on desk', { confirmed: ['abandon-a1'] }],

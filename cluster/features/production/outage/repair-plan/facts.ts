@@ -22,13 +22,13 @@ import {
   wasCopiedLater,
 } from './predicates.ts';
 import { restoredEndId } from './refused-clients.ts';
-import type { Member, Recovery, Situation } from './situation.ts';
+import type { Member, Recovery, RepairSituation } from './situation.ts';
 import { verificationFailures } from './verification.ts';
 
 export type Facts = Awaited<ReturnType<typeof computeFacts>>;
 export type Quorum = ReturnType<typeof quorumFacts>;
 
-export async function computeFacts(situation: Situation) {
+export async function computeFacts(situation: RepairSituation) {
   const { members, faults, earlier, survivor, confirmed } = situation;
   const leaders = members.filter(({ isLeader }) => isLeader);
   const [leader] = leaders;
@@ -93,7 +93,7 @@ export async function computeFacts(situation: Situation) {
   };
 }
 
-function diskFacts(situation: Situation) {
+function diskFacts(situation: RepairSituation) {
   const { members, earlier, smallestMajority } = situation;
   const voters = members.filter(isVoter);
   const copies = [...members.flatMap(({ data }) => data.files ?? []), ...(earlier?.copies ?? [])];
@@ -114,7 +114,7 @@ function diskFacts(situation: Situation) {
   };
 }
 
-function memoryFacts(situation: Situation) {
+function memoryFacts(situation: RepairSituation) {
   const { members, majority, confirmed } = situation;
   const unsaved = members.filter(({ hasUnsavedTree }) => hasUnsavedTree);
   const waiting = unsaved.filter((member) => !isServing(member));
@@ -154,7 +154,7 @@ const isFaulty = (member: Member) =>
   member.isStalled ||
   (!isUnknown(member) && !member.isIntact);
 
-function quorumFacts(leader: Member, situation: Situation) {
+function quorumFacts(leader: Member, situation: RepairSituation) {
   const { members } = situation;
   // A follower needs the leader's quorum port. A restart does not open it.
   const isolated = members.filter(
@@ -231,7 +231,7 @@ function quorumFacts(leader: Member, situation: Situation) {
 }
 
 /** A history that a person has chosen to do without is never imported. */
-async function previewOf(situation: Situation, keepsLeader: boolean) {
+async function previewOf(situation: RepairSituation, keepsLeader: boolean) {
   const { members, foreign, confirmed, previewRecovery } = situation;
   const preview =
     members.length > 0 && foreign.length === 0
@@ -247,7 +247,7 @@ async function previewOf(situation: Situation, keepsLeader: boolean) {
 async function findMerge(
   quorum: Quorum,
   recommended: Recovery,
-  situation: Situation,
+  situation: RepairSituation,
 ): Promise<Recovery | null> {
   if (keepsHistory(quorum, recommended)) return recommended;
   const own =

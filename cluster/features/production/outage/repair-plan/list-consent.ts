@@ -4,24 +4,27 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import { membershipPlanMessages as messages } from '../../../../i18n/messages/membership-plan.en.ts';
 import type { Action, Loss, Repair } from './actions.ts';
 import { lineList, memberName } from './names.ts';
-import type { NamedList, Situation } from './situation.ts';
+import type { NamedList, RepairSituation } from './situation.ts';
 
 export type ListQuestion = Pick<Repair, 'choices'> & { readonly loss: Loss };
 
 const lossOf = ({ id }: NamedList, texts: readonly DisplayText[]): Loss => ({ id, texts, ranges: [] });
 
-const isListConfirmed = ({ serverList, confirmed }: Situation): boolean =>
+const isListConfirmed = ({ serverList, confirmed }: RepairSituation): boolean =>
   serverList !== null && confirmed.includes(serverList.id);
 
 /** The members that the end state must have, once a plan is begun: those of the first plan, or a confirmed list. */
-export function approvedRolesAfter(approved: string | undefined, situation: Situation): string | undefined {
+export function approvedRolesAfter(
+  approved: string | undefined,
+  situation: RepairSituation,
+): string | undefined {
   const { serverList, rivalList } = situation;
   if (isListConfirmed(situation)) return serverList?.roles;
   return approved ?? (rivalList === null ? serverList?.roles : undefined);
 }
 
 /** Null unless the servers now have other members than those with which the repair began. */
-export function membershipChange(situation: Situation): Loss | null {
+export function membershipChange(situation: RepairSituation): Loss | null {
   const { serverList, approvedRoles } = situation;
   if (serverList === null || approvedRoles === undefined || approvedRoles === serverList.roles) return null;
   if (isListConfirmed(situation)) return null;
@@ -51,7 +54,7 @@ function chooseBetween(first: NamedList, second: NamedList): ListQuestion {
 }
 
 /** Null if the actions change no list, or if a person has confirmed it. */
-export function listQuestion(actions: readonly Action[], situation: Situation): ListQuestion | null {
+export function listQuestion(actions: readonly Action[], situation: RepairSituation): ListQuestion | null {
   const { serverList, rivalList } = situation;
   if (serverList === null || isListConfirmed(situation)) return null;
   const startsServer = actions.some(({ kind }) => kind === 'start');
@@ -67,7 +70,7 @@ export function listQuestion(actions: readonly Action[], situation: Situation): 
  * The first part of a repair, if it brings servers back without a change of any list. Servers 2 and 3 thus form their
  * quorum while nobody has yet answered the question about the list of server 1.
  */
-export function beforeListEdit(actions: readonly Action[], situation: Situation): readonly Action[] {
+export function beforeListEdit(actions: readonly Action[], situation: RepairSituation): readonly Action[] {
   const edit = actions.findIndex(({ kind }) => kind === 'writeServerList');
   const end = actions.slice(0, Math.max(0, edit)).findLastIndex(({ kind }) => kind === 'wait');
   const part = actions.slice(0, end + 1);

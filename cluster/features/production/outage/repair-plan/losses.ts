@@ -11,7 +11,7 @@ import { loginNotes } from './import-access.ts';
 import { memberNames, pathList } from './names.ts';
 import { formsQuorum, isServing } from './predicates.ts';
 import { copyToRestore, restoreIdOf } from './refused-clients.ts';
-import type { Decisions, Discrepancy, Member, Recovery, Situation } from './situation.ts';
+import type { Decisions, Discrepancy, Member, Recovery, RepairSituation } from './situation.ts';
 
 export const shortId = (...parts: readonly unknown[]): string =>
   createHash('sha256').update(parts.join('\n')).digest('hex').slice(0, 12);
@@ -23,16 +23,20 @@ export const isEndId = (id: string): boolean => id.startsWith(endPrefix);
 export const listIdOf = (roles: string): string => `${listIdPrefix}${shortId(roles)}`;
 
 /** An id that was confirmed for one ensemble means nothing for another. */
-export const confirmationId = ({ members }: Situation, ...parts: readonly unknown[]): string =>
+export const confirmationId = ({ members }: RepairSituation, ...parts: readonly unknown[]): string =>
   shortId(...members.map(({ id, site }) => [id, site.host, site.namespace, site.dataDir]), ...parts);
 
-const lossOf = (situation: Situation, texts: readonly DisplayText[], zxids: readonly number[]): Loss => ({
+const lossOf = (
+  situation: RepairSituation,
+  texts: readonly DisplayText[],
+  zxids: readonly number[],
+): Loss => ({
   id: confirmationId(situation, ...texts, ...zxids),
   texts,
   ranges: zxids.filter((zxid) => zxid > 0).map((zxid) => ({ from: zxid, to: zxid })),
 });
 
-export const memoryLoss = (members: readonly Member[], situation: Situation): Loss =>
+export const memoryLoss = (members: readonly Member[], situation: RepairSituation): Loss =>
   lossOf(
     situation,
     [messages.memoryLoss({ servers: memberNames(members) })],
@@ -40,7 +44,7 @@ export const memoryLoss = (members: readonly Member[], situation: Situation): Lo
   );
 
 /** A majority may have acknowledged writes that no other server has. The engine's folders cannot be unmounted. */
-export function emptyMajorityLoss(situation: Situation): Loss | undefined {
+export function emptyMajorityLoss(situation: RepairSituation): Loss | undefined {
   const { members, earlier, unproven } = situation;
   const zxids = members.map(({ data }) => data.files?.lastZxid ?? 0);
   const hasOnlyBackup = zxids.every((zxid) => zxid === 0);
@@ -72,7 +76,7 @@ export const markDiscarded = (
     it.endId !== undefined && confirmed.includes(it.endId) ? { ...it, kind: 'superseded' } : it,
   );
 
-export const discrepancyLoss = (discrepancies: readonly Discrepancy[], situation: Situation): Loss =>
+export const discrepancyLoss = (discrepancies: readonly Discrepancy[], situation: RepairSituation): Loss =>
   lossOf(
     situation,
     discrepancies.map(({ what }) => what),
@@ -85,7 +89,7 @@ export const isGivenUp = ({ zxid }: Discrepancy, { givenUp }: Decisions): boolea
 const isRepairable = ({ kind }: Discrepancy) => kind === 'znodes' || kind === 'transactions';
 
 /** The loss of what was known before the repair, and what no plan can bring back. */
-export function irreparableLoss(situation: Situation): {
+export function irreparableLoss(situation: RepairSituation): {
   readonly loss: Loss;
   readonly items: readonly Discrepancy[];
 } {
@@ -96,7 +100,7 @@ export function irreparableLoss(situation: Situation): {
 }
 
 /** The discrepancies that nobody has accepted. What a plan can bring back stays open until it is back. */
-export function openDiscrepancies(situation: Situation): readonly Discrepancy[] {
+export function openDiscrepancies(situation: RepairSituation): readonly Discrepancy[] {
   const { loss, items } = irreparableLoss(situation);
   return [
     ...(situation.earlier?.discrepancies ?? []).filter(isRepairable),
@@ -130,7 +134,7 @@ export const missingRanges = ({ plan }: Recovery): Loss['ranges'] =>
   plan.missing.map(({ from, to }) => ({ from: Number(from), to: Number(to) }));
 
 /** Its id is that of `muster recover`, so the plan passes on only what the person has typed. */
-export function recoveryLoss(recovery: Recovery, situation: Situation): Loss | undefined {
+export function recoveryLoss(recovery: Recovery, situation: RepairSituation): Loss | undefined {
   const { id, isComplete, missing, warnings } = recovery.plan;
   const empty = emptyMajorityLoss(situation);
   if (isComplete && recovery.branches.length === 0) return empty;
@@ -168,7 +172,7 @@ export const recoveryOutline = ({ plan, branches }: Recovery): string =>
   );
 
 /** The consent to stop serving servers, which includes the decisions about the recovery that follows. */
-export function stopLoss(situation: Situation, recovery: Recovery | null): Loss {
+export function stopLoss(situation: RepairSituation, recovery: Recovery | null): Loss {
   const { members } = situation;
   const empty = emptyMajorityLoss(situation);
   const next = recovery === null ? empty : recoveryLoss(recovery, situation);

@@ -4,7 +4,7 @@
  */
 import type { Action } from './actions.ts';
 import { type Check, checksOf } from './checks.ts';
-import type { AdviceStep, Fault, Member, Recovery, Shortfall, Situation } from './situation.ts';
+import type { AdviceStep, Fault, Member, Recovery, RepairSituation, Shortfall } from './situation.ts';
 import {
   type FileChange,
   fileChangeOf,
@@ -21,7 +21,7 @@ import {
   snapshotArguments,
 } from './steps/muster-commands.ts';
 
-export interface OperationContext extends Situation {
+export interface OperationContext extends RepairSituation {
   /** The new folder for the evidence that the plan collects. */
   readonly folder: string;
 }
@@ -153,7 +153,7 @@ function storedAtStart(member: Member, actions: readonly Action[]): Shortfall['s
   return keepsFiles && znodes !== undefined ? { zxid, znodes } : undefined;
 }
 
-function checkSpace(target: Member, actions: readonly Action[], { members }: Situation): Change {
+function checkSpace(target: Member, actions: readonly Action[], { members }: RepairSituation): Change {
   const isForSnapshot = actions.some(({ kind }) => kind === 'snapshot');
   const snapshotBytes = Math.max(...members.map(({ data }) => data.files?.snapshotBytes ?? 0));
   // A start can write two snapshots, and forcing them up to four.

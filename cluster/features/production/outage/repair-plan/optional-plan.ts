@@ -2,7 +2,7 @@
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
-import type { Fault, Situation } from './situation.ts';
+import type { Fault, RepairSituation } from './situation.ts';
 
 /** A new ensemble has these faults, but so has one whose volumes are lost. A missing jar says nothing about the data. */
 const fitsNewOrLostData = ({ cause, affects, changesFolders }: Fault): boolean =>
@@ -11,7 +11,7 @@ const fitsNewOrLostData = ({ cause, affects, changesFolders }: Fault): boolean =
 /** Null if the operator needs the plan: data is in the evidence, is only in memory, or is at risk in an ensemble. */
 export function cautionWithoutPlan(
   { kind, loss }: ChosenRepair,
-  { members, omitted, faults, topology, earlier }: Situation,
+  { members, omitted, faults, topology, earlier }: RepairSituation,
 ): readonly DisplayText[] | null {
   if (kind === 'blocked' || loss !== undefined || earlier !== null || omitted.length > 0) return null;
   if (members.some(({ hasUnsavedTree, site }) => hasUnsavedTree || site.supervisor === 'engine')) return null;

@@ -16,7 +16,7 @@ import { isEndId, shortId } from './losses.ts';
 import { memberName } from './names.ts';
 import { cautionWithoutPlan } from './optional-plan.ts';
 import { includes, isUnknown, needsRepair } from './predicates.ts';
-import type { DataFiles, Fault, Member, Situation } from './situation.ts';
+import type { DataFiles, Fault, Member, RepairSituation } from './situation.ts';
 import { numberSteps, pathArguments } from './steps/draft.ts';
 import { type EndingContext, endingSteps } from './steps/ending.ts';
 import { savedTreeFile } from './steps/muster-commands.ts';
@@ -46,7 +46,7 @@ export const planId = ({ decision, actions, stopsAll }: ChosenRepair): string =>
 
 export const hasStoppedAll = (id: string | undefined): boolean => id?.startsWith(stoppedPrefix) === true;
 
-const adviceAction = (fault: Fault, { members }: Situation): Action => ({
+const adviceAction = (fault: Fault, { members }: RepairSituation): Action => ({
   kind: 'advice',
   fault,
   member: members.find(({ faults }) => faults.includes(fault)),
@@ -61,7 +61,7 @@ export const evidenceSteps = (context: PlanContext): PlanStep[] =>
 /** Adds the advice that no action covers. Advice about the ensemble, such as its network, can be a condition for the quorum. */
 export function allActions(
   { actions, stopsAll, decision }: ChosenRepair,
-  situation: Situation,
+  situation: RepairSituation,
 ): readonly Action[] {
   if (stopsAll || decision === 'wrongFolders' || decision === 'foreignInput') return actions;
   const further = situation.faults.filter(

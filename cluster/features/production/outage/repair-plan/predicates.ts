@@ -2,7 +2,7 @@
 
 import { epochOf, includesIndex } from '../../../../api/history/log-ranges.ts';
 import { majorityOf } from '../../../../base/majority.ts';
-import type { DataFiles, Difference, Fault, Member, Situation } from './situation.ts';
+import type { DataFiles, Difference, Fault, Member, RepairSituation } from './situation.ts';
 import { openRepairs } from './unfinished-repairs.ts';
 
 export const isServing = ({ state }: Member): boolean => state === 'serving';
@@ -16,7 +16,7 @@ export const hasUnusableFiles = (member: Member): boolean =>
   isServing(member) && member.data.kind === 'unknown' && member.data.reasons.length > 0;
 
 /** With groups, a quorum has more than half of the weight in more than half of the groups that have any. */
-export const formsQuorum = (some: readonly Member[], situation: Situation): boolean =>
+export const formsQuorum = (some: readonly Member[], situation: RepairSituation): boolean =>
   isQuorum(
     some.filter(isVoter).map(({ id }) => id),
     situation,
@@ -25,7 +25,7 @@ export const formsQuorum = (some: readonly Member[], situation: Situation): bool
 /** `ids` are those of voters. */
 export function isQuorum(
   ids: readonly Member['id'][],
-  { groups, majority }: Pick<Situation, 'groups' | 'majority'>,
+  { groups, majority }: Pick<RepairSituation, 'groups' | 'majority'>,
 ): boolean {
   if (groups.length === 0) return ids.length >= majority;
   const weighted = groups
@@ -38,17 +38,17 @@ export function isQuorum(
 }
 
 /** Leaves out every member that the quorum can spare, beginning with the last. */
-export const smallestQuorum = (ordered: readonly Member[], situation: Situation): readonly Member[] =>
+export const smallestQuorum = (ordered: readonly Member[], situation: RepairSituation): readonly Member[] =>
   ordered.reduceRight((kept, member) => {
     const rest = kept.filter((other) => other !== member);
     return formsQuorum(rest, situation) ? rest : kept;
   }, ordered);
 
-export const canLead = ({ id }: Member, { groups }: Situation): boolean =>
+export const canLead = ({ id }: Member, { groups }: RepairSituation): boolean =>
   groups.every((group) => group.get(id ?? -1) !== 0);
 
 /** Whether a person has chosen to continue without the transactions that only its files have. */
-export const isDiscarded = ({ data: { files } }: Member, { confirmed }: Situation): boolean =>
+export const isDiscarded = ({ data: { files } }: Member, { confirmed }: RepairSituation): boolean =>
   files !== undefined && confirmed.includes(files.endId);
 
 /** It serves, and whatever another copy lacks of it is in files that it no longer loads. */
@@ -59,7 +59,7 @@ export function isAheadOnlyInOldFiles(member: Member): boolean {
 }
 
 /** These need a plan even if no rule of the diagnosis applies. */
-export const hasFaultWithoutCause = (situation: Situation): boolean =>
+export const hasFaultWithoutCause = (situation: RepairSituation): boolean =>
   situation.foreign.length > 0 ||
   openRepairs(situation).length > 0 ||
   situation.members.some(({ isStalled, hasUnsavedTree }) => isStalled || hasUnsavedTree);
@@ -99,7 +99,7 @@ export function holds(holder: Member, member: Member): boolean {
  * Whether it has every transaction of all members and earlier copies. A history that was given up is imported after the
  * start, unless the previous plan has stopped the quorum because it could not import it.
  */
-export function isComplete(member: Member, { members, earlier, givenUp }: Situation): boolean {
+export function isComplete(member: Member, { members, earlier, givenUp }: RepairSituation): boolean {
   const { files } = member.data;
   return (
     files !== undefined &&
@@ -125,7 +125,7 @@ export function losesElection({ data: { files } }: Member, { data: { files: othe
 }
 
 /** Whether a fault is repaired by starting a server or changing its data, and so only by the whole plan. */
-export const needsRepair = ({ affects, needsData }: Fault, { members }: Situation): boolean =>
+export const needsRepair = ({ affects, needsData }: Fault, { members }: RepairSituation): boolean =>
   needsData || affects === 'server' || affects === 'quorum' || (affects === 'peers' && members.some(isDown));
 
 /** The leader comes last, so that no other is elected, and so that its copy has whatever the others have received. */

@@ -8,13 +8,13 @@ import { hex } from '../../../../base/ids.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { dataRepairMessages as messages } from '../../../../i18n/messages/data-repair.en.ts';
 import { includes, isServing, wasCopiedLater } from './predicates.ts';
-import type { DataFiles, Situation } from './situation.ts';
+import type { DataFiles, RepairSituation } from './situation.ts';
 
 /** A server reports the start of its epoch until the first transaction of that epoch. */
 const reportedZxid = ({ lastZxid, epochs }: DataFiles) => Math.max(lastZxid, epochs.current * epochZxids);
 
 /** The copies whose clients the only leader refuses, with the highest zxid first. */
-function refusedCopies({ members, earlier }: Situation): readonly DataFiles[] {
+function refusedCopies({ members, earlier }: RepairSituation): readonly DataFiles[] {
   const [leader, rival] = members.filter(({ isLeader }) => isLeader);
   const own = leader?.data.files;
   if (own === undefined || rival !== undefined) return [];
@@ -26,7 +26,7 @@ function refusedCopies({ members, earlier }: Situation): readonly DataFiles[] {
 }
 
 /** The copy whose history a restore must keep, so that its clients can connect again. */
-export function copyToRestore(situation: Situation): DataFiles | undefined {
+export function copyToRestore(situation: RepairSituation): DataFiles | undefined {
   const own = situation.members.find(({ isLeader }) => isLeader)?.data.files;
   const isOpen = (copy: DataFiles) =>
     own !== undefined && !includes(own, copy) && !situation.confirmed.includes(copy.endId);
@@ -37,7 +37,7 @@ export function copyToRestore(situation: Situation): DataFiles | undefined {
 export const restoreIdOf = ({ endId }: DataFiles): string => `restore-${endId}`;
 
 /** The `endId` of the copy whose history a recovery keeps, even if another history has more writes. */
-export function restoredEndId(situation: Situation): string | undefined {
+export function restoredEndId(situation: RepairSituation): string | undefined {
   const { members, earlier, confirmed } = situation;
   if (members.some(isServing)) return copyToRestore(situation)?.endId;
   const copies = [...members.flatMap(({ data }) => data.files ?? []), ...(earlier?.copies ?? [])];
@@ -45,7 +45,7 @@ export function restoredEndId(situation: Situation): string | undefined {
 }
 
 /** For the verdict, if the repair has kept a quorum that refuses earlier clients. */
-export const refusedClientsTexts = (situation: Situation): readonly DisplayText[] =>
+export const refusedClientsTexts = (situation: RepairSituation): readonly DisplayText[] =>
   refusedCopies(situation)
     .slice(0, 1)
     .map((copy) => messages.clientsStillRefused({ zxid: hex(reportedZxid(copy)) }));

@@ -3,7 +3,7 @@
  * disk or a process has. It imports only types, so that it does not share a mistake with the planner.
  */
 import type { Action } from './actions.ts';
-import type { Member, Situation } from './situation.ts';
+import type { Member, RepairSituation } from './situation.ts';
 
 interface Server {
   readonly member: Member;
@@ -19,7 +19,7 @@ interface Server {
 /** Returns the first action that is unsafe or unknown. */
 export function findUnsafe(
   actions: readonly Action[],
-  situation: Situation,
+  situation: RepairSituation,
   isMemoryGivenUp = false,
 ): Action | undefined {
   const simulation = new Simulation(
@@ -54,7 +54,7 @@ function outvotes({ data: { files: own } }: Member, { data: { files: theirs } }:
 }
 
 class Simulation {
-  readonly #situation: Situation;
+  readonly #situation: RepairSituation;
   readonly #servers: readonly Server[];
   /** All files are known, and no quorum can have added to them since they were copied. */
   readonly #areFilesFinal: boolean;
@@ -64,7 +64,7 @@ class Simulation {
 
   readonly #hasImport: boolean;
 
-  constructor(situation: Situation, isMemoryGivenUp: boolean, hasImport: boolean) {
+  constructor(situation: RepairSituation, isMemoryGivenUp: boolean, hasImport: boolean) {
     this.#hasImport = hasImport;
     const { members, smallestMajority } = situation;
     this.#situation = situation;

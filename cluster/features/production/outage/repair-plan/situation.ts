@@ -245,7 +245,7 @@ export interface NamedList {
   readonly lines: readonly string[];
 }
 
-export interface Situation extends Decisions {
+export interface RepairSituation extends Decisions {
   /** Without those that the operator has given up. */
   readonly members: readonly Member[];
   readonly omitted: readonly Member[];

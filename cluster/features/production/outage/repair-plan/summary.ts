@@ -7,14 +7,14 @@ import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
 import { memberName, memberNames } from './names.ts';
 import { isServing, missingFrom, reachedZxid, wasCopiedLater } from './predicates.ts';
-import type { Member, Situation } from './situation.ts';
+import type { Member, RepairSituation } from './situation.ts';
 import { retiredTexts, savedProposals } from './verification.ts';
 
-const copiesOf = ({ members }: Situation) =>
+const copiesOf = ({ members }: RepairSituation) =>
   members.flatMap((member) => (member.data.files ? [{ member, files: member.data.files }] : []));
 
 /** Damaged files count only if no intact ones are as new. */
-export function newestMembers(situation: Situation): readonly Member[] {
+export function newestMembers(situation: RepairSituation): readonly Member[] {
   const { members } = situation;
   const unsaved = members.filter(({ hasUnsavedTree }) => hasUnsavedTree);
   if (unsaved.length > 0 && !members.some((it) => isServing(it) && it.isIntact)) return unsaved;
@@ -38,7 +38,7 @@ export function newestMembers(situation: Situation): readonly Member[] {
 /** The servers that must not be started or restarted before a step says so. */
 export function waitingMembers(
   { kind, actions }: ChosenRepair,
-  { members, omitted }: Situation,
+  { members, omitted }: RepairSituation,
 ): readonly Member[] {
   const first = actions.find((action) => action.kind === 'start')?.member;
   const isUnchanged = actions.every((it) => it.member !== first || !['clear', 'install'].includes(it.kind));
@@ -49,7 +49,7 @@ export function waitingMembers(
   );
 }
 
-function dataTexts({ kind }: ChosenRepair, situation: Situation): readonly DisplayText[] {
+function dataTexts({ kind }: ChosenRepair, situation: RepairSituation): readonly DisplayText[] {
   const [copies, newest] = [copiesOf(situation), newestMembers(situation)];
   if (newest.some(({ hasUnsavedTree }) => hasUnsavedTree))
     return [messages.newestInMemory({ servers: memberNames(newest) })];
@@ -78,7 +78,7 @@ function dataTexts({ kind }: ChosenRepair, situation: Situation): readonly Displ
 /** `hasServed`: a log or an earlier copy shows that a server has served before. */
 export function summarize(
   repair: ChosenRepair,
-  situation: Situation,
+  situation: RepairSituation,
   hasServed: boolean,
 ): readonly DisplayText[] {
   const { kind, reasons, loss, confirm } = repair;
@@ -119,7 +119,7 @@ export function summarize(
 }
 
 /** For an operator who does not run the steps: the loss, where the newest data is, and why this plan was chosen. */
-export function briefSummary(repair: ChosenRepair, situation: Situation): readonly DisplayText[] {
+export function briefSummary(repair: ChosenRepair, situation: RepairSituation): readonly DisplayText[] {
   const { loss, reasons, kind } = repair;
   if (kind === 'advice' || ['foreignInput', 'unloadedData'].includes(repair.decision)) return reasons;
   return [
@@ -134,7 +134,7 @@ export function briefSummary(repair: ChosenRepair, situation: Situation): readon
   ];
 }
 
-const proposalNotes = ({ kind }: ChosenRepair, situation: Situation) =>
+const proposalNotes = ({ kind }: ChosenRepair, situation: RepairSituation) =>
   kind === 'repair'
     ? savedProposals(
         copiesOf(situation).map(({ files }) => files),

@@ -6,7 +6,7 @@
 import { escapeControls } from '../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { dataRepairMessages as messages } from '../../../../i18n/messages/data-repair.en.ts';
-import type { Situation, UnfinishedRepair } from './situation.ts';
+import type { RepairSituation, UnfinishedRepair } from './situation.ts';
 
 export const markerFile = '.muster-unfinished';
 
@@ -29,7 +29,7 @@ export function parseMarker(text: string): readonly UnfinishedRepair[] {
 }
 
 /** The repairs of other incidents. If the evidence has every copy that one of them owes, the comparison decides instead. */
-function otherRepairs({ unfinished = [], ownRepairId, members, earlier }: Situation) {
+function otherRepairs({ unfinished = [], ownRepairId, members, earlier }: RepairSituation) {
   const copies = [...members.flatMap(({ data }) => data.files ?? []), ...(earlier?.copies ?? [])];
   const isInEvidence = (endId: string) => copies.some((copy) => copy.endId === endId);
   const isCompared = ({ endIds }: UnfinishedRepair) => endIds.length > 0 && endIds.every(isInEvidence);
@@ -39,18 +39,18 @@ function otherRepairs({ unfinished = [], ownRepairId, members, earlier }: Situat
 /** A person who confirms it does without what that repair owes. */
 export const abandonIdOf = ({ id }: UnfinishedRepair): string => `abandon-${id}`;
 
-const isAbandoned = (repair: UnfinishedRepair, { confirmed }: Situation) =>
+const isAbandoned = (repair: UnfinishedRepair, { confirmed }: RepairSituation) =>
   confirmed.includes(abandonIdOf(repair));
 
 /** The repairs that keep this evidence from being verified. */
-export const openRepairs = (situation: Situation): readonly UnfinishedRepair[] =>
+export const openRepairs = (situation: RepairSituation): readonly UnfinishedRepair[] =>
   otherRepairs(situation).filter((repair) => !isAbandoned(repair, situation));
 
 export const describeRepair = ({ time, computer, folder }: UnfinishedRepair): DisplayText =>
   messages.unfinishedRepair({ time, computer, folder });
 
 /** For the exceptions of a verdict. */
-export const abandonedRepairTexts = (situation: Situation): readonly DisplayText[] =>
+export const abandonedRepairTexts = (situation: RepairSituation): readonly DisplayText[] =>
   otherRepairs(situation)
     .filter((repair) => isAbandoned(repair, situation))
     .map(describeRepair);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { DataFiles, Situation } from './situation.ts';
+import type { DataFiles, RepairSituation } from './situation.ts';
 import {
   type Sketch,
   sampleMember,
@@ -14,7 +14,7 @@ const follower = { zxid: 9, state: 'serving' } as const;
 const leader = { ...follower, isLeader: true };
 const missing = { kind: 'znodes', zxid: 5, what: 'Znodes are missing.' } as const;
 
-it.each<[readonly Sketch[], RegExp, Partial<Situation>?]>([
+it.each<[readonly Sketch[], RegExp, Partial<RepairSituation>?]>([
   [[leader, follower], /^Verified(?!.*(except|given up|one more failure))/],
   [[leader, { zxid: 9, role: 'unlisted' }], /^Verified/],
   [[leader, { role: 'unlisted' }], /^Verified/],

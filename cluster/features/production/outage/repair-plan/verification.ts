@@ -13,12 +13,12 @@ import { memberName, memberNames } from './names.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
 import { refusedClientsTexts } from './refused-clients.ts';
 import { shortfallText } from './shortfall.ts';
-import type { DataFiles, Member, Situation } from './situation.ts';
+import type { DataFiles, Member, RepairSituation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
 import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
 
 /** Empty if the data is verified. */
-export function verificationFailures(situation: Situation): readonly DisplayText[] {
+export function verificationFailures(situation: RepairSituation): readonly DisplayText[] {
   const { members, topology } = situation;
   const listed = members.filter(isListed);
   const [leader, rival] = members.filter(({ isLeader }) => isLeader);
@@ -41,7 +41,7 @@ export function verificationFailures(situation: Situation): readonly DisplayText
   ];
 }
 
-function failureOf(member: Member, leader: Member, { earlier }: Situation): DisplayText | null {
+function failureOf(member: Member, leader: Member, { earlier }: RepairSituation): DisplayText | null {
   const server = memberName(member);
   if (!isServing(member)) return messages.isNotServing({ server });
   if (member.isStalled) return messages.isStalled({ server });
@@ -59,11 +59,11 @@ function failureOf(member: Member, leader: Member, { earlier }: Situation): Disp
     : messages.differsFromLeader({ server, zxid: hex(own.lastZxid), other: hex(leaders.lastZxid) });
 }
 
-export const rangeText = ({ from, to }: Situation['givenUp'][number]): string =>
+export const rangeText = ({ from, to }: RepairSituation['givenUp'][number]): string =>
   from === to ? hex(to) : `${hex(from)}-${hex(to)}`;
 
 /** Everything that a successful verification does not cover. */
-export function givenUpTexts(situation: Situation): readonly DisplayText[] {
+export function givenUpTexts(situation: RepairSituation): readonly DisplayText[] {
   const { earlier, givenUp, omitted } = situation;
   return [
     ...abandonedRepairTexts(situation),
@@ -78,7 +78,10 @@ export function givenUpTexts(situation: Situation): readonly DisplayText[] {
 const placeOf = ({ paths }: DataFiles) => escapeControls(paths.join(', '));
 
 /** The possibly uncommitted transactions in these copies that a member lacks. The longest copy of each is named. */
-export function savedProposals(copies: readonly DataFiles[], { members }: Situation): readonly DisplayText[] {
+export function savedProposals(
+  copies: readonly DataFiles[],
+  { members }: RepairSituation,
+): readonly DisplayText[] {
   const found = copies
     .flatMap((copy) =>
       members.flatMap(({ data }) => {
@@ -96,7 +99,7 @@ export function savedProposals(copies: readonly DataFiles[], { members }: Situat
   );
 }
 
-export function retiredTexts({ retired, members }: Situation): readonly DisplayText[] {
+export function retiredTexts({ retired, members }: RepairSituation): readonly DisplayText[] {
   const names = [
     ...retired.map(({ id, name }) => memberName({ id, site: { name } })),
     ...members.filter((member) => !isListed(member) && isServing(member)).map(memberName),
@@ -126,7 +129,7 @@ interface VerdictOptions {
  * data must have failed the verification.
  */
 export function verdictText(
-  situation: Situation,
+  situation: RepairSituation,
   endState?: EndState,
   { commits = messages.commitNotInFiles, heading, hasCause }: VerdictOptions = {},
 ): DisplayText {

@@ -6,7 +6,7 @@ import type { Action } from '../repair-plan/actions.ts';
 import type { PeerCondition } from '../repair-plan/checks.ts';
 import { phaseText, stepText } from '../repair-plan/phase-text.ts';
 import { phasesOf } from '../repair-plan/phases.ts';
-import type { Situation } from '../repair-plan/situation.ts';
+import type { RepairSituation } from '../repair-plan/situation.ts';
 import { dependentUnitTexts, supervisorFor } from '../repair-plan/steps/supervisors.ts';
 
 export interface Phase {
@@ -32,7 +32,7 @@ function supervisorTexts(actions: readonly Action[]): readonly DisplayText[] {
   return uniqueTexts([...uses, ...sites.flatMap(dependentUnitTexts), ...others]);
 }
 
-export function groupPhases(actions: readonly Action[], situation: Situation): readonly Phase[] {
+export function groupPhases(actions: readonly Action[], situation: RepairSituation): readonly Phase[] {
   const names = phasesOf(actions.map(({ kind }) => kind));
   return planPhases.flatMap((name) => {
     const own = actions.filter((_, index) => names[index] === name);

@@ -16,7 +16,7 @@ import type { PolledServer } from '../server-poller.ts';
 import { servingStats } from '../server-stats.ts';
 import { leadersOf, syncedVoters } from './health.ts';
 import { commonRefusal, hasFailedLogin, type IdentifiedEnsemble, ownServers } from './identify.ts';
-import { type Finding, memberFindings, refusalAdvice } from './member-findings.ts';
+import { type MonitorFinding, memberFindings, refusalAdvice } from './member-findings.ts';
 import { formatConfiguredServer } from './membership.ts';
 import type { ServerWords } from './server-words.ts';
 
@@ -49,7 +49,7 @@ export function diagnose(input: FindingInput): readonly Omit<RemoteFinding, 'sin
     .sort((a, b) => impacts.indexOf(a.impact) - impacts.indexOf(b.impact));
 }
 
-function* serviceFindings({ health, session, servers }: FindingInput): Generator<Finding> {
+function* serviceFindings({ health, session, servers }: FindingInput): Generator<MonitorFinding> {
   const { level, working, total, unresponsive } = health;
   const impact = 'service';
   if (level === 'unreachable') {
@@ -83,7 +83,13 @@ function* serviceFindings({ health, session, servers }: FindingInput): Generator
   yield { kind: 'notBrowsable', impact: 'nothing', what, todo };
 }
 
-function* sessionFindings({ health, session, servers, hasRoot, chroot }: FindingInput): Generator<Finding> {
+function* sessionFindings({
+  health,
+  session,
+  servers,
+  hasRoot,
+  chroot,
+}: FindingInput): Generator<MonitorFinding> {
   const impact = 'clients';
   if (hasRoot === false)
     yield { kind: 'noChroot', impact, what: messages.noChroot({ chroot }), todo: messages.noChrootAdvice };
@@ -101,7 +107,12 @@ function* sessionFindings({ health, session, servers, hasRoot, chroot }: Finding
   yield isLoginProblem(cause) ? { ...finding, impact: 'nothing', page: null } : { ...finding, impact };
 }
 
-function* ensembleFindings({ servers, health, recent, differingCounts }: FindingInput): Generator<Finding> {
+function* ensembleFindings({
+  servers,
+  health,
+  recent,
+  differingCounts,
+}: FindingInput): Generator<MonitorFinding> {
   const impact = 'members';
   if (differingCounts !== null) {
     const what = messages.treesDiffer({ counts: countsText(differingCounts) });
@@ -138,7 +149,7 @@ function* ensembleFindings({ servers, health, recent, differingCounts }: Finding
   }
 }
 
-function* configurationFindings(input: FindingInput): Generator<Finding> {
+function* configurationFindings(input: FindingInput): Generator<MonitorFinding> {
   const { servers, unmatched, omitted, membership, health } = input;
   const hasMembership = membership !== null;
   const impact = 'nothing';
@@ -174,7 +185,7 @@ function* configurationFindings(input: FindingInput): Generator<Finding> {
   }
 }
 
-function* accessFindings({ servers, words }: FindingInput): Generator<Finding> {
+function* accessFindings({ servers, words }: FindingInput): Generator<MonitorFinding> {
   const impact = 'nothing';
   const wordsOf = ({ number }: PolledServer) => words[number - 1];
   const failing = servers.filter((server) => (wordsOf(server)?.adminProblem ?? null) !== null);

@@ -22,7 +22,7 @@ import {
 } from './identify.ts';
 import { voterIds } from './membership.ts';
 
-export interface Finding extends Pick<RemoteFinding, 'impact' | 'what' | 'todo'> {
+export interface MonitorFinding extends Pick<RemoteFinding, 'impact' | 'what' | 'todo'> {
   readonly kind: ProblemKind;
   readonly member?: number;
   /** Null omits the runbook page of its kind. */
@@ -45,7 +45,10 @@ const unreachableAdvice: Readonly<Record<UnreachableReason, DisplayText>> = {
   noCertificate: messages.tlsAdvice,
 };
 
-export function memberFindings(server: IdentifiedServer, ensemble: IdentifiedEnsemble): readonly Finding[] {
+export function memberFindings(
+  server: IdentifiedServer,
+  ensemble: IdentifiedEnsemble,
+): readonly MonitorFinding[] {
   const own = ownServers(ensemble.servers);
   const stats = servingStats(server);
   const findings = [...standingFindings(server, ensemble)];
@@ -59,7 +62,10 @@ export function refusalAdvice(cause: SessionProblem = 'other'): DisplayText {
   return cause === 'other' ? messages.noSessionAdvice : connectionAdvice(cause);
 }
 
-function* standingFindings(server: IdentifiedServer, ensemble: IdentifiedEnsemble): Generator<Finding> {
+function* standingFindings(
+  server: IdentifiedServer,
+  ensemble: IdentifiedEnsemble,
+): Generator<MonitorFinding> {
   const { number: member, address, standing, sameAs, refusal, otherVoters } = server;
   const { servers, membership, omitted } = ensemble;
   const named = { member, address };
@@ -109,7 +115,7 @@ function unreachableMessage(server: PolledServer, { servers, omitted }: Identifi
     : messages.memberUnreachable;
 }
 
-function* outageFindings(server: PolledServer, ensemble: IdentifiedEnsemble): Generator<Finding> {
+function* outageFindings(server: PolledServer, ensemble: IdentifiedEnsemble): Generator<MonitorFinding> {
   const servers = ownServers(ensemble.servers);
   const { number: member, address, state } = server;
   // An observer's failure does not reduce the failure tolerance.
@@ -131,7 +137,7 @@ function* loadFindings(
   server: PolledServer,
   stats: RemoteServerStats,
   servers: readonly PolledServer[],
-): Generator<Finding> {
+): Generator<MonitorFinding> {
   const { number: member, sample } = server;
   const metric = (name: string) => sample?.metrics.get(`zk_${name}`) ?? 0;
   const behind = excessiveLag(server, servers);

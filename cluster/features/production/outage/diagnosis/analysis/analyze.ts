@@ -41,8 +41,8 @@ import { type PlanOptions, planContext } from '../situation/plan-context.ts';
 import { summarizeActivity } from './activity.ts';
 import { findCauses } from './findings.ts';
 import { displayed, mergeTextLogs, serverHistories } from './merged-log.ts';
+import { findMissingEvidence, isOnlySymptom } from './missing-evidence.ts';
 import { findingText } from './names.ts';
-import { findNextStep, isOnlySymptom } from './next-step.ts';
 import { findNotes } from './notes.ts';
 import { selectFix } from './select-fix.ts';
 
@@ -115,7 +115,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
     verification,
     risks: listRisks(ensemble, causes, context),
     activity: summarizeActivity(ensemble),
-    nextStep: isDataVerified === null ? findNextStep(ensemble, active, notes) : null,
+    nextStep: isDataVerified === null ? findMissingEvidence(ensemble, active, notes) : null,
     missing: isExplained || isDataVerified || !lacksEvidence(ensemble) ? [] : evidenceSteps(context),
     servers: serverHistories(ensemble),
     inputs: evidence.inputs.map(({ file, kinds }) => ({ file: escapeControls(file), kinds })),

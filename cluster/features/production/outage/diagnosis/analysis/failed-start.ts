@@ -3,7 +3,7 @@ import type { OutageCause } from '../../../../../api/outage/outage-causes.ts';
 import { secretRemover } from '../../../../../base/secrets.ts';
 import type { DisplayText } from '../../../../../i18n/message.ts';
 import { withVariables } from '../containers/name-variables.ts';
-import type { Finding } from '../rules/cause-rule.ts';
+import type { CauseFinding } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { evidenceOf, hasResponded, statusOf } from '../servers/queries.ts';
@@ -43,10 +43,14 @@ const linesMax = 4;
 const lineLengthMax = 400;
 
 /** ZooKeeper continues after such an error, as after a failure of its AdminServer. */
-const isTolerated = ({ variant }: Finding): boolean => 'isTolerated' in variant;
+const isTolerated = ({ variant }: CauseFinding): boolean => 'isTolerated' in variant;
 
 /** Returns the finding as it applies to this server, or null if it cannot explain why that is not serving. */
-function applyTo(finding: Finding, server: Participant, peers: readonly Participant[]): Finding | null {
+function applyTo(
+  finding: CauseFinding,
+  server: Participant,
+  peers: readonly Participant[],
+): CauseFinding | null {
   const isOwn = finding.server === server || (server.id !== null && finding.member === server.id);
   if (stopsServer(finding)) return isOwn && finding.isActive ? finding : null;
   // `serverDown` only repeats that the server is not serving.
@@ -74,7 +78,7 @@ export function diagnoseStart(ensemble: Ensemble, name: string, hasExited: boole
   const findings = findCauses(ensemble)
     .filter((it) => stopsServer(it) || !hasExited)
     .flatMap((it) => applyTo(it, server, peers) ?? []);
-  const isDecisive = (it: Finding) => !isTolerated(it) && !passingCauses.includes(it.cause);
+  const isDecisive = (it: CauseFinding) => !isTolerated(it) && !passingCauses.includes(it.cause);
   const finding = findings.find(isDecisive) ?? findings[0];
   if (finding === undefined) {
     const entry = server.streams.flatMap(entriesOf).findLast(({ level }) => level === 'error');

@@ -4,7 +4,7 @@ import { type OutageCause, outageCauses } from '../../../../../api/outage/outage
 import { outageFixes } from '../../../../../api/outage/outage-fixes.ts';
 import { containerFindings } from '../containers/check-containers.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
-import type { ErrorSignature, Finding, RankedFinding } from '../rules/cause-rule.ts';
+import type { CauseFinding, ErrorSignature, RankedFinding } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import { signaturesOfFix } from '../rules/signatures.ts';
 import { cached } from '../servers/cached.ts';
@@ -30,7 +30,7 @@ export const allSignatures: readonly Signature[] = [...signs, ...causeOfSignatur
 
 /** Findings about the servers in `omitted`, which the operator has given up, are left out. */
 export function findCauses(ensemble: Ensemble, omitted: readonly number[] = []): readonly RankedFinding[] {
-  const isIncluded = ({ member }: Finding) => !omitted.includes(member ?? -1);
+  const isIncluded = ({ member }: CauseFinding) => !omitted.includes(member ?? -1);
   const reported = ensemble.participants.flatMap((reporter) =>
     blameIsolated(reporter, loggedFindings(reporter, ensemble).filter(isIncluded), ensemble),
   );
@@ -40,14 +40,14 @@ export function findCauses(ensemble: Ensemble, omitted: readonly number[] = []):
       : finding,
   );
   const deduced = outageCauses.flatMap((cause) =>
-    (rules[cause].deduce?.(ensemble) ?? []).map(({ scope, server, evidence, ...variant }): Finding => {
+    (rules[cause].deduce?.(ensemble) ?? []).map(({ scope, server, evidence, ...variant }): CauseFinding => {
       const member = server?.id ?? null;
       return { cause, scope, variant, isActive: true, server, member, values: {}, evidence, entries: [] };
     }),
   );
   const known = preferSpecific([...containerFindings(ensemble), ...logged, ...deduced]);
   const all = [...known, ...unexplainedErrors(ensemble, known)].filter(isIncluded);
-  const isExplained = (down: Finding) =>
+  const isExplained = (down: CauseFinding) =>
     down.cause === 'serverDown' &&
     all.some(
       (other) => other !== down && other.isActive && other.server === down.server && stopsServer(other),
@@ -63,7 +63,7 @@ export function findCauses(ensemble: Ensemble, omitted: readonly number[] = []):
 }
 
 /** A container has a DNS record only while it runs. */
-function namesStoppedContainer({ cause, scope, server }: Finding): boolean {
+function namesStoppedContainer({ cause, scope, server }: CauseFinding): boolean {
   const { container, process } = server?.manifest?.values ?? {};
   return cause === 'unresolvableHost' && scope === 'peer' && container !== undefined && process === 'stopped';
 }
@@ -72,9 +72,9 @@ function namesStoppedContainer({ cause, scope, server }: Finding): boolean {
 const sameTimeMs = 5_000;
 
 /** A client does not log that it has logged in or was replaced, so the servers' logs decide whether its error has ended. */
-function hasEndedOnServers(finding: Finding, all: readonly Finding[]): boolean {
-  const endOf = ({ entries }: Finding) => entries.at(-1)?.at ?? Number.NaN;
-  const isSameFault = (other: Finding) =>
+function hasEndedOnServers(finding: CauseFinding, all: readonly CauseFinding[]): boolean {
+  const endOf = ({ entries }: CauseFinding) => entries.at(-1)?.at ?? Number.NaN;
+  const isSameFault = (other: CauseFinding) =>
     other.cause === finding.cause ||
     (rules[finding.cause].followsServerFaults && Math.abs(endOf(other) - endOf(finding)) < sameTimeMs);
   const onServers = all.filter((other) => other.scope === 'request' && isSameFault(other));
@@ -82,8 +82,8 @@ function hasEndedOnServers(finding: Finding, all: readonly Finding[]): boolean {
 }
 
 /** Joins the findings of one cause on one server. A finding that names no server joins the first that does. */
-function mergeFindings(findings: readonly Finding[]): Finding[] {
-  const merged: Finding[] = [];
+function mergeFindings(findings: readonly CauseFinding[]): CauseFinding[] {
+  const merged: CauseFinding[] = [];
   for (const finding of findings) {
     const index = merged.findIndex(
       (other) =>
@@ -111,10 +111,10 @@ function mergeFindings(findings: readonly Finding[]): Finding[] {
 /** If a server that is not serving fails in the same way with several peers, the fault is more likely its own, unless other servers cannot reach them either. */
 function blameIsolated(
   reporter: Participant,
-  findings: readonly Finding[],
+  findings: readonly CauseFinding[],
   ensemble: Ensemble,
-): readonly Finding[] {
-  const failsElsewhere = ({ cause, member }: Finding) =>
+): readonly CauseFinding[] {
+  const failsElsewhere = ({ cause, member }: CauseFinding) =>
     cause === 'peerUnreachable' &&
     ensemble.servers.some(
       (other) =>
@@ -127,7 +127,7 @@ function blameIsolated(
     ({ cause, scope, isActive, member, server }) =>
       isActive && scope === 'peer' && !rules[cause].staysWithPeer && member !== null && server === undefined,
   );
-  const isIsolated = (finding: Finding) =>
+  const isIsolated = (finding: CauseFinding) =>
     !isServing(reporter) &&
     aboutPeers.includes(finding) &&
     !failsElsewhere(finding) &&
@@ -137,7 +137,7 @@ function blameIsolated(
   );
 }
 
-function loggedFindings(reporter: Participant, ensemble: Ensemble): readonly Finding[] {
+function loggedFindings(reporter: Participant, ensemble: Ensemble): readonly CauseFinding[] {
   const groups = new Map<string, { readonly peer: number | null; readonly positions: number[] }>();
   for (const [position, observation] of reporter.observations.entries()) {
     const cause = causeOfSignature.get(observation.signature);
@@ -159,7 +159,7 @@ function loggedFindings(reporter: Participant, ensemble: Ensemble): readonly Fin
 function toFinding(
   { reporter, ensemble, peer }: { reporter: Participant; ensemble: Ensemble; peer: number | null },
   positions: readonly number[],
-): Finding | null {
+): CauseFinding | null {
   const observations = positions.flatMap((position) => reporter.observations[position] ?? []);
   const [first, last, position = 0] = [observations[0], observations.at(-1), positions.at(-1)];
   const cause = last && causeOfSignature.get(last.signature);

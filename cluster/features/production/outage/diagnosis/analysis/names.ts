@@ -3,7 +3,7 @@
 import { escapeControls } from '../../../../../base/command-text.ts';
 import type { DisplayText } from '../../../../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../../../../i18n/messages/diagnosis.en.ts';
-import type { Finding } from '../rules/cause-rule.ts';
+import type { CauseFinding } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { factOf } from '../servers/queries.ts';
@@ -24,7 +24,7 @@ export function serverText(
     : messages.namedServerWithId({ member, name: shown });
 }
 
-export function findingText({ cause, variant, server, member, scope, values }: Finding): DisplayText {
+export function findingText({ cause, variant, server, member, scope, values }: CauseFinding): DisplayText {
   const name =
     scope === 'client'
       ? messages.client({ name: escapeControls(server?.name ?? '') })

@@ -6,7 +6,7 @@ import { diagnosisMessages as messages } from '../../../../../i18n/messages/diag
 import { isError } from '../input/errors.ts';
 import type { Entry, Evidence } from '../input/evidence.ts';
 import { dataCode, foreignFrame } from '../input/writers.ts';
-import type { ErrorSignature, Finding, KnownMessage } from '../rules/cause-rule.ts';
+import type { CauseFinding, ErrorSignature, KnownMessage } from '../rules/cause-rule.ts';
 import {
   independentErrors,
   knownErrors,
@@ -20,7 +20,7 @@ import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { evidenceOf, recoveredAt } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import { causeOfSignature } from './findings.ts';
-import { isOnlySymptom } from './next-step.ts';
+import { isOnlySymptom } from './missing-evidence.ts';
 import { concernsData, stopsServer, vaguenessOf } from './ranking.ts';
 import { followsRequestedStop } from './requested-stop.ts';
 import { selectFix } from './select-fix.ts';
@@ -36,7 +36,7 @@ const byTime = (a: Entry, b: Entry) => (a.at ?? 0) - (b.at ?? 0);
 export function findNotes(
   { participants }: Ensemble,
   { otherErrors }: Evidence,
-  findings: readonly Finding[],
+  findings: readonly CauseFinding[],
 ): LogNote[] {
   const hasCause = findings.some(({ isActive }) => isActive);
   const unused = participants.flatMap((it) => unusedEntries(it, findings));
@@ -83,7 +83,10 @@ const precedes = (a: Entry, b: Entry): boolean =>
  * Empty if a cause concerns the data. If one has stopped a server, only its earlier errors count, such as the failed
  * `reconfig` that left its id out of the list. A fix that the result already gives is not repeated.
  */
-function explainBesideCauses(findings: readonly Finding[], others: readonly Entry[]): readonly LogNote[] {
+function explainBesideCauses(
+  findings: readonly CauseFinding[],
+  others: readonly Entry[],
+): readonly LogNote[] {
   const active = findings.filter(({ isActive }) => isActive);
   const causes = active.filter((finding) => !isOnlySymptom(finding));
   if (causes.some(concernsData)) return [];
@@ -146,7 +149,7 @@ function possibleCause(participants: readonly Participant[], errors: readonly En
 }
 
 /** The entries since the last recovery that belong to no finding. */
-function unusedEntries(participant: Participant, findings: readonly Finding[]): readonly Entry[] {
+function unusedEntries(participant: Participant, findings: readonly CauseFinding[]): readonly Entry[] {
   const causes = new Set(findings.map(({ cause }) => cause));
   const quoted = new Set(findings.flatMap(({ entries }) => entries.map(({ text }) => text)));
   const since = recoveredAt(participant) ?? 0;

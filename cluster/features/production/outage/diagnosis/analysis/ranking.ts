@@ -1,6 +1,6 @@
 /** Orders the findings from the most fundamental, and links each consequence to its cause. */
 import { type OutageCause, outageCauses } from '../../../../../api/outage/outage-causes.ts';
-import type { Finding, Scope, Variant } from '../rules/cause-rule.ts';
+import type { CauseFinding, Scope, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 
 /** A failed server ranks above a failed connection to it, both above the loss of quorum, and all above a client. */
@@ -14,7 +14,7 @@ const scopeRanks: Readonly<Record<Scope, number>> = {
   client: 4,
 };
 
-type Ranked = Pick<Finding, 'cause' | 'scope' | 'isActive' | 'variant'>;
+type Ranked = Pick<CauseFinding, 'cause' | 'scope' | 'isActive' | 'variant'>;
 
 const activeFirst = (a: Ranked, b: Ranked) => Number(b.isActive) - Number(a.isActive);
 const symptomsLast = (a: Ranked, b: Ranked) =>
@@ -26,19 +26,19 @@ const fundamentalFirst = (a: Ranked, b: Ranked) =>
 export const compareFindings = (a: Ranked, b: Ranked): number =>
   activeFirst(a, b) || symptomsLast(a, b) || serversFirst(a, b) || fundamentalFirst(a, b);
 
-export const isUnplaced = ({ member, server }: Finding): boolean =>
+export const isUnplaced = ({ member, server }: CauseFinding): boolean =>
   member === null && server?.isServer !== true;
 
-export const stopsServer = ({ scope }: Finding): boolean => scope === 'startup' || scope === 'process';
+export const stopsServer = ({ scope }: CauseFinding): boolean => scope === 'startup' || scope === 'process';
 
-export const concernsData = ({ cause, variant }: Finding): boolean =>
+export const concernsData = ({ cause, variant }: CauseFinding): boolean =>
   (variant.needsData ?? rules[cause].needsData) === true;
 
 export const vaguenessOf = ({ yieldsTo }: Variant): number =>
   [undefined, 'sameServer', 'anyServer'].indexOf(yieldsTo);
 
 /** Beside a more specific error, a general one ranks last, or is dropped if it adds no other cause. */
-export function preferSpecific(findings: readonly Finding[]): readonly Finding[] {
+export function preferSpecific(findings: readonly CauseFinding[]): readonly CauseFinding[] {
   const onServers = findings.filter(
     ({ isActive, scope, variant }) => isActive && scope !== 'client' && !variant.isSymptom,
   );
@@ -57,7 +57,7 @@ export function preferSpecific(findings: readonly Finding[]): readonly Finding[]
 /** What the peers of any stopped server report, whatever has stopped it. */
 const effectsOfExit: readonly OutageCause[] = ['serverDown', 'peerUnreachable', 'syncTimeout'];
 
-export function explains(earlier: Finding, later: Finding): boolean {
+export function explains(earlier: CauseFinding, later: CauseFinding): boolean {
   if (earlier.cause === later.cause || earlier.isActive !== later.isActive) return false;
   // A mistake in the definition of a container remains after any other repair.
   if (later.variant.fix !== undefined) return false;

@@ -3,7 +3,7 @@
 import { fixPlaceholders, fixText, outageFixes } from '../../../../../api/outage/outage-fixes.ts';
 import { assert } from '../../../../../base/assert.ts';
 import type { DisplayText } from '../../../../../i18n/message.ts';
-import type { Finding } from '../rules/cause-rule.ts';
+import type { CauseFinding } from '../rules/cause-rule.ts';
 import { argument, bufferBytes } from '../rules/steps.ts';
 import { factOf } from '../servers/queries.ts';
 import { findingText } from './names.ts';
@@ -12,7 +12,7 @@ const valueLengthMax = 200;
 const errorLengthMax = 20_000;
 
 /** A variant of a cause has the fix with the same name as the message that describes it. */
-export function selectFix(finding: Finding): {
+export function selectFix(finding: CauseFinding): {
   readonly fix: DisplayText;
   readonly alternatives: DisplayText[];
 } {
@@ -39,7 +39,7 @@ export function selectFix(finding: Finding): {
 }
 
 /** Newest first. An earlier process may have failed for another reason, so its entries are left out. */
-function errorOf({ entries, evidence }: Finding): string {
+function errorOf({ entries, evidence }: CauseFinding): string {
   const lastRuns = new Map(entries.map(({ file, run }) => [file, run]));
   const current = entries.filter(({ file, run }) => lastRuns.get(file) === run).reverse();
   return (current.length > 0 ? current : evidence)
@@ -48,7 +48,10 @@ function errorOf({ entries, evidence }: Finding): string {
     .slice(0, errorLengthMax);
 }
 
-function valuesOf({ server, values, scope, cause, variant }: Finding, error: string): typeof fixPlaceholders {
+function valuesOf(
+  { server, values, scope, cause, variant }: CauseFinding,
+  error: string,
+): typeof fixPlaceholders {
   const quoted = (pattern: RegExp) => pattern.exec(error)?.[1];
   const logged = (name: string) => values[name] ?? (server && factOf(server, name));
   const stated = (name: string) =>

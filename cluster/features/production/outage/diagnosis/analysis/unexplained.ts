@@ -3,7 +3,7 @@
 import { diagnosisSteps, diagnosisMessages as messages } from '../../../../../i18n/messages/diagnosis.en.ts';
 import type { Entry } from '../input/evidence.ts';
 import { clientCode, dataCode, serverCode } from '../input/writers.ts';
-import type { Finding, Variant } from '../rules/cause-rule.ts';
+import type { CauseFinding, Variant } from '../rules/cause-rule.ts';
 import { rules } from '../rules/rules.ts';
 import { step } from '../rules/steps.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
@@ -18,10 +18,13 @@ const orderlyExit = /Exiting normally|(?:with code |status=)(?:0|15|130|143)\b/;
 /** An error that is older than this did not end the process. */
 const beforeExitMs = 60_000;
 
-export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding[]): readonly Finding[] {
+export function unexplainedErrors(
+  ensemble: Ensemble,
+  findings: readonly CauseFinding[],
+): readonly CauseFinding[] {
   if (servingVoters(ensemble).filter(hasResponded).length >= ensemble.voterCount) return [];
   const fatal = findings.filter((finding) => finding.isActive && stopsServer(finding));
-  return ensemble.servers.flatMap((server): Finding[] => {
+  return ensemble.servers.flatMap((server): CauseFinding[] => {
     // The output of a script does not say which server it started.
     const isOnlyScript = server.streams.every(({ writer }) => writer !== 'server');
     const isExplained = fatal.some((finding) => finding.server === server || isOnlyScript);
@@ -48,7 +51,7 @@ export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding
 function variantOf(
   server: Participant,
   errors: readonly Entry[],
-  findings: readonly Finding[],
+  findings: readonly CauseFinding[],
   ensemble: Ensemble,
 ): Variant {
   const isInDataCode = errors.some(({ text }) => dataCode.test(text));
@@ -73,7 +76,7 @@ function releaseAdvice({ servers }: Ensemble): Variant {
 }
 
 /** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */
-const hasRepairedCause = (server: Participant, errors: readonly Entry[], findings: readonly Finding[]) =>
+const hasRepairedCause = (server: Participant, errors: readonly Entry[], findings: readonly CauseFinding[]) =>
   findings.some(
     (finding) =>
       finding.server === server &&

@@ -2,7 +2,7 @@
 import type { OutageDiagnosis } from '../../../../../api/outage/outage-diagnosis.ts';
 import { escapeControls } from '../../../../../base/command-text.ts';
 import { containerMessages as messages } from '../../../../../i18n/messages/container.en.ts';
-import type { Finding } from '../rules/cause-rule.ts';
+import type { CauseFinding } from '../rules/cause-rule.ts';
 import { hasStarted } from '../rules/deductions.ts';
 import { findRisks } from '../rules/risks.ts';
 import { step } from '../rules/steps.ts';
@@ -62,8 +62,8 @@ const problemsOf = cached((ensemble: Ensemble): readonly FoundProblem[] => {
   );
 });
 
-export const containerFindings = (ensemble: Ensemble): readonly Finding[] =>
-  problemsOf(ensemble).flatMap(({ effect, fix, evidence, container: { name, file } }): Finding[] => {
+export const containerFindings = (ensemble: Ensemble): readonly CauseFinding[] =>
+  problemsOf(ensemble).flatMap(({ effect, fix, evidence, container: { name, file } }): CauseFinding[] => {
     if (effect === undefined) return [];
     const [cause, scope] = effect;
     const what = () =>

@@ -19,7 +19,7 @@ import type { Ensemble, Participant } from '../servers/ensemble.ts';
  */
 export type Scope = 'startup' | 'process' | 'peer' | 'latency' | 'quorum' | 'request' | 'client';
 
-export interface Situation {
+export interface CauseContext {
   readonly ensemble: Ensemble;
   /** The affected server, if its own files are in the evidence. */
   readonly server: Participant | undefined;
@@ -55,7 +55,7 @@ export interface Refusal {
 export interface Variant {
   readonly title?: DisplayText;
   readonly what?: (params: { readonly server: DisplayText }, values: Values) => DisplayText;
-  readonly steps?: (situation: Situation) => readonly Advice[];
+  readonly steps?: (situation: CauseContext) => readonly Advice[];
   /** Replaces the fixes of the cause with one that names the variables of a container. */
   readonly fix?: DisplayText;
   /** A further explanation that fits only this variant. */
@@ -114,7 +114,7 @@ export interface CauseRule extends Required<Pick<Variant, 'what'>>, Pick<Variant
   /** Returns only causes that are active. */
   readonly deduce?: (ensemble: Ensemble) => readonly Deduction[];
   /** Checks a finding from the log of `reporter` against other evidence. Returns null to discard it. */
-  readonly refine?: (finding: Finding, reporter: Participant) => Finding | null;
+  readonly refine?: (finding: CauseFinding, reporter: Participant) => CauseFinding | null;
   /** Later causes that this one produces on the same server. */
   readonly explains?: readonly OutageCause[];
   /** Any fault of a server can produce this in its clients. */
@@ -128,7 +128,7 @@ export interface CauseRule extends Required<Pick<Variant, 'what'>>, Pick<Variant
 
 export type KnownMessage = readonly [explanation: DisplayText, pattern: RegExp];
 
-export interface Finding {
+export interface CauseFinding {
   readonly cause: OutageCause;
   readonly scope: Scope;
   readonly variant: Variant;
@@ -141,6 +141,6 @@ export interface Finding {
   readonly entries: readonly Entry[];
 }
 
-export interface RankedFinding extends Finding {
+export interface RankedFinding extends CauseFinding {
   readonly consequenceOf: OutageCause | null;
 }

@@ -11,7 +11,7 @@ import type { Observation } from '../input/evidence.ts';
 import { clientCode } from '../input/writers.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { factOf } from '../servers/queries.ts';
-import type { CauseRule, ErrorSignature, Situation } from './cause-rule.ts';
+import type { CauseContext, CauseRule, ErrorSignature } from './cause-rule.ts';
 import {
   allOf,
   type Details,
@@ -38,14 +38,14 @@ const znode = optional(
 const untilConnected = (keywords: string | readonly string[], details: Details = {}) =>
   inClient(keywords, { unless: loggedByServer, isClearedBy: hasSign('connected'), ...details });
 
-function serverAddress({ values, client }: Situation, separator: string): string {
+function serverAddress({ values, client }: CauseContext, separator: string): string {
   const [host, port] = ['serverHost', 'serverPort'].map(
     (name) => values[name] ?? (client && factOf(client, name)),
   );
   return `${argument(host, 'HOST')}${separator}${argument(port, '2181')}`;
 }
 
-const zkCli = (situation: Situation, command: string) =>
+const zkCli = (situation: CauseContext, command: string) =>
   `zkCli.sh -server ${serverAddress(situation, ':')} ${command} ${argument(situation.values['znode'] ?? (situation.client && factOf(situation.client, 'znode')), 'PATH')}`;
 
 /** From Java 14, an address prints as `HOST/<unresolved>:PORT`, which the 3.4 client takes for the host name. */

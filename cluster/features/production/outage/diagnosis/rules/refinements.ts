@@ -7,7 +7,7 @@ import {
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
 import { evidenceOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
-import type { Deduction, Finding, Variant } from './cause-rule.ts';
+import type { CauseFinding, Deduction, Variant } from './cause-rule.ts';
 import { step } from './steps.ts';
 
 export const findPause = step(texts.findPause, 'ps -o pid,stat,pcpu,rss -C java; vmstat 1 5');
@@ -18,7 +18,7 @@ const isReceivingSnapshot = (server: Participant): boolean =>
     true;
 
 /** A read also times out if the peer was killed, is paused or has lost its host. Higher limits do not help then. */
-export function refineTimeout(finding: Finding, reporter: Participant): Finding | null {
+export function refineTimeout(finding: CauseFinding, reporter: Participant): CauseFinding | null {
   const { server, entries } = finding;
   const error = entries.at(-1)?.text ?? '';
   if (/syncWithLeader|registerWithLeader/.test(error) || (server && isReceivingSnapshot(server)))
@@ -66,7 +66,7 @@ const readOnlyVolume: Variant = {
 };
 
 /** ZooKeeper's own check of its folders does not say why it cannot write. */
-export function refineAccess(finding: Finding, { manifest }: Participant): Finding {
+export function refineAccess(finding: CauseFinding, { manifest }: Participant): CauseFinding {
   const isReadOnly =
     manifest?.values['readOnly'] !== undefined ||
     finding.entries.at(-1)?.text.includes('Read-only file system');
@@ -76,7 +76,7 @@ export function refineAccess(finding: Finding, { manifest }: Participant): Findi
 const saslMechanism = /Client will use GSSAPI|will not use DIGEST-MD5/;
 
 /** The fix for a failed login depends on its SASL mechanism, which ZooKeeper logs in an entry of its own. */
-export function refineLogin(finding: Finding, { streams }: Participant): Finding {
+export function refineLogin(finding: CauseFinding, { streams }: Participant): CauseFinding {
   const run = finding.entries.at(-1)?.run;
   const entry = streams
     .flatMap(({ entries }) => entries)

@@ -5,17 +5,17 @@ import {
 } from '../../../../../i18n/messages/diagnosis.en.ts';
 import { dataOf, factOf, hostNameOf } from '../servers/queries.ts';
 import { collected } from '../servers/running-state.ts';
-import type { Advice, Situation, Variant } from './cause-rule.ts';
+import type { Advice, CauseContext, Variant } from './cause-rule.ts';
 import type { Details } from './signatures.ts';
 import { argument, bufferBytes, dataPaths, settingOf, step } from './steps.ts';
 
-export const peerHost = ({ ensemble, member, values }: Situation) =>
+export const peerHost = ({ ensemble, member, values }: CauseContext) =>
   argument(values['host'] ?? (member === null ? undefined : hostNameOf(ensemble, member)), 'HOST');
 export const findLargeZnodes = step(texts.findLargeZnodes, 'muster du --connection HOST:2181');
-export const compareIds = (situation: Situation) =>
+export const compareIds = (situation: CauseContext) =>
   situation.server && dataOf(situation.server) ? [] : [step(texts.compareIds)];
 
-export function changeOwner(situation: Situation): readonly Advice[] {
+export function changeOwner(situation: CauseContext): readonly Advice[] {
   const paths = dataPaths(situation);
   const user = situation.site?.user;
   // The folder's owner, from which the user may be known, can be the very mistake.
@@ -26,7 +26,7 @@ export function changeOwner(situation: Situation): readonly Advice[] {
   ];
 }
 
-export function raiseBuffer(situation: Situation): Advice {
+export function raiseBuffer(situation: CauseContext): Advice {
   const { site, server } = situation;
   // All servers need the same limit, so a larger one that a peer already has is taken.
   const peerLimits = situation.ensemble.servers.map((it) => Number(collected(it, 'maxBuffer')) || 0);
@@ -46,7 +46,7 @@ export function raiseBuffer(situation: Situation): Advice {
 }
 
 /** A tree takes several times the size of its snapshot. */
-export function raiseHeap(situation: Situation): Advice {
+export function raiseHeap(situation: CauseContext): Advice {
   const bytes = Math.max(
     0,
     ...situation.ensemble.servers.map((server) => dataOf(server)?.snapshotBytes ?? 0),
@@ -59,7 +59,7 @@ export function raiseHeap(situation: Situation): Advice {
   );
 }
 
-export function inspectTls(situation: Situation): readonly Advice[] {
+export function inspectTls(situation: CauseContext): readonly Advice[] {
   const { server, member, values } = situation;
   const isQuorum = server?.settings.has('sslQuorum') && values['clientConnection'] === undefined;
   const store = (name: string) =>

@@ -4,7 +4,7 @@ import { majorityOf } from '../../../../../base/majority.ts';
 import { unknownReasons } from '../../../../../zookeeper-files/input/data-state.ts';
 import { hasStoppedAll } from '../../repair-plan/plan.ts';
 import type { Site } from '../../repair-plan/site.ts';
-import type { Fault, Member, MemberData, Situation } from '../../repair-plan/situation.ts';
+import type { Fault, Member, MemberData, RepairSituation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import { hasFailedArchive } from '../input/manifest.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
@@ -22,7 +22,7 @@ import { compareOwnList } from './own-list.ts';
 import { isFrozen, lacksElectionListener } from './process-facts.ts';
 
 type Members = Pick<
-  Situation,
+  RepairSituation,
   'members' | 'omitted' | 'topology' | 'groups' | 'majority' | 'smallestMajority'
 >;
 

@@ -4,7 +4,7 @@ import type { IndexRange } from '../../../../../api/history/log.ts';
 import { escapeControls } from '../../../../../base/command-text.ts';
 import { shortId } from '../../repair-plan/losses.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
-import type { PreviewRecovery, Situation } from '../../repair-plan/situation.ts';
+import type { PreviewRecovery, RepairSituation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
 import { type CurrentEnsemble, idOfList } from '../servers/membership.ts';
@@ -31,7 +31,7 @@ export type RecoveryPreviewer = (
   leaderEnd?: string,
 ) => ReturnType<PreviewRecovery>;
 
-export interface PlanOptions extends DecisionOptions, Pick<Situation, 'foreign' | 'unproven'> {
+export interface PlanOptions extends DecisionOptions, Pick<RepairSituation, 'foreign' | 'unproven'> {
   /** The input and what was known earlier, as arguments of a command. */
   readonly paths: readonly string[];
   readonly verify: readonly string[];
@@ -40,7 +40,7 @@ export interface PlanOptions extends DecisionOptions, Pick<Situation, 'foreign' 
   readonly previewer: RecoveryPreviewer | null;
 }
 
-const namedList = (lines: ServerList | undefined): Situation['serverList'] =>
+const namedList = (lines: ServerList | undefined): RepairSituation['serverList'] =>
   lines === undefined
     ? null
     : { id: idOfList(lines), roles: rolesIn(lines), lines: lines.map(({ text }) => escapeControls(text)) };

@@ -11,14 +11,14 @@ import { serverLinesOf } from '../../../../shared/copies/relate-histories.ts';
 import { loadSnapshot, type Scan } from '../../../../shared/copies/scan-copies.ts';
 import { SharedHistory } from '../../../../shared/copies/shared-history.ts';
 import { readBackupHeader } from '../../../../shared/tree-files/backup-format.ts';
-import type { Situation } from '../../repair-plan/situation.ts';
+import type { RepairSituation } from '../../repair-plan/situation.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { localDataFolderOf } from '../servers/local-data-folder.ts';
 import { normalName } from '../servers/owners.ts';
 import { statusOf } from '../servers/queries.ts';
 import type { FoundCopy } from './data-folders.ts';
 
-export type Provenance = Pick<Situation, 'foreign' | 'unproven'>;
+export type Provenance = Pick<RepairSituation, 'foreign' | 'unproven'>;
 
 /** Whether `copy` lacks transactions that `other` has. */
 type Lacks = (copy: Copy, other: Copy) => boolean;

@@ -8,14 +8,14 @@ import type { Facts } from '../facts.ts';
 import { confirmationId } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
 import { formsQuorum, hasUnusableFiles, isServing, leaderLast } from '../predicates.ts';
-import type { Member, Situation } from '../situation.ts';
+import type { Member, RepairSituation } from '../situation.ts';
 import { abandonIdOf, describeRepair, openRepairs } from '../unfinished-repairs.ts';
 import { adviceFor, copyIfNeeded } from './prepare-member.ts';
 
 /** The advice is what can be done meanwhile. */
 export const withoutRepair = (
   kind: 'evidence' | 'blocked' | 'advice',
-  { members }: Situation,
+  { members }: RepairSituation,
   ...reasons: readonly DisplayText[]
 ): Repair => ({ kind, reasons, actions: members.flatMap(adviceFor) });
 
@@ -27,7 +27,7 @@ export function askAgain(facts: Facts, reason: DisplayText): Repair {
   return withoutRepair(isFinal ? 'blocked' : 'evidence', facts, reason);
 }
 
-export function askForData(unknown: readonly Member[], situation: Situation): Repair {
+export function askForData(unknown: readonly Member[], situation: RepairSituation): Repair {
   const servers = unknown.length === 0 ? messages.eachServer : memberNames(unknown);
   const reasons = unknown.flatMap(({ data, ...member }) =>
     data.kind === 'unknown'

@@ -8,7 +8,7 @@ import { act, type Repair } from '../actions.ts';
 import type { Quorum } from '../facts.ts';
 import { memberName, memberNames } from '../names.ts';
 import { hasProposals, holds, isDiscarded, isServing } from '../predicates.ts';
-import type { Member, Situation } from '../situation.ts';
+import type { Member, RepairSituation } from '../situation.ts';
 import { handlingAmong, isReady, restart } from './prepare-member.ts';
 
 /** Says no more than the files show. */
@@ -16,7 +16,7 @@ function reasonOf(
   leader: Member,
   source: Member,
   targets: readonly Member[],
-  situation: Situation,
+  situation: RepairSituation,
 ): DisplayText {
   const names = { servers: memberNames(targets), source: memberName(source) };
   if (leader.isStalled) return messages.electAnother(names);
@@ -28,7 +28,10 @@ function reasonOf(
     : messages.quorumHolds(names);
 }
 
-export function repairInQuorum({ leader, source, targets, healthy }: Quorum, situation: Situation): Repair {
+export function repairInQuorum(
+  { leader, source, targets, healthy }: Quorum,
+  situation: RepairSituation,
+): Repair {
   assert(source?.data.files !== undefined, 'a repair in a quorum has a source with known files');
   const epoch = source.data.files.epochs.current;
   // A faulty leader goes first, so that no server synchronizes with it. Stopped servers then add to the quorum.

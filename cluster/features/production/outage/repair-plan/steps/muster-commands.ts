@@ -3,7 +3,7 @@
 import { escapeControls, shellQuote } from '../../../../../base/command-text.ts';
 import { transactionsForSnapshots } from '../../../../../base/forced-snapshots.ts';
 import { recoveredFolder } from '../actions.ts';
-import type { Member, Recovery, Situation } from '../situation.ts';
+import type { Member, Recovery, RepairSituation } from '../situation.ts';
 
 export const musterCommand = (words: readonly string[]): string =>
   ['muster', ...words.map((word) => shellQuote(escapeControls(word)))].join(' ');
@@ -29,13 +29,13 @@ export const importArguments = (file: string, connection: string) => [
   'unchanged',
 ];
 
-const snapCountOf = ({ members }: Situation) => Math.max(...members.map(({ snapCount }) => snapCount));
+const snapCountOf = ({ members }: RepairSituation) => Math.max(...members.map(({ snapCount }) => snapCount));
 
 /** What `force-snapshot` sends with `snapshotArguments`. */
-export const forcedTransactions = (situation: Situation): number =>
+export const forcedTransactions = (situation: RepairSituation): number =>
   transactionsForSnapshots(snapCountOf(situation));
 
-export const snapshotArguments = (situation: Situation, connection: string) => [
+export const snapshotArguments = (situation: RepairSituation, connection: string) => [
   'force-snapshot',
   ...forWriting(connection),
   '--snap-count',
@@ -43,7 +43,11 @@ export const snapshotArguments = (situation: Situation, connection: string) => [
 ];
 
 /** `recover` exits with 1 even after a confirmed loss, so only `result` shows its success. Null if it has nothing to write. */
-export function recoverArguments(kind: 'recover' | 'export', recovery: Recovery, { confirmed }: Situation) {
+export function recoverArguments(
+  kind: 'recover' | 'export',
+  recovery: Recovery,
+  { confirmed }: RepairSituation,
+) {
   const { plan, inputs, survivor, exportFile, branches } = recovery;
   const folder = recoveredFolder(recovery);
   const typed = confirmed.find((id) => id === plan.id);

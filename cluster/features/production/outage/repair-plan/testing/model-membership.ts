@@ -4,7 +4,7 @@ import type { SeededRandom } from '../../../../../base/seeded-random.ts';
 import type { Action } from '../actions.ts';
 import { listIdOf } from '../losses.ts';
 import { findNewestList } from '../newest-list.ts';
-import type { Member, NamedList, Situation } from '../situation.ts';
+import type { Member, NamedList, RepairSituation } from '../situation.ts';
 import type { ModelEnsemble, Server } from './model-ensemble.ts';
 
 const named = (voters: readonly number[]): NamedList => ({
@@ -71,7 +71,7 @@ export class ModelMembership {
   }
 
   /** Adds what a diagnosis finds out about the lists. With `takesLongest`, it ignores which data is the newest. */
-  describe(situation: Situation, takesLongest: boolean): Situation {
+  describe(situation: RepairSituation, takesLongest: boolean): RepairSituation {
     const holders = this.#ensemble.servers.map((server, index) => ({
       id: server.id,
       voters: this.#lists.get(server) ?? [],

@@ -7,7 +7,7 @@ import { type Check, isMet } from '../checks.ts';
 import { type ChosenRepair, chooseRepair } from '../choose-repair.ts';
 import { isEndId, markDiscarded } from '../losses.ts';
 import { type Operation, operationsOf } from '../operations.ts';
-import type { Decisions, Member, Situation } from '../situation.ts';
+import type { Decisions, Member, RepairSituation } from '../situation.ts';
 import { givenUpTexts, verificationFailures } from '../verification.ts';
 import { foreignWrite, ModelClients } from './model-clients.ts';
 import {
@@ -54,7 +54,7 @@ export interface ModelResult {
 }
 
 /** The actions refer to the members of `situation`. */
-type Decided = ChosenRepair & { readonly situation: Situation };
+type Decided = ChosenRepair & { readonly situation: RepairSituation };
 
 const disturbedRounds = 3;
 const roundsMax = 20;
@@ -190,7 +190,7 @@ class ModelRun {
     this.#trace.push(`(${name} ${server.id} of ${some.map(({ id }) => id)})`);
   }
 
-  #collect(): Situation {
+  #collect(): RepairSituation {
     const ensemble = this.#ensemble;
     const { servers, majority } = ensemble;
     const unread = servers.filter(() => this.#isDisturbed && this.#oneIn(10));
@@ -236,7 +236,7 @@ class ModelRun {
   }
 
   /** The operator makes every decision that a plan asks for. */
-  async #decide(situation: Situation): Promise<Decided> {
+  async #decide(situation: RepairSituation): Promise<Decided> {
     const described = this.#withLists(situation);
     const repair = { ...(await chooseRepair(described)), situation: described };
     this.#trace.push(`${repair.decision}${repair.decision === 'unsafe' ? ` ${repair.reasons}` : ''}`);
@@ -260,7 +260,7 @@ class ModelRun {
     return this.#decide({ ...situation, confirmed: [...situation.confirmed, choice?.id ?? repair.confirm] });
   }
 
-  #withLists(situation: Situation): Situation {
+  #withLists(situation: RepairSituation): RepairSituation {
     const described = this.#membership?.describe(situation, this.#flaw === 'takesLongestList') ?? situation;
     const asksNobody = this.#flaw === 'editsListWithoutConsent' || this.#flaw === 'takesLongestList';
     return asksNobody
@@ -269,7 +269,7 @@ class ModelRun {
   }
 
   /** The operator knows the membership, and confirms no other. */
-  async #answerAboutList(situation: Situation, repair: Decided): Promise<Decided> {
+  async #answerAboutList(situation: RepairSituation, repair: Decided): Promise<Decided> {
     assert(this.#membership !== null, 'only a model with lists is asked about them');
     const { rightId } = this.#membership;
     if (![repair.confirm, ...(repair.choices ?? []).map(({ id }) => id)].includes(rightId)) {
@@ -281,7 +281,7 @@ class ModelRun {
   }
 
   /** After a refusal, the operator collects again. Some steps are left out by mistake. */
-  #follow(actions: readonly Action[], situation: Situation): void {
+  #follow(actions: readonly Action[], situation: RepairSituation): void {
     // The checks of the steps would hide wrong evidence, so that flaw has neither them nor what they guard against.
     const hasWrongEvidence = this.#flaw === 'unknownIsEmpty';
     const isDisturbed = this.#isDisturbed && !hasWrongEvidence;
@@ -403,7 +403,7 @@ class ModelRun {
   }
 
   /** Every disk must have every write that still exists anywhere, unless the verdict names it. */
-  #checkVerdict(situation: Situation): void {
+  #checkVerdict(situation: RepairSituation): void {
     const named = givenUpTexts(situation).join().split(',').map(Number);
     const required = [...this.#held(true)].filter((value) => !named.includes(value));
     for (const { id, disk } of this.#membership?.members ?? this.#ensemble.servers) {

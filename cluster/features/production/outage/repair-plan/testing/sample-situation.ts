@@ -1,7 +1,7 @@
 /** The parts of a situation, with the values of a healthy, stopped server. */
 import { deployments } from '../deployments.ts';
 import { endIdOf } from '../losses.ts';
-import type { DataFiles, Fault, Member, Recovery, Situation } from '../situation.ts';
+import type { DataFiles, Fault, Member, Recovery, RepairSituation } from '../situation.ts';
 
 export const sampleFiles = (lastZxid: number, epoch: number, rest: Partial<DataFiles> = {}): DataFiles => ({
   paths: [],
@@ -80,7 +80,10 @@ export const sampleMember = (id: number, rest: Partial<Member> = {}): Member => 
   ...rest,
 });
 
-export const sampleSituation = (members: readonly Member[], rest: Partial<Situation> = {}): Situation => ({
+export const sampleSituation = (
+  members: readonly Member[],
+  rest: Partial<RepairSituation> = {},
+): RepairSituation => ({
   members,
   omitted: [],
   retired: [],

@@ -23,7 +23,7 @@ export function onlyRestarted(plan: readonly Action[]): readonly Member[] {
  * The steps of the plan that start those servers, in its order. They end where the plan would first change or start
  * another server: if it starts server 2 before server 1 so that 2 leads, a start of 1 alone could elect an older history.
  */
-export function stepsToStartAgain(plan: readonly Action[], done: readonly Action[]): readonly Action[] {
+export function stepsToCompleteRestarts(plan: readonly Action[], done: readonly Action[]): readonly Action[] {
   const has = (kind: Action['kind'], member: Member | undefined) =>
     done.some((it) => it.kind === kind && it.member === member);
   const stopped = onlyRestarted(plan).filter((member) => has('stop', member) && !has('start', member));
@@ -40,12 +40,12 @@ export function stepsToStartAgain(plan: readonly Action[], done: readonly Action
 }
 
 /** Each step has the checks that follow from `done`. Returns the problem that has ended the steps, or null. */
-export async function startAgain(
+export async function completeRestarts(
   { plan, done }: { readonly plan: readonly Action[]; readonly done: readonly Action[] },
   context: OperationContext,
   environment: RunnerEnvironment,
 ): Promise<DisplayText | null> {
-  const steps = stepsToStartAgain(plan, done);
+  const steps = stepsToCompleteRestarts(plan, done);
   const earlier = done.filter((action) => !steps.includes(action));
   const operations = operationsOf([...earlier, ...steps], context).filter(({ action }) =>
     steps.includes(action),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { serving, sketchPlan, stopped } from '../runner/testing/simulated-run.ts';
-import { stepsToStartAgain } from './start-again.ts';
+import { stepsToCompleteRestarts } from './complete-restarts.ts';
 
 /** Server 3 was stopped before the plan. */
 it.each([
@@ -20,6 +20,6 @@ it.each([
   ['stop3 start3', 1, ''],
 ])('continues "%s" after %i steps with "%s"', (plan, count, expected) => {
   const { actions } = sketchPlan(plan, [serving, serving, stopped]);
-  const steps = stepsToStartAgain(actions, actions.slice(0, count));
+  const steps = stepsToCompleteRestarts(actions, actions.slice(0, count));
   expect(steps.map(({ kind, member }) => `${kind}${member?.id}`).join(' ')).toBe(expected);
 });
