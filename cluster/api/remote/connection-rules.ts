@@ -24,8 +24,6 @@ export const isOutage = (level: string): level is (typeof outageLevels)[number] 
 /** An older poll is no evidence of the current health. */
 export const healthAgeMsMax = 20_000;
 
-export const isLoopbackHost = (host: string): boolean => /^(?:localhost$|127\.|\[?::1\]?$)/.test(host);
-
 /** A Kerberos login uses a ticket or a keytab instead. */
 export const needsPassword = (login: ConnectionSettings['login']): boolean =>
   login !== null && login.scheme !== 'kerberos';

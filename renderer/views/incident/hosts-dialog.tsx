@@ -1,6 +1,6 @@
 import type { IncidentView } from '../../../cluster/api/outage/incidents.ts';
-import { isLoopbackHost } from '../../../cluster/api/remote/connection-rules.ts';
 import type { ConnectionView } from '../../../cluster/api/remote/connections.ts';
+import { isLoopback } from '../../../cluster/base/loopback.ts';
 import { terminalErrors } from '../../../cluster/i18n/messages/terminal.en.ts';
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
@@ -61,9 +61,7 @@ function initialHosts({ incident, connection }: HostsProps): Hosts {
     .map((server) => server.trim().replace(/:\d+$/, ''));
   return {
     sudo,
-    sources: [...new Set(names)].flatMap((host) =>
-      host === '' || isLoopbackHost(host) ? [] : `ssh://${host}`,
-    ),
+    sources: [...new Set(names)].flatMap((host) => (host === '' || isLoopback(host) ? [] : `ssh://${host}`)),
   };
 }
 

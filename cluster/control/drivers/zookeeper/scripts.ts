@@ -4,6 +4,7 @@
  */
 import { existsSync, rmSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { shellQuote } from '../../../base/command-text.ts';
 import type { Installation } from './installation.ts';
 import { loggingConfigurations } from './logging.ts';
 import {
@@ -54,11 +55,6 @@ const fallbacks: Readonly<Record<string, string>> = {
   'zkTxnLogToolkit.sh': launcher('server.persistence.TxnLogToolkit'),
   'zkSnapShotToolkit.sh': launcher('server.SnapshotFormatter'),
 };
-
-/** Quotes a word for a POSIX shell. */
-export function shellQuote(word: string): string {
-  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-}
 
 /** `clientPort` is the default for the tools while the server is stopped. */
 export function writeScripts(

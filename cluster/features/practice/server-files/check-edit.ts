@@ -30,7 +30,7 @@ function changedLines(text: string, before: string): readonly { line: number; co
 }
 
 const plainValue = /^(-?\d+(\.\d+)?|true|false|yes|no)$/;
-const loopback = /^(127\.0\.0\.1|localhost)$/;
+const permittedAddress = /^(127\.0\.0\.1|localhost)$/;
 const serverAddress =
   /^(127\.0\.0\.1|localhost|zk-\d+\.[a-z\d]+\.test):\d+:\d+(:participant|:observer)?(;(127\.0\.0\.1|localhost):\d+)?$/;
 const textValues: ReadonlyMap<string, RegExp> = new Map([
@@ -69,7 +69,11 @@ function checkConfiguration(text: string, before: string): DisplayText | null {
 function checkProperty(name: string, value: string, line: number): DisplayText | null {
   if (name === 'dataDir' || name === 'dataLogDir')
     return /^(\.\/)?data[\w-]*$/.test(value) ? null : messages.restrictedFolder({ line, name });
-  const address = /^server\.\d+$/.test(name) ? serverAddress : name.endsWith('Address') ? loopback : null;
+  const address = /^server\.\d+$/.test(name)
+    ? serverAddress
+    : name.endsWith('Address')
+      ? permittedAddress
+      : null;
   if (exposingNames.includes(name) || address?.test(value) === false)
     return messages.restrictedAddress({ name });
   const isAllowed = address !== null || (textValues.get(name) ?? plainValue).test(value);

@@ -16,6 +16,7 @@ import type { CommandInput, CommandOutput } from '../../../api/commands.ts';
 import type { ServerFile } from '../../../api/ensemble/server-files.ts';
 import { asideFolder, serverFileBytesMax } from '../../../api/ensemble/server-files.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { shellQuote } from '../../../base/command-text.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import { withSystemProperty } from '../../../control/drivers/zookeeper/configuration.ts';
@@ -24,7 +25,7 @@ import {
   parseProperties,
   withProperty,
 } from '../../../control/drivers/zookeeper/properties.ts';
-import { shellQuote, shellScriptName } from '../../../control/drivers/zookeeper/scripts.ts';
+import { shellScriptName } from '../../../control/drivers/zookeeper/scripts.ts';
 import {
   readIfPresent,
   ServerDirectory,

@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { ConnectionSettings } from '../../../../api/remote/connections.ts';
 import { shellQuote as quote } from '../../../../base/command-text.ts';
+import { isLoopbackOrWildcard } from '../../../../base/loopback.ts';
 import { withoutBrackets } from '../../../../base/server-setting.ts';
 import { parseProperties } from '../../../../control/drivers/zookeeper/properties.ts';
 import { readEntry, valuesOf } from './collection-files.ts';
@@ -22,7 +23,6 @@ type Match = 'yes' | 'unknown' | 'no';
 const strongest = (matches: readonly Match[]): Match =>
   (['yes', 'unknown'] as const).find((it) => matches.includes(it)) ?? 'no';
 
-const isLoopback = (name: string) => /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/.test(name);
 const normalName = (name: string) => withoutBrackets(name).toLowerCase().replace(/\.$/, '');
 const overlap = (a: readonly string[], b: readonly string[]) => a.some((it) => b.includes(it));
 
@@ -83,7 +83,7 @@ class Server {
     const wordsOf = (key: string) => this.#facts.get(key)?.split(' ') ?? [];
     this.#ownNames = [...wordsOf('host'), ...wordsOf('addresses'), ...(line?.hosts ?? [])]
       .map(normalName)
-      .filter((it) => it !== '' && !isLoopback(it));
+      .filter((it) => it !== '' && !isLoopbackOrWildcard(it));
     this.#ownPorts = [
       this.#facts.get('client')?.split(':').at(-1),
       parseProperties(readEntry(collection, 'conf/zoo.cfg')).get('secureClientPort'),
@@ -129,7 +129,7 @@ class Server {
   async #machineOf({ scheme, name, port }: Source): Promise<Machine> {
     if (scheme !== 'ssh')
       return {
-        names: scheme === 'local' ? thisComputer().filter((it) => !isLoopback(it)) : [],
+        names: scheme === 'local' ? thisComputer().filter((it) => !isLoopbackOrWildcard(it)) : [],
         endpoints: [],
         isResolved: true,
       };
@@ -140,7 +140,7 @@ class Server {
     const actualPort = /^port (\d+)/m.exec(answer)?.[1] ?? port ?? '22';
     const local = actualPort === '22' ? [normalName(hostname())] : [];
     return {
-      names: [normalName(name), ...names].flatMap((it) => (isLoopback(it) ? local : it)),
+      names: [normalName(name), ...names].flatMap((it) => (isLoopbackOrWildcard(it) ? local : it)),
       endpoints: names.map((it) => `${it} ${actualPort}`),
       isResolved: isResolved && exitCode === 0,
     };
@@ -178,7 +178,7 @@ class Server {
     if (!this.#isOwnPort(port)) return 'no';
     const [{ names, isResolved }, own] = await Promise.all([this.#resolve(name), this.#ownMachine]);
     if (overlap(names, [...this.#ownNames, ...own.names])) return 'yes';
-    if (names.some(isLoopback)) return origin === undefined ? 'unknown' : this.#matchSource(origin);
+    if (names.some(isLoopbackOrWildcard)) return origin === undefined ? 'unknown' : this.#matchSource(origin);
     return isResolved ? 'no' : 'unknown';
   }
 
@@ -188,12 +188,13 @@ class Server {
     if (published.hosts === null) return 'unknown';
     const client = await this.#resolve(name);
     // Through a tunnel, `localhost` is the machine at its end.
-    const isAtTunnelEnd = client.names.some(isLoopback) && origin !== undefined && origin.scheme !== 'local';
+    const isAtTunnelEnd =
+      client.names.some(isLoopbackOrWildcard) && origin !== undefined && origin.scheme !== 'local';
     const target = isAtTunnelEnd ? await this.#machineOf(origin) : client;
     const names = published.hosts.map(normalName);
-    const isOnThisComputer = names.some(isLoopback);
+    const isOnThisComputer = names.some(isLoopbackOrWildcard);
     const isSame = isOnThisComputer
-      ? target.names.some(isLoopback) || overlap(target.names, thisComputer())
+      ? target.names.some(isLoopbackOrWildcard) || overlap(target.names, thisComputer())
       : overlap(target.names, names);
     if (isSame) return published.port === null ? 'unknown' : 'yes';
     return target.isResolved ? 'no' : 'unknown';

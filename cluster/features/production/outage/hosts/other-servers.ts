@@ -1,5 +1,6 @@
 /** Suggests sources for the servers that a configuration lists, but the user has not named. They are never contacted. */
 import { join } from 'node:path';
+import { isLoopback } from '../../../../base/loopback.ts';
 import { parseServerSetting } from '../../../../base/server-setting.ts';
 import { normalName } from '../diagnosis/servers/owners.ts';
 import { readEntry, valuesOf } from './collection-files.ts';
@@ -8,8 +9,7 @@ import { formatSource, parseSource, type Source } from './sources.ts';
 
 function sourceFor(host: string, known: Source, knownHost: string): Source {
   const [label = ''] = host.split('.');
-  if (/^(?:localhost|127\.[\d.]+|\[?::1\]?)$/.test(host))
-    return { ...known, config: '/CONFIG', unit: undefined };
+  if (isLoopback(host)) return { ...known, config: '/CONFIG', unit: undefined };
   if (known.scheme === 'k8s') return { ...known, name: label };
   // Compose puts the service's name into that of the container.
   if (known.scheme === 'docker')

@@ -1,9 +1,10 @@
 /** Reaches the client port of one server through its host. A saved connection gives only the login and the TLS files. */
 
 import type { ApiError, Outcome } from '../../../../api/errors.ts';
-import { isLoopbackHost, secretVariables } from '../../../../api/remote/connection-rules.ts';
+import { secretVariables } from '../../../../api/remote/connection-rules.ts';
 import type { ConnectionSettings } from '../../../../api/remote/connections.ts';
 import { assert } from '../../../../base/assert.ts';
+import { isLoopback } from '../../../../base/loopback.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { sendFourLetterWord } from '../../../../client/four-letter-word.ts';
 import { apiFailure } from '../../../../control/console-server/failures.ts';
@@ -105,7 +106,7 @@ export async function isReachableFrom({ site, ...peer }: MemberAddress): Promise
   if (name === undefined) return undefined;
   // A peer cannot use the server's loopback address, so it uses the host name from the server list instead.
   const outside = <Port extends { readonly host: string }>(port: Port): Port =>
-    isLoopbackHost(port.host) ? { ...port, host: name } : port;
+    isLoopback(port.host) ? { ...port, host: name } : port;
   const ports = { client: outside(client), secureClient: secureClient && outside(secureClient) };
   const asked = await readSrvr({ ...peer, site: { ...site, ...ports } });
   return asked.ok ? asked.value.ok && asked.value.value !== '' : undefined;

@@ -1,8 +1,9 @@
 /** Tells a failure of this computer's network from an outage of the servers. */
 
 import { networkInterfaces } from 'node:os';
-import { healthAgeMsMax, isLoopbackHost } from '../../../../api/remote/connection-rules.ts';
+import { healthAgeMsMax } from '../../../../api/remote/connection-rules.ts';
 import type { RemoteServerStatus } from '../../../../api/remote/remote-status.ts';
+import { isLoopback } from '../../../../base/loopback.ts';
 import type { ConnectionTarget } from '../../connections/connection-target.ts';
 
 /** After system sleep, the network and a VPN need some time to reconnect. */
@@ -44,7 +45,7 @@ export class LocalNetwork {
       return false;
     }
     if (nowMs - this.#wokeAtMs < reconnectMsMax) return true;
-    if (tunnel === null && addresses.every(({ host }) => isLoopbackHost(host))) return false;
+    if (tunnel === null && addresses.every(({ host }) => isLoopback(host))) return false;
     return networks.length === 0 || this.#working.some((it) => !networks.includes(it));
   }
 }

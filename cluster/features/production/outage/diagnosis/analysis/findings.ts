@@ -2,6 +2,7 @@
 
 import { type OutageCause, outageCauses } from '../../../../../api/outage/outage-causes.ts';
 import { outageFixes } from '../../../../../api/outage/outage-fixes.ts';
+import { isLoopback } from '../../../../../base/loopback.ts';
 import { containerFindings } from '../containers/check-containers.ts';
 import type { Observation, Signature } from '../input/evidence.ts';
 import type { CauseFinding, ErrorSignature, RankedFinding } from '../rules/cause-rule.ts';
@@ -257,9 +258,7 @@ function peerOf(
     (id) => host !== undefined && normalName(hostNameOf(ensemble, id) ?? '') === normalName(host),
   );
   const withAddress = ensemble.servers.flatMap(({ id, manifest }) =>
-    id !== null &&
-    !host?.startsWith('127.') &&
-    manifest?.values['addresses']?.split(' ').includes(host || '-')
+    id !== null && !isLoopback(host) && manifest?.values['addresses']?.split(' ').includes(host || '-')
       ? id
       : [],
   );

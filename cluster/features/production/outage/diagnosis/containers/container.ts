@@ -88,6 +88,3 @@ export function withCommand(container: Container, command: string): Container {
   ]);
   return { ...container, variables: new Map(variables), isComplete: false };
 }
-
-/** In a container with its own network, these lead to the container itself. */
-export const localHost = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0)$/;

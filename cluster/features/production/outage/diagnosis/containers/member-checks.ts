@@ -1,9 +1,10 @@
 /** Compares the ids and the server lists of the containers that form one ensemble. */
+
+import { isLoopbackOrWildcard } from '../../../../../base/loopback.ts';
 import { majorityOf } from '../../../../../base/majority.ts';
 import { containerMessages as messages } from '../../../../../i18n/messages/container.en.ts';
 import { serverLines } from '../rules/deductions.ts';
 import { cached } from '../servers/cached.ts';
-import { localHost } from './container.ts';
 import type { ContainerCheck, Problem } from './container-check.ts';
 import { type DeclaredServer, variableLine } from './translate.ts';
 import { hasMalformedList } from './variable-checks.ts';
@@ -46,7 +47,8 @@ function isListedBy(server: DeclaredServer, other: DeclaredServer): boolean {
   if (listOf(server).text === listOf(other).text) return true;
   // Every list can have `0.0.0.0:2888`, so that shows nothing.
   const isSharedAddress = ({ host, ports }: Entry) =>
-    !localHost.test(host) && entriesOf(other).some((it) => it.host === host && it.ports[0] === ports[0]);
+    !isLoopbackOrWildcard(host) &&
+    entriesOf(other).some((it) => it.host === host && it.ports[0] === ports[0]);
   return entriesOf(server).some((entry) => hasName(other, entry.host) || isSharedAddress(entry));
 }
 
@@ -115,7 +117,7 @@ const entryCheck =
 
 /** In its own network, `server.2=localhost` leads server 1 to itself, and its own `localhost` keeps its peers out. */
 function isLocalAddress({ entry, server }: ListedEntry): boolean {
-  if (!server.container.hasOwnNetwork || !localHost.test(entry.host)) return false;
+  if (!server.container.hasOwnNetwork || !isLoopbackOrWildcard(entry.host)) return false;
   if (entry.id !== server.id) return true;
   const acceptsPeers = entry.host === '0.0.0.0' || listensEverywhere(server);
   return !acceptsPeers;
@@ -138,7 +140,7 @@ function hasOtherPorts({ entry, owner }: ListedEntry): boolean {
 /** A name without a domain is probably meant for a container, but none of the members has it. */
 function hasUnknownName({ entry: { host }, owner, members }: ListedEntry): boolean {
   if (!owner?.container.hasOwnNetwork) return false;
-  const isContainerName = /^[\w-]+$/.test(host) && !localHost.test(host);
+  const isContainerName = /^[\w-]+$/.test(host) && !isLoopbackOrWildcard(host);
   return isContainerName && !members.some((member) => hasName(member, host));
 }
 
@@ -146,7 +148,7 @@ function hasUnknownName({ entry: { host }, owner, members }: ListedEntry): boole
 function bindsHostAddress({ entry: { id, host, ports }, server }: ListedEntry): boolean {
   const { container } = server;
   const bindsEntry = id === server.id && container.hasOwnNetwork && !listensEverywhere(server);
-  const isOutsideAddress = host.includes('.') && !localHost.test(host) && !hasName(server, host);
+  const isOutsideAddress = host.includes('.') && !isLoopbackOrWildcard(host) && !hasName(server, host);
   const isPublished = container.ports.some(({ target }) => ports.includes(Number(target)));
   return bindsEntry && isOutsideAddress && isPublished;
 }

@@ -1,6 +1,8 @@
 /** Checks the published ports of the servers, and the addresses that the applications beside them use. */
+
+import { isLoopbackOrWildcard } from '../../../../../base/loopback.ts';
 import { containerMessages as messages } from '../../../../../i18n/messages/container.en.ts';
-import { type Container, localHost, type PublishedPort } from './container.ts';
+import type { Container, PublishedPort } from './container.ts';
 import type { ContainerCheck, Problem } from './container-check.ts';
 import { isZooKeeper } from './images.ts';
 import { type DeclaredServer, neighboursOf } from './translate.ts';
@@ -79,10 +81,12 @@ export function findWrongAddress(
   if (client.machine === null || !client.hasOwnNetwork || isZooKeeper(client)) return null;
   const correctionOf = (address: string): string | null => {
     const [, host = '', port] = /^([\w.-]+):(\d+)$/.exec(address) ?? [];
-    const target = localHost.test(host) ? near[0] : near.find(({ hostNames }) => hostNames.includes(host));
+    const target = isLoopbackOrWildcard(host)
+      ? near[0]
+      : near.find(({ hostNames }) => hostNames.includes(host));
     const server = servers.find(({ container }) => container === target);
     const actual = (server && clientPortOf(server)) ?? port;
-    return target && (localHost.test(host) || actual !== port) ? `${target.name}:${actual}` : null;
+    return target && (isLoopbackOrWildcard(host) || actual !== port) ? `${target.name}:${actual}` : null;
   };
   const [problem = null] = [...client.variables].flatMap(([variable, { value, line }]) => {
     const addresses = (connectionString.test(variable) && value?.split('/')[0]?.split(',')) || [];

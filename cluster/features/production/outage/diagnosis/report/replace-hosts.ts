@@ -1,6 +1,7 @@
 /** Replaces host names and IP addresses with placeholders. Equal values get the same placeholder. */
 
 import { letters } from '../../../../../base/letters.ts';
+import { isLoopbackOrWildcard } from '../../../../../base/loopback.ts';
 import { anyWordPattern, wordStart } from '../../../../../base/word-pattern.ts';
 
 const octet = String.raw`(?:25[0-5]|2[0-4]\d|1?\d?\d)`;
@@ -13,8 +14,8 @@ const group = '[0-9a-f]{1,4}';
 const groups = `(?:${group}(?::${group}){0,6})?`;
 /** Java before version 14 appends the port to the eight groups without brackets. */
 const ipv6 = new RegExp(`${wordStart}(?:${group}(?::${group}){7}|${groups}::${groups})(?![a-z0-9])`, 'gi');
-/** Loopback and wildcard addresses identify nobody, and they are often the cause. */
-const localAddress = /^(?:127\..*|0\.0\.0\.0|(?:0:){7}(?:0|1|ffff))$/;
+/** Loopback and wildcard addresses identify nobody, and they are often the cause. `::ffff` is the prefix of an IPv4-mapped address. */
+const isAnonymous = (address: string) => isLoopbackOrWildcard(address) || address === '0:0:0:0:0:0:0:ffff';
 
 const label = String.raw`[a-z0-9][\w-]{0,62}`;
 const name = String.raw`${label}(?:\.${label}){0,9}`;
@@ -47,10 +48,10 @@ export function hostReplacer(texts: readonly string[], known: readonly string[])
   const placeholder = placeholders();
   const replaceAddresses = (text: string) =>
     text
-      .replace(ipv4, (address) => (localAddress.test(address) ? address : placeholder('ipv4', address)))
+      .replace(ipv4, (address) => (isAnonymous(address) ? address : placeholder('ipv4', address)))
       .replace(ipv6, (address) => {
         const expanded = expandIpv6(address);
-        return localAddress.test(expanded) ? address : placeholder('ipv6', expanded);
+        return isAnonymous(expanded) ? address : placeholder('ipv6', expanded);
       });
   const names = findNames(texts, known);
   const domains = names.map(domainOf).filter((domain) => domain.includes('.') && !notHost.test(domain));

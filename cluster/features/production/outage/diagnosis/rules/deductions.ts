@@ -1,5 +1,6 @@
 /** Causes that follow from configuration files, listings and data directories, or from comparing servers. */
 
+import { isLoopback } from '../../../../../base/loopback.ts';
 import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
@@ -7,7 +8,7 @@ import {
 import type { Observation } from '../input/evidence.ts';
 import { cached } from '../servers/cached.ts';
 import { type Ensemble, mostCommon, type Participant } from '../servers/ensemble.ts';
-import { isLoopback, type Listener, listenersOf, listenerText } from '../servers/listeners.ts';
+import { type Listener, listenersOf, listenerText } from '../servers/listeners.ts';
 import { copyName } from '../servers/owners.ts';
 import {
   documentsOf,
@@ -306,7 +307,7 @@ export const loopbackListeners: Deduce = ({ servers }) =>
       return [{ scope: 'process', server, evidence, what, steps }];
     }
     const bind = server.observations.findLast(({ values }) => values['bound'] !== undefined);
-    if (isServing(server) || !bind?.values['bound']?.startsWith('127.')) return [];
+    if (isServing(server) || bind === undefined || !isLoopback(bind.values['bound'])) return [];
     const remote = unreachablePeers(server).find(({ entry }) =>
       /address \S*\/(?!127\.|0\.)\d+\./.test(entry.text),
     );

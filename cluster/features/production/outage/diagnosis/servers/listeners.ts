@@ -18,8 +18,6 @@ export function normalAddress(text: string): string {
   return address === '::' ? anyAddress : address.replace(/^::ffff:(?=\d+\.)/, '');
 }
 
-export const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
-
 export const covers = (listener: Listener, other: Listener): boolean =>
   listener.port === other.port && (listener.address === anyAddress || listener.address === other.address);
 

@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import type { DeploymentName, SupervisorName } from '../../../../../api/outage/repair-plan.ts';
 import { escapeControls } from '../../../../../base/command-text.ts';
+import { isLoopback } from '../../../../../base/loopback.ts';
 import { withoutBrackets } from '../../../../../base/server-setting.ts';
 import { type Deployment, deployments } from '../../repair-plan/deployments.ts';
 import type { Site } from '../../repair-plan/site.ts';
@@ -44,7 +45,6 @@ const peersOf = ({ server, present = [] }: Located) => present.filter((it) => it
 
 const containerId = /^[\da-f]{12}$/;
 const asName = (value: string | undefined) => (/^\w[\w.:@-]*$/.test(value ?? '') ? value : undefined);
-const isLoopback = (host: string | undefined) => /^(?:localhost|127\.[\d.]+|::1)$/.test(host ?? '');
 
 /** A command must never name the root folder, or depend on the working directory. */
 function asPath(value: string | undefined): string | undefined {
