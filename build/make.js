@@ -188,15 +188,19 @@ function chunksOf(files) {
 }
 
 /**
- * The console loads the table of commands at its start, but only the drill reference shows their descriptions.
+ * The console loads the table of commands at its start, but it reads neither their descriptions nor their properties
+ * for drills.
  * @type {import('vite').Plugin}
  */
-const withoutCommandDescriptions = {
-  name: 'without-command-descriptions',
+const withoutDrillFields = {
+  name: 'without-drill-fields',
   enforce: 'pre',
   transform: {
     filter: { id: /cluster.api./ },
-    handler: (code) => ({ code: code.replace(/^( {4}description:\s+)'.*',$/gm, "$1'',"), map: null }),
+    handler: (code) => ({
+      code: code.replace(/^( {4}description:\s+)'.*',$/gm, "$1'',").replace(/^ {4}drill: \{.*\},$/gm, ''),
+      map: null,
+    }),
   },
 };
 
@@ -210,7 +214,7 @@ export async function rendererConfig(outDir) {
   return {
     root: join(repositoryRoot, 'renderer'),
     base: './',
-    plugins: [withoutCommandDescriptions, react(), tailwind()],
+    plugins: [withoutDrillFields, react(), tailwind()],
     build: {
       outDir,
       emptyOutDir: true,

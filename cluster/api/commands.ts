@@ -35,12 +35,27 @@ import { znodeDataCommands } from './tree/znode-data-commands.ts';
 import { localizeProblem } from './validation.ts';
 import { workloadCommands } from './workload/workload-commands.ts';
 
+/** How drills treat a command. */
+export interface DrillProperties {
+  /**
+   * A drill file may run the command. Drill files are shared and run without confirmation, so the command must not
+   * control other drills, access other ensembles, or use the user's files or identity.
+   */
+  readonly isScriptable?: true;
+  /** The command would let the operator see or undo the injected faults, or interfere with the run. */
+  readonly isForbiddenToOperators?: true;
+  /** The command changes a ZooKeeper server's files, and that change must not also count as an action in a shell. */
+  readonly changesServerFiles?: true;
+  /** Whether a drill counts the command as an operator's action. By default, writes are counted. */
+  readonly isScored?: boolean;
+}
+
 interface CommandDeclaration {
   readonly description: string;
   /** A read-only console may run only `read` commands, which leave the ensemble and its files unchanged. */
   readonly access: 'read' | 'write';
-  /** Whether a drill counts it as an operator action. By default, writes are counted. */
-  readonly isScored?: boolean;
+  /** The build removes this field from the console if it is written on one line. */
+  readonly drill?: DrillProperties;
   /** How long clients wait for the response, if the default is too short. */
   readonly timeoutMinutes?: number;
   readonly input: z.ZodType;
@@ -114,8 +129,8 @@ export function isWriteCommand(name: CommandName): boolean {
   return contract[name].access === 'write';
 }
 
-export function isScoredCommand(name: string): boolean {
-  return !isCommandName(name) || (contract[name].isScored ?? isWriteCommand(name));
+export function declaredDrillProperties(name: CommandName): DrillProperties | undefined {
+  return contract[name].drill;
 }
 
 export function commandTimeoutMs(name: CommandName): number {

@@ -151,5 +151,6 @@ export function asCommand(step: ScriptStep): Exclude<ScriptStep, { readonly copy
 export const deleteLogsCommand = {
   name: 'shell.deleteLogs',
   description: 'Deletes the transaction logs of a ZooKeeper server, even while it runs.',
+  drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
   input: z.object({ member: z.number().int().positive() }),
 } as const;

@@ -57,14 +57,14 @@ export const drillAuthoringCommands = {
   'drill.save': {
     description: 'Saves a drill file, valid or not. An existing file requires `replace`.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ file: drillFileName, text, replace: z.boolean() }),
     output: z.object({ problems: z.array(drillProblem) }),
   },
   'drill.delete': {
     description: 'Deletes a drill file.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ file: drillFileName }),
     output: z.null(),
   },

@@ -33,7 +33,7 @@ export const campaignCommands = {
   'drill.beginCampaign': {
     description: 'Creates a campaign. Harder drills weigh more in its score.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({
       title: z.string().trim().min(1).max(100),
       drills: z.array(drillId).min(1).max(100),
@@ -45,7 +45,7 @@ export const campaignCommands = {
   'drill.deleteCampaign': {
     description: 'Deletes a campaign and keeps its runs.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ id: z.string().max(100) }),
     output: z.null(),
   },

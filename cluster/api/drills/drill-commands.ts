@@ -89,7 +89,7 @@ export const drillCommands = {
   'drill.start': {
     description: 'Starts a drill in a separate ensemble with its own console.',
     access: 'write',
-    isScored: false,
+    drill: { isForbiddenToOperators: true, isScored: false },
     timeoutMinutes: 2,
     input: drillRequest,
     output: z.object({
@@ -108,26 +108,26 @@ export const drillCommands = {
   'drill.installZooKeeper': {
     description: 'Downloads Apache ZooKeeper with Maven, for the drills on that engine.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     timeoutMinutes: 20,
     ...noInputOrOutput,
   },
   'drill.begin': {
     description: 'Starts the timer of a tutorial that is waiting for its operator.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     ...noInputOrOutput,
   },
   'drill.declare': {
     description: 'Declares an incident, which records the time to detect.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     ...noInputOrOutput,
   },
   'drill.diagnose': {
     description: 'Submits a diagnosis.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: diagnosis,
     output: submittedDiagnosis
       .omit({ atMs: true, diagnosis: true })
@@ -137,7 +137,7 @@ export const drillCommands = {
     description:
       'Answers the question of a guided drill with the number of a choice, and returns the outcome.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ choice: z.number().int().min(1) }),
     output: decisionMade,
   },
@@ -145,21 +145,21 @@ export const drillCommands = {
     description:
       'Names the folder or file with a copy that Muster has not found. Null means that there is none.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ path: z.string().min(1).max(4_096).nullable() }),
     output: z.null(),
   },
   'drill.hint': {
     description: 'Reveals the next hint, at a penalty.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({}),
     output: z.object({ hint: localText, left: z.number() }),
   },
   'drill.doctor': {
     description: 'Returns the findings and success conditions, at a penalty in unassisted mode.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({}),
     output: z.object({ ensemble: ensembleView, conditions: z.array(successCondition) }),
   },
@@ -167,20 +167,20 @@ export const drillCommands = {
     description:
       "Marks a run as assisted by Muster's diagnosis. An incident needs a guided run, and is deleted with it.",
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ incident: incidentId.optional() }),
     output: z.null(),
   },
   'drill.finish': {
     description: 'Gives up: ends the run as failed, with a score and a debrief.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     ...noInputOrOutput,
   },
   'drill.abort': {
     description: 'Aborts the drill run.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     timeoutMinutes: 1,
     ...noInputOrOutput,
   },

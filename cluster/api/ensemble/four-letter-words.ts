@@ -30,6 +30,7 @@ export const wordCommands = {
   'words.read': {
     description: 'Sends a four-letter word to a member.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ member, word: z.enum(readOnlyWords) }),
     output: z.object({
       text: z.string(),

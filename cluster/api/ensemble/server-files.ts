@@ -24,6 +24,7 @@ export const serverFileCommands = {
   'serverFile.list': {
     description: 'Lists the files of a ZooKeeper server.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ member }),
     output: z.object({
       directory: z.string(),
@@ -40,12 +41,14 @@ export const serverFileCommands = {
   'serverFile.read': {
     description: 'Returns a text file of a ZooKeeper server.',
     access: 'read',
+    drill: { isScriptable: true },
     input: location,
     output: z.object({ text: z.string() }),
   },
   'serverFile.write': {
     description: 'Replaces zoo.cfg, java.env, hosts, myid or an epoch file of a ZooKeeper server.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     input: location.extend({
       text: z.string().max(serverFileBytesMax),
       /** If given, the write fails unless this is the current content. */
@@ -56,6 +59,7 @@ export const serverFileCommands = {
   'serverFile.set': {
     description: 'Sets a property in zoo.cfg, or a system property in java.env. Null removes it.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     input: z.object({
       member,
       file: z.enum(['zoo.cfg', 'java.env']).default('zoo.cfg'),
@@ -70,13 +74,14 @@ export const serverFileCommands = {
   'serverFile.moveAside': {
     description: 'Moves a file or folder of a stopped ZooKeeper server to `aside` and returns its new path.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     input: location,
     output: moved,
   },
   'serverFile.copyAside': {
     description: 'Copies a file or folder of a ZooKeeper server to `aside` and returns the path of the copy.',
     access: 'write',
-    isScored: false,
+    drill: { isScriptable: true, isScored: false },
     timeoutMinutes: 15,
     input: location,
     output: moved,
@@ -84,6 +89,7 @@ export const serverFileCommands = {
   'serverFile.copyFrom': {
     description: 'Copies `version-2` or one of its files from another server to a stopped ZooKeeper server.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 15,
     input: location.extend({ from: member }),
     output: moved,
@@ -91,6 +97,7 @@ export const serverFileCommands = {
   'serverFile.moveBack': {
     description: 'Moves a file or folder from `aside` to its original path and returns that path.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     input: location,
     output: moved,
   },
@@ -98,12 +105,14 @@ export const serverFileCommands = {
     description:
       'Gives the owner write permission for a file or folder of a ZooKeeper server, like `chmod u+w`.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     input: location,
     output: z.null(),
   },
   'serverFile.shell': {
     description: 'Returns the script that opens a shell with ZooKeeper’s tools. It does not run it.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ member }),
     output: z.object({
       directory: z.string(),

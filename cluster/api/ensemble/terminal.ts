@@ -13,7 +13,7 @@ const session = z.object({ key: terminalKey, member });
 const dimension = z.number().int().min(1).max(1_000);
 const size = { columns: dimension, rows: dimension };
 /** Reading counts as a write too, so that a read-only console has no access to a shell. */
-const restricted = { access: 'write', isScored: false } as const;
+const restricted = { access: 'write', drill: { isScored: false } } as const;
 
 export const terminalCommands = {
   'terminal.open': {

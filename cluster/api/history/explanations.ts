@@ -172,7 +172,7 @@ export const explanationCommands = {
   'explanation.dismiss': {
     description: 'Dismisses the losses of a failure.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ id: z.number().int() }),
     output: z.null(),
   },

@@ -41,6 +41,7 @@ export const historyCommands = {
   'log.read': {
     description: 'Reads a member’s log from `from`, or its last `count` entries if that is null.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({
       member,
       from: z.number().int().min(1).nullable(),
@@ -51,12 +52,14 @@ export const historyCommands = {
   'log.search': {
     description: 'Searches a bounded range of a member’s log.',
     access: 'read',
+    drill: { isScriptable: true },
     input: logSearch,
     output: logSearchResult,
   },
   'log.find': {
     description: 'Returns the log index of a transaction or a time; null if it is not in the log.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ member: member.nullable().default(null), place: logLocator }),
     output: z.object({ member: z.number(), index: z.number().nullable() }),
   },

@@ -63,6 +63,7 @@ export const processLogCommands = {
   'processLog.read': {
     description: 'Reads one page of the members’ process logs, merged by time.',
     access: 'read',
+    drill: { isScriptable: true },
     input: processLogQuery,
     output: processLogPage,
   },

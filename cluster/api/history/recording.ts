@@ -65,12 +65,14 @@ export const recordingCommands = {
   'recording.show': {
     description: 'Returns the outline of this ensemble’s recording, or of a drill run’s.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ run: recordedRun }),
     output: z.union([z.object({ kind: z.literal('recorded'), outline: recordingOutline }), noRecording]),
   },
   'recording.read': {
     description: 'Returns one part of a recording.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ run: recordedRun, part: z.number().int().nonnegative() }),
     output: z.union([z.object({ kind: z.literal('recorded'), part: recordingPart }), noRecording]),
   },

@@ -251,7 +251,7 @@ export const incidentCommands = {
   'incident.answer': {
     description: 'Answers the question of a run on real servers, such as whether to run the next phase.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: incident.extend({ ...incidentAnswer.shape, key: terminalKey, name: z.string().max(100) }),
     output: z.null(),
   },
@@ -307,7 +307,7 @@ export const incidentCommands = {
     description: 'Deletes an incident with its evidence and safety copies.',
     ...local,
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: incident,
   },
 } as const;

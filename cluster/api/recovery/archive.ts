@@ -16,6 +16,7 @@ export const archiveCommands = {
   'archive.list': {
     description: 'Lists the archived data directories.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({}),
     output: archiveListing,
@@ -23,6 +24,7 @@ export const archiveCommands = {
   'archive.prune': {
     description: 'Permanently deletes the named archive entries and returns them.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 10,
     input: z.object({ names: z.array(z.string().max(255)).max(10_000) }),
     output: archiveListing,

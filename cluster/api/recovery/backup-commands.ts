@@ -32,6 +32,7 @@ export const backupCommands = {
   'backup.list': {
     description: 'Lists the backups.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({}),
     output: backupList,
@@ -39,7 +40,7 @@ export const backupCommands = {
   'backup.take': {
     description: 'Backs up all acknowledged writes, with an optional copy at `to`.',
     access: 'write',
-    isScored: false,
+    drill: { isScriptable: true, isScored: false },
     timeoutMinutes: 20,
     input: z.object({ to: absoluteFile.nullable().default(null), replace: replaceOption }),
     output: backupView,
@@ -47,6 +48,7 @@ export const backupCommands = {
   'backup.verify': {
     description: 'Verifies a backup by loading it into a temporary store.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 20,
     input: z.object({ backup: backupLocation }),
     output: backupCheck,
@@ -54,7 +56,7 @@ export const backupCommands = {
   'backup.copy': {
     description: 'Copies a backup to a path.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     timeoutMinutes: 20,
     input: z.object({ backup: backupName, to: absoluteFile, replace: replaceOption }),
     output: z.null(),
@@ -62,6 +64,7 @@ export const backupCommands = {
   'backup.delete': {
     description: 'Deletes a backup.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({ backup: backupName }),
     output: z.null(),
@@ -76,6 +79,7 @@ export const backupCommands = {
   'backup.plan': {
     description: 'Previews a restore.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 20,
     input: restoreRequest,
     output: restorePlan,
@@ -83,6 +87,7 @@ export const backupCommands = {
   'backup.restore': {
     description: 'Restores the tree or a subtree from a backup or to a point in time.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 30,
     input: restoreRequest,
     output: restoreOutcome,
@@ -90,6 +95,7 @@ export const backupCommands = {
   'backup.schedule': {
     description: 'Sets the backup schedule, or only returns it if the input is null.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({ schedule: backupSchedule.nullable() }),
     output: backupSchedule,
@@ -128,7 +134,7 @@ export const backupCommands = {
   'tree.export': {
     description: 'Exports a subtree to a file.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     timeoutMinutes: 20,
     input: exportRequest,
     output: exportOutcome,

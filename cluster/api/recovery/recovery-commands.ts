@@ -29,6 +29,7 @@ export const recoveryCommands = {
   'recovery.survey': {
     description: 'Reads every member’s data directory. Members may be running.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 15,
     input: z.object({}),
     output: recoverySurvey,
@@ -36,6 +37,7 @@ export const recoveryCommands = {
   'recovery.plan': {
     description: 'Previews what a forced recovery from this survivor would keep and lose.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 15,
     input: z.object({ survivor: member.nullable() }),
     output: recoveryPreview,
@@ -43,6 +45,7 @@ export const recoveryCommands = {
   'recovery.planRefounding': {
     description: 'Previews a rebuild of the ensemble from a backup.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 30,
     input: rebuildSource,
     output: rebuildSummary,
@@ -50,6 +53,7 @@ export const recoveryCommands = {
   'recovery.refound': {
     description: 'Rebuilds the ensemble from a backup, as planned, and waits for a leader.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 30,
     input: rebuildRequest,
     output: rebuildSummary,
@@ -63,13 +67,14 @@ export const recoveryCommands = {
   'recovery.vouch': {
     description: 'Confirms or withdraws a manual check, such as that a disk is permanently lost.',
     access: 'write',
-    isScored: false,
+    drill: { isScored: false },
     input: z.object({ about: manualConfirmation.shape.about, given: z.boolean() }),
     output: z.null(),
   },
   'directory.act': {
     description: 'Changes a stopped member’s files, without safety checks. Only in drills.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 10,
     input: directoryAction,
     output: z.object({ what: displayText }),
@@ -77,6 +82,7 @@ export const recoveryCommands = {
   'recovery.run': {
     description: 'Stops all members, forces the planned recovery and waits until the survivor leads.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 15,
     input: z.object({ plan: z.string() }),
     output: recoveryOutcome,
@@ -85,6 +91,7 @@ export const recoveryCommands = {
     description:
       'Compares the data files of all ZooKeeper servers. `lastEpoch` is the epoch of the last zxid of `member`.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 15,
     input: z.object({ member: member.optional() }),
     output: copiesComparison.extend({ lastEpoch: z.string().nullable() }),
@@ -92,6 +99,7 @@ export const recoveryCommands = {
   'recovery.planServers': {
     description: 'Previews a recovery from the files of all ZooKeeper servers.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 15,
     input: z.object({ survivor: member }),
     output: serverRecovery,
@@ -99,6 +107,7 @@ export const recoveryCommands = {
   'recovery.runServers': {
     description: 'Installs the planned recovery on all ZooKeeper servers and waits for a leader.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 30,
     input: z.object({ survivor: member, plan: z.string() }),
     output: serverRecovery,

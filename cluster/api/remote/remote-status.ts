@@ -154,6 +154,7 @@ export const remoteStatusCommands = {
   'remote.read': {
     description: 'Polls the servers of a remote ensemble and returns their status, with health findings.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({}),
     output: remoteStatus,

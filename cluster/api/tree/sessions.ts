@@ -130,6 +130,7 @@ export const sessionCommands = {
   'session.list': {
     description: 'Lists sessions, starting after the given id.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({
       after: decimalId.nullable().default(null),
       count: z.number().int().min(1).max(sessionsListedMax).default(sessionsListedMax),
@@ -144,12 +145,14 @@ export const sessionCommands = {
   'session.show': {
     description: 'Returns a session with its ephemeral znodes and watches.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ session: decimalId }),
     output: sessionDetail,
   },
   'session.expire': {
     description: 'Expires a session and waits until it is closed.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: z.object({ session: decimalId }),
     output: z.object({ ephemerals: z.number(), tookMs: z.number() }),
@@ -157,6 +160,7 @@ export const sessionCommands = {
   'watch.list': {
     description: 'Lists watches by path, for paths that contain `text` and recursive watches above it.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({
       text: z.string().max(znodePathLengthMax).default(''),
       exact: z.boolean().optional().describe('`text` is a whole path.'),

@@ -99,6 +99,7 @@ export const treeBrowsingCommands = {
   'tree.pack': {
     description: 'Exports a subtree to a temporary file for download.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 20,
     input: exportRequest.omit({ file: true, replace: true }).extend({ name: z.string().max(200) }),
     output: exportOutcome.extend({ file: absoluteFile }),

@@ -58,6 +58,7 @@ export const znodeCommands = {
   'znode.setAcl': {
     description: 'Sets a znode’s ACL. `version` is the ACL version; -1 matches any.',
     access: 'write',
+    drill: { isScriptable: true },
     input: z.object({
       path: znodePath,
       acl: z.array(znodeAcl).min(1).max(aclEntriesMax),
@@ -70,12 +71,14 @@ export const znodeCommands = {
     description:
       'Returns the ACLs of several znodes as the owner, without password hashes; null for a missing one.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ paths: z.array(znodePath).min(1).max(aclsReadMax) }),
     output: z.array(z.array(znodeAcl).nullable()),
   },
   'znode.history': {
     description: 'Lists a znode’s changes, as far back as logs and backups reach.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 10,
     input: z.object({ path: znodePath, count: z.number().int().min(1).max(historyChangesMax) }),
     output: znodeHistory,
@@ -83,6 +86,7 @@ export const znodeCommands = {
   'znode.past': {
     description: 'Returns a znode’s data after a transaction; null if it did not exist.',
     access: 'read',
+    drill: { isScriptable: true },
     timeoutMinutes: 10,
     input: z.object({ path: znodePath, zxid: decimalId }),
     output: z.object({ version: z.number(), data: encodedBytes }).nullable(),
@@ -96,7 +100,7 @@ export const znodeCommands = {
   'identity.add': {
     description: 'Authenticates the console’s session, which all its pages share.',
     access: 'read',
-    isScored: true,
+    drill: { isScored: true },
     input: z.object({
       identity: z.discriminatedUnion('kind', [
         z.object({
@@ -113,7 +117,7 @@ export const znodeCommands = {
   'identity.forget': {
     description: 'Drops the console’s credentials. The session and its ephemeral znodes remain.',
     access: 'read',
-    isScored: true,
+    drill: { isScored: true },
     input: z.object({}),
     output: consoleIdentity,
   },

@@ -21,30 +21,35 @@ export const znodeDataCommands = {
   'znode.get': {
     description: 'Returns a znode’s data.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath }),
     output: znodeValue,
   },
   'znode.stat': {
     description: 'Returns a znode’s stat.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath }),
     output: z.object({ path: z.string(), stat: znodeStat }),
   },
   'znode.acl': {
     description: 'Returns a znode’s ACL.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath }),
     output: z.object({ path: z.string(), stat: znodeStat, acl: z.array(znodeAcl) }),
   },
   'znode.sync': {
     description: 'Waits until the console’s member has applied all acknowledged writes.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath }),
     output: z.null(),
   },
   'znode.children': {
     description: 'Returns a page of children. `stats` costs one read per child.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({
       path: znodePath,
       offset: z.number().int().nonnegative(),
@@ -56,6 +61,7 @@ export const znodeDataCommands = {
   'znode.create': {
     description: 'Creates a znode. An ephemeral one belongs to the console’s session.',
     access: 'write',
+    drill: { isScriptable: true },
     input: z.object({
       path: newZnodePath,
       data: encodedBytes,
@@ -69,12 +75,14 @@ export const znodeDataCommands = {
   'znode.set': {
     description: 'Sets a znode’s data.',
     access: 'write',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath, data: encodedBytes, version, ...undoOption }),
     output: singleWriteResult.extend({ path: z.string(), stat: znodeStat }),
   },
   'znode.delete': {
     description: 'Deletes a znode.',
     access: 'write',
+    drill: { isScriptable: true },
     input: z.object({ path: znodePath, version, ...undoOption }),
     output: singleWriteResult.nullable(),
   },

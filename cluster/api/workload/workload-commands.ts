@@ -7,6 +7,7 @@ export const workloadCommands = {
   'workload.start': {
     description: 'Starts the client workload. Only one runs at a time. A remote cluster requires `path`.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     timeoutMinutes: 6,
     input: workloadRequest.extend({ path: z.string().max(1_000).optional() }),
     output: z.null(),
@@ -15,6 +16,7 @@ export const workloadCommands = {
     description:
       'Stops the workload and checks its history. By default, losses from recoveries and restores are permitted.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     timeoutMinutes: 10,
     input: z.object({ cuts: z.array(permittedRollback).max(100).default([]) }),
     output: workloadVerdict,
@@ -22,18 +24,21 @@ export const workloadCommands = {
   'workload.refresh': {
     description: 'Sends the current server list to the workload’s clients.',
     access: 'write',
+    drill: { isScriptable: true },
     input: z.object({}),
     output: z.null(),
   },
   'workload.read': {
     description: 'Returns the workload’s state and statistics.',
     access: 'read',
+    drill: { isScriptable: true },
     input: z.object({}),
     output: workloadView,
   },
   'workload.control': {
     description: 'Starts, stops or kills a process of the Kafka or HDFS workload.',
     access: 'write',
+    drill: { isScriptable: true },
     timeoutMinutes: 1,
     input: applicationAction,
     output: z.null(),

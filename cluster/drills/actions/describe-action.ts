@@ -1,7 +1,7 @@
 /** Describes an operator's command and identifies the members that it affects. */
 
 import { z } from 'zod';
-import { type CommandInput, isScoredCommand } from '../../api/commands.ts';
+import type { CommandInput } from '../../api/commands.ts';
 import type { LocalText } from '../../api/drills/drills.ts';
 import { actionRequest, changeRequest } from '../../api/ensemble/changes.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
@@ -17,6 +17,7 @@ import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';
+import { isScoredCommand } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
 import { isMemberHealthy } from '../members.ts';
 
@@ -44,24 +45,6 @@ interface Description {
 }
 
 type Describer = (input: unknown) => Description | null;
-
-/** These commands would let the operator see or undo the injected faults, or interfere with the run. */
-export const commandsForbiddenToOperators: ReadonlySet<string> = new Set([
-  'partition',
-  'heal',
-  'fault.list',
-  'fault.inject',
-  'fault.plan',
-  'fault.cutLinks',
-  'fault.heal',
-  'faultSchedule.start',
-  'faultSchedule.stop',
-  'faultSchedule.read',
-  'workload.start',
-  'workload.stop',
-  'drill.start',
-  deleteLogsCommand.name,
-]);
 
 const describers = new Map<string, Describer>([
   ['member.start', memberCommand(drillMessages.startMember)],

@@ -9,15 +9,14 @@ import {
   standardName,
   valueAliases,
 } from '../../api/aliases.ts';
-import { isScoredCommand } from '../../api/commands.ts';
 import type { UnsafeKind } from '../../api/drills/drills.ts';
 import { causesByLayer } from '../../api/drills/incident-causes.ts';
 import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { fault } from '../../api/faults/faults.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { causesMessages } from '../../i18n/messages/causes.en.ts';
-import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
 import { unsafeRules } from '../actions/unsafe-rules.ts';
+import { drillPropertiesOf, isScoredCommand } from '../command-properties.ts';
 import { type Probe, type ValueKind, valueAliasesOf } from '../probes/probe.ts';
 import { probeGroups } from '../probes/registry.ts';
 import { commandsInDrills, describeDrillCommand } from '../validation/command-problems.ts';
@@ -108,7 +107,7 @@ function probeRow([name, { description, value, unit, arguments: args }]: readonl
 }
 
 function commandRow([name, { input }]: readonly [string, { readonly input: z.ZodType }]): readonly string[] {
-  const note = commandsForbiddenToOperators.has(name)
+  const note = drillPropertiesOf(name).isForbiddenToOperators
     ? '(not for operators) '
     : !isScoredCommand(name)
       ? '(unscored) '

@@ -1,7 +1,6 @@
 /** Assembles the run record for scoring and for the live view. */
 
 import type { CommandInput } from '../../api/commands.ts';
-import { isScoredCommand } from '../../api/commands.ts';
 import type { InjectedStep } from '../../api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '../../api/drills/drills.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
@@ -13,6 +12,7 @@ import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';
 import { describeOperatorAction } from '../actions/describe-action.ts';
+import { isScoredCommand } from '../command-properties.ts';
 import { asCommand, type Check } from '../drill-steps.ts';
 import { composeBilingual } from '../localize.ts';
 import type { Observation } from '../observation.ts';

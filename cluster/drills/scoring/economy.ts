@@ -1,6 +1,7 @@
 /** Compares the operator's actions with the drill's reference solution. */
-import { isScoredCommand } from '../../api/commands.ts';
+
 import type { OperatorAction } from '../../api/drills/drills.ts';
+import { isScoredCommand } from '../command-properties.ts';
 import type { Cast } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';
 

@@ -14,11 +14,11 @@ import { drillsErrors } from '../../i18n/messages/drills.en.ts';
 import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';
 import type { ActionContext } from '../actions/action-context.ts';
 import { assessAction } from '../actions/assess-action.ts';
-import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
 import { databasePath } from '../actions/file-changes.ts';
 import { Precautions } from '../actions/precautions.ts';
 import { repairPrice } from '../actions/repair-price.ts';
 import { ZnodeChanges } from '../actions/znode-changes.ts';
+import { drillPropertiesOf } from '../command-properties.ts';
 import type { Drill } from '../drill-file.ts';
 import { composeBilingual } from '../localize.ts';
 import { memberOf } from '../members.ts';
@@ -145,7 +145,7 @@ export class ActionRecorder implements CommandInterceptor {
   }
 
   async intercept<Value>({ name, input }: ValidatedCommand, run: () => Outcome<Value>): Outcome<Value> {
-    if (commandsForbiddenToOperators.has(name))
+    if (drillPropertiesOf(name).isForbiddenToOperators)
       return fail(drillsErrors.commandForbidden({ command: name }, {}));
     // What the input of a terminal does is detected like any action in a shell.
     if (name.startsWith('terminal.')) return run();

@@ -12,6 +12,7 @@ import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/
 import { fieldOf } from '../actions/action-context.ts';
 import type { ExecutedCommand } from '../actions/describe-action.ts';
 import { commandsOfFileChange, databasePath, hasData, type ServerFiles } from '../actions/file-changes.ts';
+import { drillPropertiesOf } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
 import { databaseFiles, entriesOf, newestFirst } from './database-files.ts';
 import { type Fingerprint, fingerprintOf } from './file-content.ts';
@@ -36,8 +37,6 @@ interface KnownFiles extends ServerFiles {
   readonly contents: ReadonlyMap<string, readonly Fingerprint[]>;
 }
 
-const fileCommands =
-  /^(?:serverFile\.(?:write|set|makeWritable|copyFrom|move\w+)|recovery\.(?:runServers|refound)|directory\.act|shell\.deleteLogs|site\.repair|backup\.restore|fault\.(?:inject|heal)|heal)$/;
 /** The changes of a fault that heals by itself may be found this much later. */
 const healMarginMs = 2_000;
 
@@ -168,7 +167,7 @@ export class ShellActions {
 
   /** Runs a command. Its own changes to files are not reported. */
   async during<Value>(command: string, run: () => Promise<Value>): Promise<Value> {
-    if (!fileCommands.test(command)) return run();
+    if (!drillPropertiesOf(command).changesServerFiles) return run();
     if (this.#beforeDeletion.size > 0) this.#scan([], 'now');
     if (command === deleteLogsCommand.name) this.resetContents();
     this.#runningCommands += 1;

@@ -1,10 +1,10 @@
 /** Defines the commands available to drills, and validates commands and fault targets. */
 import { z } from 'zod';
-import { type CommandName, commandDescription, commands, isCommandName } from '../../api/commands.ts';
+import { commandDescription, commands, isCommandName } from '../../api/commands.ts';
 import { faultTarget } from '../../api/faults/faults.ts';
 import { backupName } from '../../api/recovery/backups.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
+import { drillPropertiesOf } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
 import type { Path } from '../list-checks.ts';
 import { resolveText } from '../variables.ts';
@@ -16,71 +16,6 @@ interface StepContext {
   /** The names in the cast. */
   readonly names: readonly string[];
 }
-
-type Area<Name = CommandName> = Name extends `${infer Prefix}.${string}` ? Prefix : never;
-type Verb<Prefix extends Area, Name = CommandName> = Name extends `${Prefix}.${infer Rest}` ? Rest : never;
-
-/**
- * A drill can run only these commands. List none that controls other drills, accesses other ensembles, or uses the
- * user's files or identity. A drill schedules its faults through `method`.
- */
-const allowedVerbs: { readonly [Prefix in Area]?: readonly Verb<Prefix>[] } = {
-  action: ['plan', 'run'],
-  archive: ['list', 'prune'],
-  autopilot: ['set'],
-  backup: ['list', 'take', 'verify', 'delete', 'plan', 'restore', 'schedule'],
-  change: ['plan', 'continue', 'begin', 'abandon'],
-  directory: ['act'],
-  ensemble: ['read'],
-  fault: ['list', 'inject', 'plan', 'cutLinks', 'heal'],
-  log: ['read', 'search', 'find'],
-  member: ['start', 'stop', 'kill', 'pause', 'resume', 'restart'],
-  processLog: ['read'],
-  recording: ['show', 'read'],
-  recovery: ['plan', 'run', 'compare', 'planServers', 'runServers', 'survey', 'planRefounding', 'refound'],
-  remote: ['read'],
-  serverFile: [
-    'list',
-    'read',
-    'write',
-    'set',
-    'moveAside',
-    'copyAside',
-    'copyFrom',
-    'moveBack',
-    'makeWritable',
-    'shell',
-  ],
-  session: ['list', 'show', 'expire'],
-  settings: ['change'],
-  site: ['repair'],
-  timeline: ['read'],
-  tree: ['pack'],
-  watch: ['list'],
-  words: ['read'],
-  workload: ['start', 'stop', 'refresh', 'read', 'control'],
-  znode: [
-    'createOn',
-    'setOn',
-    'get',
-    'stat',
-    'acl',
-    'sync',
-    'children',
-    'create',
-    'set',
-    'delete',
-    'setAcl',
-    'acls',
-    'history',
-    'past',
-  ],
-};
-const allowedCommands = [
-  'partition',
-  'heal',
-  ...Object.entries(allowedVerbs).flatMap(([area, verbs]) => verbs.map((verb) => `${area}.${verb}`)),
-];
 
 const backupByName = { backup: backupName.nullable().default(null) };
 /** Restricted inputs for commands that normally accept any file path. */
@@ -107,7 +42,7 @@ const restrictedInputs: ReadonlyMap<string, z.ZodObject> = new Map([
  */
 export const commandsInDrills: readonly (readonly [string, { readonly input: z.ZodType }])[] = [
   ...Object.entries(commands)
-    .filter(([name]) => allowedCommands.includes(name))
+    .filter(([name]) => drillPropertiesOf(name).isScriptable)
     .map(([name, { input }]) => [name, { input: restrictedInputs.get(name) ?? input }] as const),
   [deleteLogsCommand.name, deleteLogsCommand],
 ];
@@ -126,7 +61,7 @@ export function commandProblems({
   const commandPath = [...path, 'command'];
   const allowed = commandsInDrills
     .map(([name]) => name)
-    .filter((name) => !byOperator || !commandsForbiddenToOperators.has(name));
+    .filter((name) => !byOperator || !drillPropertiesOf(name).isForbiddenToOperators);
   if (!isCommandName(command) && command !== deleteLogsCommand.name)
     return [
       {

@@ -17,7 +17,7 @@ import type { Outcome } from '../../../api/errors.ts';
 import type { SeededRandom } from '../../../base/seeded-random.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import { fieldOf } from '../../../drills/actions/action-context.ts';
-import { commandsForbiddenToOperators } from '../../../drills/actions/describe-action.ts';
+import { drillPropertiesOf } from '../../../drills/command-properties.ts';
 import { commandsInDrills } from '../../../drills/validation/command-problems.ts';
 import { deleteTree } from '../../../features/shared/workload/delete-tree.ts';
 import { administrativeCommand, configurationEdit, runInShell } from './shell-actions.ts';
@@ -52,7 +52,7 @@ export const playerCommands: readonly CommandName[] = [
   ...['tree.begin', 'tree.setAcls', 'tree.survey'],
 ]
   .filter(isCommandName)
-  .filter((name) => !commandsForbiddenToOperators.has(name));
+  .filter((name) => !drillPropertiesOf(name).isForbiddenToOperators);
 
 /** One value for each name of a field. A command's schema selects the fields that it has. */
 export function sampleInput(
