@@ -1,5 +1,5 @@
 /** A tab of Drills whose content needs the list of drills and the history. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -17,8 +17,13 @@ export function DrillListPage(props: {
   const history = useQuery('drill.history', { drill: null });
   const drills = list.query.last?.value;
   const missing = [list, history].find(({ query }) => query.last === null);
+  const page = useRef<HTMLDivElement>(null);
+  // The screens share one scrolling element, which would keep the position of a long lesson.
+  useEffect(() => {
+    if (props.tab === 'course') page.current?.scrollIntoView();
+  }, [props.tab]);
   return (
-    <div className="flex min-h-full flex-col">
+    <div ref={page} className="flex min-h-full flex-col">
       <DrillsHeader current={props.tab} />
       {missing?.query.kind === 'failed' ? (
         <Message
