@@ -2,7 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { lessonNames } from '../../cluster/drills/course/lessons.ts';
 import { readList, unpackHome } from '../../cluster/verify/e2e/testing/released-home.ts';
 import { parsePlaces } from './places.ts';
 import { parsePreferences } from './preferences.ts';
@@ -34,3 +35,13 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
     });
   },
 );
+
+it('recognizes every lesson that was finished in version f26603d9', () => {
+  const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  unpackHome('f26603d9', home);
+  const { settings } = JSON.parse(readFileSync(join(home, 'preferences.json'), 'utf8'));
+  const { finishedLessons = [] } = parsePreferences(settings);
+  expect(finishedLessons).toHaveLength(16);
+  expect(lessonNames).toEqual(expect.arrayContaining([...finishedLessons]));
+});

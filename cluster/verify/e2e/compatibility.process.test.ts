@@ -81,6 +81,14 @@ const releases = [
     formula: 5,
     score: /100 \/ 100/,
   },
+  {
+    release: 'f26603d9',
+    backup: '2027-01-02T111014.450Z-200000005.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'D01-w3ssga',
+    formula: 6,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -92,6 +100,7 @@ const homes = {
   '55281a1b': createHome(),
   '943dcd8e': createHome(),
   '6eb4712a': createHome(),
+  f26603d9: createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -297,6 +306,48 @@ describe('the files of version 6eb4712a', () => {
     expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
       value: { state: readJson(home.folder, 'incidents', id, 'incident.json') },
     });
+  });
+});
+
+describe('the files of version f26603d9', () => {
+  const home = homes.f26603d9;
+
+  it('include an undo file, which restores a deleted subtree', async () => {
+    const id = '20270102-111021-d738';
+    const file = join(home.folder, 'undo', `${id}.jsonl`);
+    // The file identifies its cluster by the address, and the ensemble takes another port if that one is in use.
+    const address = `127.0.0.1:${instances.f26603d9.ready.members[0]?.clientPort}`;
+    writeFileSync(file, readFileSync(file, 'utf8').replace('127.0.0.1:31112', address));
+    const undo = ['undo', '--connection', address];
+    expect(await home.json(...undo)).toMatchObject({
+      writes: [{ id, file, operation: 'delete', path: '/flags' }],
+      unreadable: [],
+    });
+    expect((await home.run(['get', '/flags'])).code).toBe(1);
+    const preview = await home.json(...undo, id, '--dry-run');
+    await home.json(...undo, id, '--allow-writes', address, '--confirm', String(preview['id']));
+    expect([await readText(home, '/flags'), await readText(home, '/flags/checkout')]).toEqual(['on', '群']);
+  });
+
+  it('include an archived ensemble, which is listed and can be read', async () => {
+    const name = '2027-01-02T111010Z-ensemble';
+    expect(await home.json('archive', 'list')).toMatchObject({
+      entries: [{ name, archivedAtMs: Date.parse('2027-01-02T11:10:10Z') }],
+    });
+    const directory = join(home.folder, 'data/archive', name, 'members/1/data');
+    const { code, stdout } = await home.run(['wal', 'export', '--dir', directory]);
+    expect([code, String(stdout)]).toEqual([0, expect.stringContaining('/archived')]);
+  });
+
+  it('include the progress in the course, which the console receives', async () => {
+    const { settings } = readJson(home.folder, 'preferences.json');
+    const { url, token } = consoleAddress(instances.f26603d9);
+    const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
+    expect(await (await fetch(`${url}preferences`, request)).json()).toMatchObject({ settings });
+  });
+
+  it('list only flags that the programs of the npm scripts still have', () => {
+    expect(readList(home.folder, 'flags.txt').filter((flag) => !currentFlags.includes(flag))).toEqual([]);
   });
 });
 

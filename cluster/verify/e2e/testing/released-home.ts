@@ -10,13 +10,23 @@
  * restart check, and a rolling restart that was killed while its second server was stopped.
  * 6eb4712a has a Kerberos connection, a compressed export, a restart check with its inputs, and an incident whose first
  * phase was declined.
+ * The home of version 0.6.0 has an ensemble that `muster reset` archived, an answer to every lesson of the course, and
+ * the undo file of `muster rm -r /flags`. Its connection `staging` led to the home's own ensemble.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export type Release = '09c37a4' | '5648160c' | '1cc8c8a0' | '995096af' | '55281a1b' | '943dcd8e' | '6eb4712a';
+export type Release =
+  | '09c37a4'
+  | '5648160c'
+  | '1cc8c8a0'
+  | '995096af'
+  | '55281a1b'
+  | '943dcd8e'
+  | '6eb4712a'
+  | 'f26603d9';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
