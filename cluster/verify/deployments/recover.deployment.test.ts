@@ -1,4 +1,4 @@
-/** Damages and repairs an ensemble on real Docker, systemd or Kubernetes. See docs/reference/hosts.md. */
+/** Damages and repairs an ensemble on real Docker, systemd or Kubernetes. See docs/internals/testing.md. */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
