@@ -208,8 +208,7 @@ export class Supervisor {
       backgroundTasks,
       hidesFaults,
     });
-    const steps = () => this.nextStep.applicable();
-    this.autopilot = new Autopilot({ ...context, changes, settings, backups, steps });
+    this.autopilot = new Autopilot({ ...context, changes, settings, backups, nextStep: this.nextStep });
     this.#monitor = new EnsembleMonitor({
       ...context,
       changes,

@@ -13,7 +13,6 @@ import {
 } from '../../../api/ensemble/autopilot.ts';
 import { policyUnavailableReason } from '../../../api/ensemble/autopilot-support.ts';
 import type { ApiError } from '../../../api/errors.ts';
-import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { recordSaveFailed } from '../../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
@@ -21,14 +20,13 @@ import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { autopilotMessages } from '../../../i18n/messages/autopilot.en.ts';
 import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
+import type { NextStepService } from '../next-step/next-step-service.ts';
 import { actionsConflict } from './conflict.ts';
 import { findEscalations } from './escalations.ts';
-import { followSteps } from './follow-steps.ts';
 import { describeAction, executeAction, type Operations } from './operations.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
-import { restartCrashed, restartStalled, resumePaused } from './policies/processes.ts';
-import { replaceDiverged, replaceLost } from './policies/replacements.ts';
+import { takeSteps } from './policies/repairs.ts';
 import { applySettings } from './policies/settings.ts';
 import {
   type Action,
@@ -45,22 +43,21 @@ const pollPeriodMs = 500;
 const backupsPeriodMs = 30_000;
 
 const policies = {
-  restartCrashed,
-  replaceLost,
+  restartCrashed: takeSteps('restartCrashed'),
+  replaceLost: takeSteps('replaceLost'),
   leaveSickDisk: avoidSlowDisk,
   readOnlyWhenFull,
   backups,
-  mendDiverged: replaceDiverged,
-  resumePaused,
-  restartStalled,
+  mendDiverged: takeSteps('mendDiverged'),
+  resumePaused: takeSteps('resumePaused'),
+  restartStalled: takeSteps('restartStalled'),
   applySettings,
 } as const satisfies Record<AutopilotPolicy, Policy>;
 
 export interface AutopilotOptions extends Operations {
   readonly event: (event: NewEvent) => void;
   readonly changed: () => void;
-  /** The steps of the repair that apply now, the next one first. */
-  readonly steps: () => readonly NextStep[];
+  readonly nextStep: NextStepService;
 }
 
 type LastAction = AutopilotView['policies'][number]['last'];
@@ -147,7 +144,8 @@ export class Autopilot {
       ensemble,
       nowMs,
       backups: this.#backups,
-      steps: this.#options.steps(),
+      steps: this.#options.nextStep.applicable(),
+      memberSteps: this.#options.nextStep.forAutopilot(),
       history: this.#history.map((record) => ({
         ...record,
         atMs: nowMs - (monotonicMs - record.atMs),
@@ -159,7 +157,7 @@ export class Autopilot {
       void this.#readBackups(monotonicMs);
     const escalations: Escalation[] = [];
     for (const policy of this.#enabled) {
-      for (const advice of policies[policy](context).map((it) => followSteps(it, context, this.#enabled))) {
+      for (const advice of policies[policy](context)) {
         if (advice.kind === 'escalate') escalations.push(advice);
         else if (![...this.#running].some((action) => actionsConflict(action, advice.action)))
           void this.#execute(policy, advice);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { AutopilotPolicy } from '../../../api/ensemble/autopilot.ts';
 import type { HealthReason } from '../../../api/findings/health.ts';
+import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { inEnglish } from '../../../base/testing/in-english.ts';
 import {
   crashedWith,
@@ -7,15 +9,17 @@ import {
   type SampleMember,
   stopped,
 } from '../../../control/supervisor/testing/sample-ensemble.ts';
-import { campaign, changeMembership, operate, step } from '../next-step/steps.ts';
+import { campaign, changeMembership, inspect, operate, step } from '../next-step/steps.ts';
 import { findEscalations } from './escalations.ts';
-import { followSteps } from './follow-steps.ts';
 import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
 
 describe('the autopilot escalates', () => {
   const enabled = new Set(['restartCrashed', 'replaceLost', 'mendDiverged'] as const);
   const escalations = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
-    findEscalations(sampleContext(members, reasons, change), enabled);
+    findEscalations(
+      { ...sampleContext(members, reasons, change), memberSteps: [operate('start', 2, '')] },
+      enabled,
+    );
 
   it.each([
     [step('recover', { title: 'Recover', why: 'Lost.' }), 'lost-majority', 'Recover.'],
@@ -30,13 +34,15 @@ describe('the autopilot escalates', () => {
     expect(inEnglish(findEscalations(context, enabled))).toMatchObject([{ page, todo }]);
   });
 
-  it('a start on a directory that must be replaced, unless it may replace the member', () => {
-    const steps = [changeMembership('replace', 2, 'Damaged.')];
-    const context = { ...sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), steps };
-    const start = { kind: 'act', action: { kind: 'start', member: 2 }, why: '' } as const;
-    expect(followSteps(start, context, new Set())).toMatchObject({ kind: 'escalate', what: 'Damaged.' });
-    expect(followSteps(start, context, enabled)).toMatchObject({ action: { kind: 'replace', member: 2 } });
-    expect(followSteps(start, { ...context, steps: [operate('start', 2, '')] }, enabled)).toBe(start);
+  it('a crashed member unless an enabled policy takes its step', () => {
+    const context = sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]);
+    const count = (memberSteps: readonly NextStep[], policy: AutopilotPolicy) =>
+      findEscalations({ ...context, memberSteps }, new Set([policy])).length;
+    const replace = changeMembership('replace', 2, 'Damaged.');
+    expect(count([replace], 'restartCrashed')).toBe(1);
+    expect(count([replace], 'replaceLost')).toBe(0);
+    expect(count([inspect], 'restartCrashed')).toBe(0);
+    expect(count([operate('start', 3, '')], 'restartCrashed')).toBe(1);
   });
 
   it('the root cause instead of its symptoms', () => {

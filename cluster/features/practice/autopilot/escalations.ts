@@ -5,29 +5,13 @@
 
 import type { AutopilotPolicy } from '../../../api/ensemble/autopilot.ts';
 import { findingTodo, stepTodo } from '../../../api/findings/advice.ts';
-import {
-  findingText,
-  isDirectoryMisconfigured,
-  isEnsembleServing,
-  runbookPageOf,
-} from '../../../api/findings/findings.ts';
+import { findingText, isEnsembleServing, runbookPageOf } from '../../../api/findings/findings.ts';
 import type { Finding } from '../../../api/findings/health.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import type { PageName } from '../../../api/runbook/runbook.ts';
 import { asSentence } from '../../../i18n/message.ts';
+import { isHandled } from './policies/repairs.ts';
 import type { Escalation, PolicyContext } from './policy.ts';
-
-const policyByFinding: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
-  memberDown: 'restartCrashed',
-  crashLoop: 'restartCrashed',
-  memberPaused: 'resumePaused',
-  memberSilent: 'restartStalled',
-  applyStalled: 'restartStalled',
-  memberLost: 'replaceLost',
-  directoryRefused: 'replaceLost',
-  memberFenced: 'mendDiverged',
-  diverged: 'mendDiverged',
-};
 
 /** How long a finding must persist before it is escalated. Unlisted kinds are never escalated. */
 const escalationDelayMs: Partial<Record<Finding['kind'], number>> = {
@@ -53,7 +37,7 @@ const escalationDelayMs: Partial<Record<Finding['kind'], number>> = {
   crashLoop: 30_000,
   memberPaused: 30_000,
   memberSilent: 60_000,
-  applyStalled: 30_000,
+  applyStalled: 60_000,
   memberNotServing: 30_000,
   memberLost: 30_000,
   directoryRefused: 30_000,
@@ -68,7 +52,7 @@ export function findEscalations(
   const quorum = quorumEscalation(context);
   const overdue = context.ensemble.health.reasons.filter(
     (finding) =>
-      needsOperator(finding, enabled) &&
+      needsOperator(finding, context, enabled) &&
       context.nowMs - finding.sinceMs >= (escalationDelayMs[finding.kind] ?? 0),
   );
   const causes = overdue.filter(({ kind }) => !symptoms.has(kind));
@@ -82,14 +66,15 @@ export function findEscalations(
 
 const symptoms: ReadonlySet<Finding['kind']> = new Set(['noQuorum', 'noLeader', 'sessionsExpiring']);
 
-function needsOperator(finding: Finding, enabled: ReadonlySet<AutopilotPolicy>): boolean {
+function needsOperator(
+  finding: Finding,
+  context: PolicyContext,
+  enabled: ReadonlySet<AutopilotPolicy>,
+): boolean {
   if (escalationDelayMs[finding.kind] === undefined) return false;
   // A stopped member was stopped deliberately.
   if (finding.kind === 'memberDown' && finding.state !== 'crashed') return false;
-  if (finding.kind === 'diverged' && finding.majority.length === 0) return true;
-  if (finding.kind === 'directoryRefused' && isDirectoryMisconfigured(finding)) return true;
-  const policy = policyByFinding[finding.kind];
-  return policy === undefined || !enabled.has(policy);
+  return !isHandled(finding, context, enabled);
 }
 
 function escalationFor(finding: Finding, { ensemble, steps }: PolicyContext): Escalation {

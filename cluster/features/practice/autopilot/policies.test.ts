@@ -3,6 +3,7 @@ import type { AutopilotPolicy } from '../../../api/ensemble/autopilot.ts';
 import { defaultSettings, redactSettings } from '../../../api/ensemble/settings.ts';
 import type { HealthReason } from '../../../api/findings/health.ts';
 import type { BackupView } from '../../../api/recovery/backups.ts';
+import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { inEnglish } from '../../../base/testing/in-english.ts';
 import {
   crashedWith,
@@ -12,10 +13,10 @@ import {
   type SampleMember,
   stopped,
 } from '../../../control/supervisor/testing/sample-ensemble.ts';
+import { changeMembership, finishChange, inspect, operate } from '../next-step/steps.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
-import { restartCrashed, restartStalled, resumePaused } from './policies/processes.ts';
-import { replaceDiverged, replaceLost } from './policies/replacements.ts';
+import { takeSteps } from './policies/repairs.ts';
 import { type Action, type ActionRecord, type PolicyContext, pruneHistory } from './policy.ts';
 import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
 
@@ -33,6 +34,16 @@ const pastAction = (
 });
 const start = { kind: 'start', member: 2 } as const;
 
+const withSteps =
+  (policy: AutopilotPolicy, ...memberSteps: NextStep[]) =>
+  (context: PolicyContext) =>
+    takeSteps(policy)({ ...context, memberSteps });
+const replacement = changeMembership('replace', 2, 'Damaged.');
+const restartCrashed = withSteps('restartCrashed', operate('start', 2, ''));
+const restartStalled = withSteps('restartStalled', operate('restart', 2, ''), operate('restart', 3, ''));
+const resumePaused = withSteps('resumePaused', operate('resume', 2, ''));
+const replaceLost = withSteps('replaceLost', replacement);
+
 describe('a crashed member', () => {
   const adviceAfterStarts = (...agesMs: readonly number[]) =>
     restartCrashed(
@@ -43,6 +54,13 @@ describe('a crashed member', () => {
 
   it('is started, with its exit message as the reason', () => {
     expect(adviceAfterStarts()).toEqual([{ kind: 'act', action: start, why: 'Why.' }]);
+  });
+
+  it('is not started before the inspection, or if it must be replaced', () => {
+    const context = sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]);
+    expect(withSteps('restartCrashed', inspect)(context)).toEqual([]);
+    expect(withSteps('restartCrashed', replacement)(context)).toEqual([]);
+    expect(replaceLost(context)).toMatchObject([{ action: { kind: 'replace', member: 2 } }]);
   });
 
   it('is restarted with exponential backoff', () => {
@@ -149,27 +167,29 @@ describe('a member with an unusable data directory', () => {
   const replace = { kind: 'replace', member: 2 } as const;
   const members = [connectedLeader, crashedWith(), follows];
 
-  it('is replaced only if the others form a quorum', () => {
-    expect(replaceLost(sampleContext(members, [missingDirectory]))).toMatchObject([{ action: replace }]);
-    expect(replaceLost(sampleContext([connectedLeader, crashedWith(), stopped], [missingDirectory]))).toEqual(
-      [],
-    );
+  it('is replaced after a delay, and only if that is its step', () => {
+    const context = sampleContext(members, [missingDirectory]);
+    expect(replaceLost(context)).toMatchObject([{ action: replace }]);
+    expect(replaceLost({ ...context, nowMs: nowMs - 51_000 })).toEqual([]);
+    expect(withSteps('replaceLost')(context)).toEqual([]);
+  });
+
+  it('is escalated after three replacements', () => {
+    const history = [60_000, 40_000, 20_000].map((agoMs) => pastAction(replace, agoMs));
+    expect(replaceLost(sampleContext(members, [missingDirectory], { history }))).toMatchObject([
+      { kind: 'escalate' },
+    ]);
   });
 
   it('is not replaced if the directory belongs to another member', () => {
     expect(replaceLost(sampleContext(members, [{ ...missingDirectory, problem: 'foreign' }]))).toEqual([]);
   });
 
-  it('is replaced after divergence only if a majority agrees', () => {
-    const differs = (majority: number[]): HealthReason => ({
-      kind: 'diverged',
-      member: 2,
-      index: 7,
-      majority,
-    });
-    const all = [connectedLeader, follows, follows];
-    expect(replaceDiverged(sampleContext(all, [differs([1, 3])]))).toMatchObject([{ action: replace }]);
-    expect(replaceDiverged(sampleContext(all, [differs([])]))).toEqual([]);
+  it('is replaced after divergence only by the policy for divergence', () => {
+    const differs: HealthReason = { kind: 'diverged', member: 2, index: 7, majority: [1, 3] };
+    const context = sampleContext([connectedLeader, follows, follows], [differs]);
+    expect(withSteps('mendDiverged', replacement)(context)).toMatchObject([{ action: replace }]);
+    expect(replaceLost(context)).toEqual([]);
   });
 
   it('has its replacement resumed only if the autopilot started it', () => {
@@ -186,17 +206,16 @@ describe('a member with an unusable data directory', () => {
       by: 'autopilot',
       archive: null,
     };
+    const adviceFor = withSteps('replaceLost', finishChange(2), replacement);
     const resumes = [{ action: { kind: 'continue', member: 2 } }];
     const history = [pastAction(replace, 20_000)];
-    expect(replaceLost(sampleContext(members, [missingDirectory], { change, history }))).toMatchObject(
-      resumes,
-    );
+    expect(adviceFor(sampleContext(members, [missingDirectory], { change, history }))).toMatchObject(resumes);
     // An earlier supervisor already removed the member, so there is no finding.
     expect(
-      replaceLost(sampleContext(members, [], { change: { ...change, state: 'interrupted' } })),
+      adviceFor(sampleContext(members, [], { change: { ...change, state: 'interrupted' } })),
     ).toMatchObject(resumes);
     expect(
-      replaceLost(sampleContext(members, [missingDirectory], { change: { ...change, by: 'operator' } })),
+      adviceFor(sampleContext(members, [missingDirectory], { change: { ...change, by: 'operator' } })),
     ).toEqual([]);
   });
 });

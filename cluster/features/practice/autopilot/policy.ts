@@ -35,8 +35,10 @@ export interface ActionRecord {
 export interface PolicyContext {
   readonly nowMs: number;
   readonly ensemble: Omit<EnsembleView, 'autopilot'>;
-  /** The steps of the repair that apply now, the next one first. */
+  /** The steps of the repair that the operator sees, the next one first. */
   readonly steps: readonly NextStep[];
+  /** The steps that the members need, whatever the operator must repair first. */
+  readonly memberSteps: readonly NextStep[];
   /** Null if the backups have not been listed. */
   readonly backups: { readonly schedule: BackupSchedule; readonly newest: BackupView | null } | null;
   /** The autopilot enabled read-only mode and must disable it once disk space is available. */

@@ -16,8 +16,8 @@ import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
 import { type InspectionSource, standingError } from './inspection.ts';
 import { InspectionCache } from './inspection-cache.ts';
-import { applicableSteps, patienceMs } from './rules.ts';
-import type { Component, Correction, MemberFacts } from './situation.ts';
+import { applicableSteps, memberSteps, patienceMs } from './rules.ts';
+import type { Component, Correction, EnsembleSituation, MemberFacts } from './situation.ts';
 
 interface Environment extends ChangeEnvironment, InspectionSource {
   readonly faults: FaultService;
@@ -88,12 +88,24 @@ export class NextStepService {
 
   /** The steps that apply now, the next one first. Starts an inspection of the data directories if one is due. */
   applicable(): readonly NextStep[] {
-    const { view, faults, recovery, isClosing, hidesFaults, ensembleStore } = this.#environment;
+    const { view, faults, hidesFaults } = this.#environment;
     const ensemble = view();
     // The exercise on ZooKeeper is to repair the servers' files, with the help of the incident's plan.
     if (hidesFaults && ensemble.engine === 'zookeeper') return [];
     // A fault that the operator must find may be the reason why no other step works.
     if (hidesFaults && faults.open.some(isInEnvironment(ensemble))) return [];
+    return applicableSteps(this.#situationOf(ensemble)).filter(
+      ({ kind }) => !hidesFaults || kind !== 'reset',
+    );
+  }
+
+  /** The steps from which the autopilot chooses. They can reveal the fault of a drill, so no client may read them. */
+  forAutopilot(): readonly NextStep[] {
+    return memberSteps(this.#situationOf(this.#environment.view()));
+  }
+
+  #situationOf(ensemble: EnsembleView): EnsembleSituation {
+    const { faults, recovery, isClosing, hidesFaults, ensembleStore } = this.#environment;
     const open = hidesFaults ? [] : faults.open;
     const facts = {
       ensemble,
@@ -108,8 +120,7 @@ export class NextStepService {
       components: open.flatMap((entry) => componentOf(entry, ensemble) ?? []),
       quietMs: performance.now() - this.#changedAtMs,
     };
-    const inspect = () => this.#inspections.read(facts);
-    return applicableSteps({ ...facts, inspect }).filter(({ kind }) => !hidesFaults || kind !== 'reset');
+    return { ...facts, inspect: () => this.#inspections.read(facts) };
   }
 
   #factsOf(view: MemberView, { ensemble, open }: Facts): MemberFacts {

@@ -6,7 +6,7 @@ import { emptyView } from '../../../app/testing/idle-ensemble.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { sampleMembers, stopped } from '../../../control/supervisor/testing/sample-ensemble.ts';
-import { applicableSteps, patienceMs } from './rules.ts';
+import { applicableSteps, memberSteps, patienceMs } from './rules.ts';
 import type { Directory, EnsembleSituation, MemberFacts } from './situation.ts';
 import { step } from './steps.ts';
 
@@ -248,5 +248,35 @@ describe('the next step', () => {
     expect(String(findingTodo(finding, given.ensemble, applicableSteps(given)[0] ?? null))).toBe(
       'Next step: Replace member 3. Command: `muster member replace 3`.',
     );
+  });
+});
+
+describe('the steps for the autopilot', () => {
+  const diverged = (majority: number[]): Sample => ({
+    finding: { kind: 'diverged', member: 3, index: 7, majority },
+  });
+
+  it.each<[string, EnsembleSituation, string[]]>([
+    [
+      'start a member despite a faulty disk',
+      situation([up, up, down], { components: [{ what: 'disk', members: [1] }] }),
+      ['start'],
+    ],
+    [
+      'start a member beside a suspended one',
+      situation([{ state: 'suspended' }, up, down]),
+      ['resume', 'start'],
+    ],
+    [
+      'resume a member before the inspection',
+      situation([{ state: 'suspended' }, up, down], { inspect: () => null }),
+      ['resume', 'inspect'],
+    ],
+    ['wait for a running operation', situation([up, up, down], { isBusy: true }), ['wait']],
+    ['replace no member that the quorum needs', situation([up, up, { ...lost, mayLeave: false }]), []],
+    ['replace a member that differs from a majority', situation([up, up, diverged([1, 2])]), ['replace']],
+    ['replace no member if no majority agrees', situation([up, up, diverged([])]), []],
+  ])('%s', (_, facts, kinds) => {
+    expect(memberSteps(facts).map(({ kind }) => kind)).toEqual(kinds);
   });
 });

@@ -4,6 +4,7 @@
  * a step that can lose data comes only when no other is left.
  */
 
+import type { EnsembleChange } from '../../../api/ensemble/changes.ts';
 import { findingImpact, findingText, isEnsembleServing } from '../../../api/findings/findings.ts';
 import type { Finding } from '../../../api/findings/health.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
@@ -29,10 +30,7 @@ type Inspected = EnsembleSituation & { readonly inspection: Inspection };
 /** The rows that need no knowledge of the data directories. */
 const environmentRules: Readonly<Record<string, Rule>> = {
   operationRunning: ({ isBusy }) => (isBusy ? [steps.wait(messages.waitForOperation)] : []),
-  suspended: ({ members }) =>
-    members
-      .filter(({ state }) => state === 'suspended')
-      .map(({ id }) => steps.operate('resume', id, messages.resumeWhy)),
+  suspended: resumeSuspended,
   faultyComponent: ({ components }) => combineLinks(components).map(steps.repair),
   wrongServerSetting: ({ ensemble, members }) =>
     members.flatMap((member) =>
@@ -61,8 +59,9 @@ const dataRules: Readonly<Record<string, (situation: Inspected) => readonly Next
   changeIncomplete: ({ ensemble }) => {
     const { change } = ensemble;
     if (change?.state === 'running') return [steps.wait(messages.waitForChange({ member: change.member }))];
-    const isUnfinished = change?.state === 'failed' || change?.state === 'interrupted';
-    return isUnfinished && isEnsembleServing(ensemble) ? [steps.finishChange(change.member)] : [];
+    return change !== null && isUnfinished(change) && isEnsembleServing(ensemble)
+      ? [steps.finishChange(change.member)]
+      : [];
   },
   unusableData: (situation) =>
     situation.members.flatMap((member) => {
@@ -108,6 +107,29 @@ export function applicableSteps(situation: EnsembleSituation): readonly NextStep
   const { ensemble, members } = situation;
   const isWhole = ensemble.health.level === 'healthy' || members.every(({ isWorking }) => isWorking);
   return waits.length > 0 || isWhole ? waits : [inspection?.lastResort ?? startAgain(messages.resetStuck)];
+}
+
+/**
+ * The steps for the members, even if a component or a setting must be repaired first. The autopilot takes these,
+ * because it cannot repair a component, and one slow disk must not keep it from starting another member.
+ */
+export function memberSteps(situation: EnsembleSituation): readonly NextStep[] {
+  if (situation.isBusy) return [steps.wait(messages.waitForOperation)];
+  const resumes = resumeSuspended(situation);
+  if (!needsInspection(situation) && !isUnfinished(situation.ensemble.change)) return resumes;
+  const inspection = situation.inspect() ?? steps.inspect;
+  if ('kind' in inspection) return [...resumes, inspection];
+  return [...resumes, ...Object.values(dataRules).flatMap((rule) => rule({ ...situation, inspection }))];
+}
+
+function resumeSuspended({ members }: EnsembleSituation): readonly NextStep[] {
+  return members
+    .filter(({ state }) => state === 'suspended')
+    .map(({ id }) => steps.operate('resume', id, messages.resumeWhy));
+}
+
+function isUnfinished(change: EnsembleChange | null): boolean {
+  return change?.state === 'failed' || change?.state === 'interrupted';
 }
 
 /** A partition can consist of several cuts, which are repaired in one step. */

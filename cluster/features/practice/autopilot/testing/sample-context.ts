@@ -34,6 +34,7 @@ export function sampleContext(
     history,
     backups: null,
     steps: [],
+    memberSteps: [],
     readOnlyUntilRoom: false,
     ensemble: {
       name: 'sample',
