@@ -2,51 +2,16 @@
 // change that the quick tests accept. `--since=COMMIT` limits it to the lines that have changed since then.
 // Stryker is installed in `.cache` on first use, because it would add over 100 packages.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isBelow, testFile, testSupportFile } from './layers.js';
+import { isBelow, testFile } from './layers.js';
 import { repositoryRoot } from './make.js';
+import { filesBelow, groups, testsOf } from './mutation-groups.js';
 
 /** The last version that runs on Node 20. Earlier ones get no coverage from Vitest 4.1, and run every test for each change. */
 const version = '9.6.1';
 const folder = join(repositoryRoot, '.cache/stryker');
 const packages = join(folder, 'node_modules/@stryker-mutator');
-const outage = 'cluster/features/production/outage';
-
-/** The tests that drive `recover` and `restart` from the CLI and the console. */
-const entryTests = 'cluster/cli/recovery/refusals.test.ts';
-
-/**
- * Each group mutates all source in its folders, and loads their tests and the further ones in `tests`.
- * @type {Record<string, { folders: string[], tests: string[] }>}
- */
-const groups = {
-  commands: { folders: ['cluster/cli/recovery'], tests: [] },
-  incident: { folders: [`${outage}/incident`], tests: [entryTests] },
-  hosts: {
-    folders: [`${outage}/hosts`],
-    tests: [entryTests, `${outage}/incident/{admit-hosts,judge-leftovers}.test.ts`],
-  },
-  runner: { folders: [`${outage}/runner`], tests: [`${outage}/incident/recovery-run.test.ts`] },
-  plan: { folders: [`${outage}/repair-plan`], tests: [`${outage}/runner/*.test.ts`] },
-  check: {
-    folders: [`${outage}/diagnosis/next-start`],
-    tests: [`${outage}/incident/worker/check-hosts.test.ts`],
-  },
-  // It decides which inputs are foreign.
-  inputs: { folders: [`${outage}/diagnosis/worker`], tests: [entryTests] },
-  start: { folders: [`${outage}/start-inspection`], tests: [] },
-  backups: { folders: ['cluster/features/production/outage/backups'], tests: [] },
-  undo: { folders: ['cluster/features/shared/znodes/undo'], tests: [] },
-  steps: { folders: ['cluster/features/practice/next-step'], tests: [] },
-  harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
-};
-
-/** @param {string} folder */
-const filesBelow = (folder) =>
-  readdirSync(join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' })
-    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
-    .filter((file) => file.endsWith('.ts') && !testSupportFile.test(file));
 
 /** @param {readonly string[]} args @param {NodeJS.ProcessEnv} [env] */
 function run(args, env) {
@@ -69,7 +34,7 @@ function changedRanges(file, commit) {
   );
 }
 
-/** @param {string} name @param {{ folders: string[], tests: string[] }} group */
+/** @param {string} name @param {import('./mutation-groups.js').Group} group */
 function runGroup(name, group) {
   const files = group.folders.flatMap(filesBelow);
   const isChosen = (/** @type {string} */ file) =>
@@ -77,8 +42,7 @@ function runGroup(name, group) {
   const chosen = files.filter((file) => !testFile.test(file) && isChosen(file));
   const mutate = since === undefined ? chosen : chosen.flatMap((file) => changedRanges(file, since));
   if (mutate.length === 0) return;
-  // A further suffix, as in `x.process.test.ts`, marks a slow test.
-  const tests = [...files.filter((file) => /\/[\w-]+\.test\.ts$/.test(file)), ...group.tests];
+  const tests = testsOf(group);
   const configuration = {
     mutate,
     testRunner: 'vitest',

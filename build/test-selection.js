@@ -2,9 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { isBelow, testFile } from './layers.js';
 import { repositoryRoot } from './make.js';
+import { groups, testsOf } from './mutation-groups.js';
+import { guardBugs } from './seeded-bugs/bugs.js';
 
-/** `npm test` loads these only after a change in their folder. Most take 1.5 s or more. */
+/** `npm test` loads these only after a change in their folder, or in code that they protect. Most take 1.5 s or more. */
 const slowFiles = [
   'build/canary.test.ts',
   'build/tidy.test.ts',
@@ -134,8 +137,8 @@ export function filesWithSlowPart(part, env) {
     .filter((file) => /\.test\.tsx?$/.test(file) && slowPartOf(file) === part);
 }
 
-/** The folders with files that are uncommitted or not yet on the upstream branch. Without Git, there are none. */
-export function changedFolders(cwd = repositoryRoot) {
+/** The files that are uncommitted or not yet on the upstream branch. Without Git, there are none. */
+export function changedFiles(cwd = repositoryRoot) {
   const names = (/** @type {string[]} */ ...args) =>
     spawnSync('git', [...args, '-z'], { cwd, encoding: 'utf8' }).stdout?.split('\0') ?? [];
   const files = [
@@ -143,13 +146,29 @@ export function changedFolders(cwd = repositoryRoot) {
     ...names('diff', '--name-only', '@{upstream}...HEAD'),
     ...names('ls-files', '--others', '--exclude-standard'),
   ];
-  return [...new Set(files.filter(Boolean).map(posix.dirname))].filter((it) => existsSync(join(cwd, it)));
+  return [...new Set(files.filter(Boolean))];
 }
 
-/** The unit and DOM test files in these folders, of which `npm test` leaves out some or all tests. @param {readonly string[]} folders */
-export function omittedTestsIn(folders) {
-  return folders
-    .flatMap((folder) => readdirSync(join(repositoryRoot, folder)).map((name) => posix.join(folder, name)))
+/** The tests that the seeded bugs and the mutation groups name for a file. They can be in any folder. @param {string} file */
+function protectingTests(file) {
+  const bugs = guardBugs.filter(({ edits }) => edits.some((edit) => edit.file === file));
+  const own = Object.values(groups).filter(({ folders }) => folders.some((folder) => isBelow(file, folder)));
+  // Tests with the tag `slow` count for neither, so only the files that `npm test` does not load are missing.
+  return [...bugs.flatMap(({ tests }) => tests), ...(testFile.test(file) ? [] : own.flatMap(testsOf))].filter(
+    isListed,
+  );
+}
+
+/**
+ * The unit and DOM test files that are beside the changed files or protect them, and of which `npm test` leaves out
+ * some or all tests.
+ * @param {readonly string[]} changed
+ */
+export function omittedTestsFor(changed) {
+  const beside = [...new Set(changed.map(posix.dirname))]
+    .filter((folder) => existsSync(join(repositoryRoot, folder)))
+    .flatMap((folder) => readdirSync(join(repositoryRoot, folder)).map((name) => posix.join(folder, name)));
+  return [...new Set([...beside, ...changed.flatMap(protectingTests)])]
     .filter(
       (file) => /\.test\.tsx?$/.test(file) && !/\.(?:process|interop|browser|bench|deployment)\./.test(file),
     )

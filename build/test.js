@@ -1,4 +1,4 @@
-// `npm test`: the quick tests, and the other unit tests of the folders with changed files. `--slow` runs the slow tests
+// `npm test`: the quick tests, and the other unit tests that concern the changed files. `--slow` runs the slow tests
 // instead, and `--all` runs both with the tests tagged `exhaustive`. A file filter selects among all tests:
 // `npm test -- cluster/engine/raft`. Other arguments go to Vitest. With CI=true or --ci a skipped test fails the run.
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { bin, runNode } from './run-node.js';
 import { formatSummary, mergeReports, slowestFiles, summarizeReport } from './test-report.js';
-import { changedFolders, omittedTestsIn } from './test-selection.js';
+import { changedFiles, omittedTestsFor } from './test-selection.js';
 
 const testsTimeoutMs = 180 * 60_000;
 /** Why a run leaves out the tests with a tag. @type {Readonly<Record<string, string>>} */
@@ -123,11 +123,13 @@ async function runQuickTests(filters, omittedTags) {
   return reports.reduce(mergeReports);
 }
 
-/** The slow part of the folders with changed files. In CI, the slow run follows and has it. @param {readonly string[]} filters */
-async function runChangedFolders(filters) {
-  const files = omittedTestsIn(changedFolders());
+/** Runs the omitted tests of the changed files. In CI, the slow run follows and has them. @param {readonly string[]} filters */
+async function runTestsOfChanges(filters) {
+  const files = omittedTestsFor(changedFiles());
   if (files.length === 0) return null;
-  console.log(`Running the other unit tests of ${[...new Set(files.map(dirname))].join(', ')}.`);
+  console.log(
+    `Running further unit tests for the changed files, in ${[...new Set(files.map(dirname))].join(', ')}.`,
+  );
   return runTests({
     options: quickOptions(['unit', 'dom']),
     filters: [...filters, ...files],
@@ -158,7 +160,7 @@ async function main() {
   const first = isQuick
     ? await runQuickTests(filters, omittedTags)
     : await runTests({ options: ['--reporter=default'], filters, omittedTags, env });
-  const changed = isQuick && !strict ? await runChangedFolders(filters) : null;
+  const changed = isQuick && !strict ? await runTestsOfChanges(filters) : null;
   const report = changed === null ? first : mergeReports(first, changed);
   const tests = summarizeReport(report, { omittedTags });
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
