@@ -10,18 +10,18 @@ export const copiesMax = 32;
 export const copiesSelection = z.object({
   /** The name, path or `myid` of a copy, or the letter of a history. */
   survivor: z.string().nullable().default(null),
-  /** Null selects the last transaction. */
+  /** The transaction at which the selected state ends. Null selects the last transaction. */
   limit: z.object({ at: logLocator, isInclusive: z.boolean() }).nullable().default(null),
 });
 export type CopiesSelection = z.infer<typeof copiesSelection>;
 
-/** Inclusive, and within one epoch. */
+/** A range of zxids within one epoch, including both ends. */
 const zxidRange = z.object({ from: decimalId, to: decimalId });
 export type ZxidRange = z.infer<typeof zxidRange>;
 
 const comparedCopy = z.object({
   name: z.string(),
-  /** Its `dataDir` and any `dataLogDir`, or its file. A folder in an archive is `ARCHIVE:PATH`. */
+  /** The copy's `dataDir` and any `dataLogDir`, or its file. A folder in an archive is `ARCHIVE:PATH`. */
   folders: z.array(z.string()),
   myid: z.number().nullable(),
   currentEpoch: z.number().nullable(),
@@ -33,13 +33,13 @@ const comparedCopy = z.object({
   history: z.string().nullable(),
   lastZxid: decimalId.nullable(),
   lastTimeMs: z.number().nullable(),
-  /** It holds the last transaction of the selected or recommended history. */
+  /** The copy holds the last transaction of the selected or recommended history. */
   isNewest: z.boolean(),
   /** How far its own snapshot and logs lead without damage or a gap. */
   usableZxid: decimalId,
   /** The transactions of the other copies, and its own after `usableZxid`, that a start from it alone would lose. */
   lostTransactions: z.number(),
-  /** Its readable transactions. Those that several histories share belong to the selected or recommended one. */
+  /** The copy's readable transactions. Those that several histories share belong to the selected or recommended one. */
   ranges: z.array(zxidRange.extend({ history: z.string() })),
   /** Transactions of its history that it lacks after its newest valid snapshot. */
   gaps: z.array(zxidRange),
@@ -65,11 +65,10 @@ const comparedHistory = z.object({
   /** A capital letter. */
   id: z.string(),
   /**
-   * Its relation to the selected or recommended history, which is `main`.
-   * `uncommitted`: a later leader discarded its last transactions, rightly unless its majority had lost data.
-   * `altered`: one of its records was changed after the server had written it.
-   * `diverged`: both have transactions that were committed.
-   * `unknown`: the files do not show whether it is `uncommitted` or `diverged`.
+   * The history's relation to the selected or recommended history, which is `main`. `uncommitted`: a later leader
+   * discarded its last transactions, rightly unless its majority had lost data. `altered`: one of its records was
+   * changed after the server had written it. `diverged`: both have transactions that were committed. `unknown`: the
+   * files do not show whether it is `uncommitted` or `diverged`.
    */
   relation: z.enum(['main', 'uncommitted', 'altered', 'diverged', 'unknown']),
   why: displayText,
@@ -81,7 +80,7 @@ const comparedHistory = z.object({
   commonZxid: decimalId,
   lastZxid: decimalId,
   lastTimeMs: z.number().nullable(),
-  /** Its transactions after `commonZxid`, and how many of the logged ones change znodes. */
+  /** The history's transactions after `commonZxid`, and how many of the logged ones change znodes. */
   transactions: z.number(),
   writes: z.number(),
   entries: listedTransactions,
@@ -134,7 +133,7 @@ const copiesPlan = z.object({
   zxid: decimalId,
   epoch: z.number(),
   znodes: z.number(),
-  /** Null if the transactions are applied to an empty tree. */
+  /** The snapshot on which the tree is based, or null if the transactions are applied to an empty tree. */
   snapshot: z.object({ copy: z.string(), file: z.string() }).nullable(),
   /** The number of transactions that are read from each copy. */
   sources: z.array(z.object({ copy: z.string(), transactions: z.number() })),
@@ -160,7 +159,7 @@ export const copiesComparison = z.object({
   ownWrites: z.array(ownWrites),
   copies: z.array(comparedCopy),
   histories: z.array(comparedHistory),
-  /** Null while a survivor must be chosen. */
+  /** The plan of the recovery, or null while a survivor must be chosen. */
   plan: copiesPlan.nullable(),
 });
 export type CopiesComparison = z.infer<typeof copiesComparison>;
@@ -196,7 +195,10 @@ export const exportedHistory = z.object({
   conflicts: z.number(),
   /** How many of them the selected history has also changed or deleted. */
   changedInBoth: z.number(),
-  /** These include the deletions. `changedInBoth` is what `muster import --existing unchanged` never applies. */
+  /**
+   * The counts of changed znodes include the deletions. `changedInBoth` is what `muster import --existing unchanged`
+   * never applies.
+   */
   counts: byChange(z.number()),
   paths: byChange(z.array(z.string())),
 });

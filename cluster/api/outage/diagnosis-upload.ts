@@ -44,7 +44,7 @@ export const uploadManifest = z
   .object({
     files: z.array(uploadedFile),
     open: z.array(z.string().max(4_096)).max(100).optional(),
-    /** With `open`: that console runs servers on copies of the files. */
+    /** The console that `open` requests runs servers on copies of the files. */
     rehearse: z.boolean().optional(),
     /** Keeps the files in an incident. */
     incident: uploadTarget.optional(),
@@ -66,7 +66,10 @@ export function totalBytes(files: readonly UploadedFile[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** Null if the files are within the limits. The page checks this before it sends anything. */
+/**
+ * The error for an upload that is too large, or null if the files are within the limits. The page checks this before
+ * it sends anything.
+ */
 export function uploadLimitError(files: readonly UploadedFile[]): ApiError | null {
   const { filesMax, gibibytesMax } = uploadLimits;
   if (files.length > filesMax) return diagnosisReportErrors.tooManyFiles({ filesMax });

@@ -13,7 +13,7 @@ import { restartCheck } from './restart-check.ts';
 export const incidentId = z.string().regex(/^\w[\w.-]{0,99}$/);
 /** The folder of one round of evidence. The first dropped files are in `files`. */
 export const collectionName = z.string().regex(/^(?:files|evidence-\d{1,6})$/);
-/** Such a value needs no quoting, so it can replace a placeholder at any depth of a command. */
+/** A value that matches this pattern needs no quoting, so it can replace a placeholder at any depth of a command. */
 export const placeholderValue = /^(?:[\w/][\w./:@-]{0,300})?$/;
 export const placeholderValues = z.record(
   z.string().regex(/^[A-Z_]{1,20} \d{0,3}$/),
@@ -38,7 +38,7 @@ export const restartSelection = z.object({
   /** Names or ids. By default, every server is restarted. */
   only: z.array(z.string().min(1).max(300)).min(1).max(32).readonly().optional(),
   onlyPending: z.boolean().optional(),
-  /** These are not restarted, and need not be serving. */
+  /** These servers are not restarted, and need not be serving. */
   without: incidentChoices.shape.without,
   /** The check starts no trial server, so a changed command or setting is unknown. */
   withoutTrial: z.boolean().optional(),
@@ -54,7 +54,7 @@ const incidentPhase = z.object({
   text: displayText,
   /** `ticked`: a person has stated that it is done. */
   state: z.enum(['pending', 'running', 'done', 'ticked', 'failed']),
-  /** For a person who runs it by hand. */
+  /** The steps for a person who runs the phase by hand. */
   steps: z.array(planStep),
   /** The steps that Muster has begun, with the end of their output. */
   output: z.array(z.object({ text: displayText, output: z.string() })),
@@ -64,7 +64,7 @@ export type IncidentPhase = z.infer<typeof incidentPhase>;
 const incidentPlan = repairPlan
   .pick({ kind: true, confirm: true, choices: true, isOptional: true, summary: true })
   .extend({
-    /** Equal for two plans that treat the data in the same way. */
+    /** A key that is equal for two plans that treat the data in the same way. */
     method: z.string(),
     /** The part of the summary that says what it gives up. */
     loss: z.array(displayText).readonly(),
@@ -111,10 +111,10 @@ const incidentServer = z.object({
   lastState: serverState.default('unknown'),
   /** The name of its host or container. */
   name: z.string().optional(),
-  /** Its name in a sentence. */
+  /** The server's name in a sentence. */
   label: displayText.optional(),
   clientPort: z.string().optional(),
-  /** Its `dataDir` and `dataLogDir`. */
+  /** The server's `dataDir` and `dataLogDir`. */
   folders: z.array(z.string()).default([]),
 });
 export type IncidentServer = z.infer<typeof incidentServer>;
@@ -142,7 +142,7 @@ export const incidentProgress = z.object({
   ending: runEnding.nullable().default(null),
   /** What was decided and done, oldest first. */
   events: z.array(z.object({ atMs: z.number(), text: displayText })).default([]),
-  /** Only in a rehearsal. `revision` is that of the rehearsed diagnosis. */
+  /** The rehearsed copies, or null outside a rehearsal. `revision` is that of the rehearsed diagnosis. */
   copies: rehearsalView.extend({ revision: z.number() }).nullable().default(null),
   check: rehearsalCheck.nullable().default(null),
 });
@@ -158,7 +158,7 @@ const incidentSummary = z.object({
   connectionId: z.string().optional(),
   /** The data folder of the local ensemble that it concerns. */
   dataFolder: z.string().optional(),
-  /** Present if a repair was begun and is not verified. */
+  /** The state of the repair. It is present if a repair was begun and is not verified. */
   repair: z.object({ isRunning: z.boolean(), servers: z.array(incidentServer) }).optional(),
 });
 export type IncidentSummary = z.infer<typeof incidentSummary>;
@@ -187,7 +187,7 @@ const incident = z.object({ id: incidentId });
 /** `revision` only keeps a page from showing a cached response. */
 const ofCollection = incident.extend({ collection: collectionName, revision: z.number() });
 const hostsInput = hostsRequest.extend({ connection: z.string().max(40).nullable() });
-/** These change no server. Some wait for a run to end. */
+/** These commands change no server. Some wait for a run to end. */
 const local = { access: 'read', timeoutMinutes: 3, output: z.null() } as const;
 
 export const incidentCommands = {
@@ -312,5 +312,5 @@ export const incidentCommands = {
   },
 } as const;
 
-/** These concern no ensemble of a console, so the protection of its connection does not apply. */
+/** The commands of an incident concern no ensemble of a console, so the protection of its connection does not apply. */
 export const isIncidentCommand = (name: string): boolean => Object.hasOwn(incidentCommands, name);

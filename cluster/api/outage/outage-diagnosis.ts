@@ -32,7 +32,7 @@ const diagnosedCause = z.object({
   evidence: z.array(evidenceLine),
   /** The listed cause that explains this one. */
   consequenceOf: outageCause.nullable(),
-  /** See `logEntry.at`. */
+  /** The time of the cause's first evidence, in the form of `logEntry.at`. */
   firstAt: z.number().nullable(),
   lastAt: z.number().nullable(),
   /** The steps of the plan if this cause needs a server to be started or its data to be changed. */
@@ -97,7 +97,7 @@ const activity = z.object({
   kind: z.enum(['withoutQuorum', 'elections', 'restarts', 'expiredSessions', 'warning', 'incomplete']),
   member: z.number().nullable(),
   count: z.number(),
-  /** See `logEntry.at`. */
+  /** The start of the period, in the form of `logEntry.at`. */
   from: z.number().nullable(),
   to: z.number().nullable(),
   what: displayText,
@@ -129,12 +129,12 @@ export const outageDiagnosis = z.object({
   /** `active`: a cause is active. `resolved`: all causes are history. `unknown`: the evidence shows no cause. */
   verdict: z.enum(['active', 'resolved', 'unknown']),
   summary: displayText,
-  /** That of the first cause. */
+  /** The fix of the first cause. */
   fix: displayText.nullable(),
   /** Active causes come first, and among them the most fundamental. */
   causes: z.array(diagnosedCause),
   notes: z.array(logNote),
-  /** Null if nothing needs to be done. */
+  /** The repair plan, or null if nothing needs to be done. */
   plan: repairPlan.nullable(),
   /** Whether every server serves all transactions of the earlier copies. Null if none were given. */
   isVerified: z.boolean().nullable(),
@@ -150,7 +150,10 @@ export const outageDiagnosis = z.object({
     }),
   ),
   activity: z.array(activity),
-  /** Null if the cause is known, or if nothing is missing. A diagnosis that release 0.4 stored lacks it. */
+  /**
+   * The evidence to obtain next. It is null if the cause is known, or if nothing is missing. A diagnosis that release
+   * 0.4 stored lacks it.
+   */
   nextStep: missingEvidence.nullable().default(null),
   /** The evidence that is missing, with the commands that collect it. */
   missing: z.array(planStep),

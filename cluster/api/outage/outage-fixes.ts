@@ -8,7 +8,7 @@ type FixName = keyof typeof fixMessages;
 export interface Fix {
   /** Without `on`, it is also the name of the cause, or of the message in `diagnosisMessages` for its variant. */
   readonly name: FixName;
-  /** The error must contain one of these. `…` separates parts that it must all contain. */
+  /** The error must contain one of these texts. `…` separates parts that it must all contain. */
   readonly on?: readonly string[];
   /**
    * The messages in `on` also show the cause, so they need no signature in its rule. `anywhere` is for the words with

@@ -19,7 +19,7 @@ export type DeploymentName = (typeof deploymentNames)[number];
 export const supervisorNames = ['script', 'systemd', 'docker', 'kubernetes', 'manual'] as const;
 export type SupervisorName = (typeof supervisorNames)[number];
 
-/** In the order in which they occur. */
+/** The phases of a plan, in the order in which they occur. */
 export const planPhases = ['save', 'stop', 'repair', 'start', 'rejoin', 'verify'] as const;
 export type PlanPhase = (typeof planPhases)[number];
 
@@ -62,7 +62,10 @@ export const planStep = z.object({
   /** `runOn` and `user` in words. */
   place: displayText,
   text: displayText,
-  /** For a POSIX shell. Values from the input are quoted. Except in advice, exit code 0 means that the step succeeded. */
+  /**
+   * The step's command for a POSIX shell. Values from the input are quoted. Except in advice, exit code 0 means that
+   * the step succeeded.
+   */
   command: z.string().nullable(),
   /** What the command checks before it changes anything. */
   checks: displayText.nullish(),
@@ -81,7 +84,7 @@ const planChoice = z.object({
 });
 export type PlanChoice = z.infer<typeof planChoice>;
 
-/** Such an id confirms a server list, and not a loss. */
+/** An id with this prefix confirms a server list, and not a loss. */
 export const listIdPrefix = 'list-';
 export const isListId = (id: string | null): boolean => id?.startsWith(listIdPrefix) === true;
 

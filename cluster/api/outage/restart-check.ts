@@ -15,7 +15,7 @@ export type RestartObstacle = z.infer<typeof restartObstacle>;
 export const checkedServer = z.object({
   name: z.string(),
   id: z.number().nullable(),
-  /** Its answer to `srvr`. */
+  /** The server's answer to `srvr`. */
   mode: z.string().nullable(),
   safe: z.enum(['yes', 'no', 'unknown']),
   obstacles: z.array(restartObstacle).readonly(),

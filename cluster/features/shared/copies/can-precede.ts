@@ -11,7 +11,7 @@ import { allZxids, readRuns } from './read-runs.ts';
 interface EarlierTree {
   readonly tree: Tree;
   readonly zxid: number;
-  /** False if it lacks some transactions before `zxid`. */
+  /** Whether the tree has all transactions before `zxid`. */
   readonly isComplete: boolean;
 }
 

@@ -9,7 +9,7 @@ import { copiesOf, type History, rangesOfRuns } from './trace-history.ts';
 
 /** Transactions of one leader, of which no file shows that they were committed. */
 export interface Proposals extends IndexRange {
-  /** For how long that leader kept proposing, without its longest pause. */
+  /** The time for which that leader kept proposing, without its longest pause. */
   readonly activeMs: number;
 }
 

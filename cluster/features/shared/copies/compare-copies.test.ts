@@ -48,7 +48,7 @@ const only = (files: Files = {}, isKept: (name: string) => boolean): Files =>
 const withFirstSnapshot = (files?: Files) => only(files, (name) => !/^snapshot\.[1-9]/.test(name));
 const withoutSnapshots = (files?: Files) => only(files, (name) => !name.startsWith('snapshot'));
 
-/** As after `autopurge`, but with only one snapshot. */
+/** Returns the files as after `autopurge`, but with only one snapshot. */
 function purged(files?: Files): Files {
   const snapshot = zxidOfFile(filesNamed(files, 'snapshot').at(-1)?.[0] ?? '');
   const [first = ''] = filesNamed(files, 'log').findLast(([name]) => zxidOfFile(name) <= snapshot) ?? [];

@@ -41,9 +41,9 @@ const byChange = <Value>(of: (change: ChangeKind) => Value): Record<ChangeKind, 
 
 /** What one history has done since it left the kept one. */
 interface OtherBranch {
-  /** Its letter. */
+  /** The history's letter. */
   readonly history: string;
-  /** Its last zxid. */
+  /** The history's last zxid. */
   readonly last: number;
   /** The znodes that an import writes, with their ancestors. A deleted znode is only in `changes`. */
   readonly tree: Tree;

@@ -53,8 +53,8 @@ export const mustBeKept = (history: RelatedHistory, comparison: Comparison, fact
   uncommittedBranch(history, comparison, facts) === undefined;
 
 /**
- * As `uncommittedBranch`, while the later leader has not logged a transaction, so that the proposals still appear to
- * continue its history. `reached` has the last zxid of each copy of `history`.
+ * Does the work of `uncommittedBranch` while the later leader has not logged a transaction, so that the proposals
+ * still appear to continue its history. `reached` has the last zxid of each copy of `history`.
  */
 export function uncommittedEnd(
   history: RelatedHistory,

@@ -21,7 +21,7 @@ interface Branch {
   readonly common: number;
   /** The deletions that the logs of the other history show after `common`. */
   readonly loggedDeletions: ReadonlySet<string>;
-  /** Those logs have all its transactions after `common`. */
+  /** The logs of the other history have all its transactions after `common`. */
   readonly hasAllLogs: boolean;
 }
 

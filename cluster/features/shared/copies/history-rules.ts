@@ -131,7 +131,7 @@ export type RelationFact =
   /** A majority entered the next epoch without the branch, and without truncating a log. */
   | 'hasMajorityWithout'
   | 'isReadable'
-  /** Its leader kept proposing for longer than it could without a quorum, unless its limits were raised. */
+  /** The history's leader kept proposing for longer than it could without a quorum, unless its limits were raised. */
   | 'dependsOnLimits';
 
 /** Whether a separate branch was committed. Each reason is the key of the message that explains it. */

@@ -30,12 +30,12 @@ export interface Run {
   readonly session: bigint;
   last: number;
   lastTimeMs: number;
-  /** Set only if a snapshot refers to the last transaction. */
+  /** The digest after the run. It is set only if a snapshot refers to the last transaction. */
   lastDigest: Txn['digest'];
   sizeBytes: number;
   /** The transactions that change znodes. */
   writes: number;
-  /** Where it starts. A file whose records have digests comes first. */
+  /** Where the run starts. A file whose records have digests comes first. */
   readonly places: readonly { readonly log: Log; readonly offset: number }[];
   readonly copies: readonly Copy[];
 }
@@ -55,7 +55,7 @@ interface Cursor {
 }
 
 const runsMax = 50_000;
-/** Between these, the process handles signals and reports progress. */
+/** After this many transactions, the process handles signals and reports progress. */
 export const transactionsPerTurn = 20_000;
 
 export function openLog({ path }: Pick<Log, 'path'>, offset = 0): LogScanner {
@@ -117,7 +117,7 @@ function finishReading({ log, scanner }: Omit<Cursor, 'variant'>): void {
 class Merge {
   readonly runs: Run[] = [];
   readonly rewound = new Set<Log>();
-  /** Both are in descending order. */
+  /** `#waiting` and `#stamps` are in descending order. */
   readonly #waiting: Section[];
   readonly #stamps: number[];
   #cursors: Cursor[] = [];

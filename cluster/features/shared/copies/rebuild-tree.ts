@@ -22,7 +22,10 @@ import type { Scan } from './scan-copies.ts';
 import type { History } from './trace-history.ts';
 
 export interface RebuiltTree extends Replay {
-  /** Set if the copies lead to different trees and nothing shows which is right. */
+  /**
+   * The description of a disagreement. It is set if the copies lead to different trees and nothing shows which is
+   * right.
+   */
   readonly disagreement: DisplayText | null;
   /** Snapshots that lead to another tree than the verified one. */
   readonly wrong: readonly Base[];
@@ -106,7 +109,7 @@ export async function rebuildPart(
   }
 }
 
-/** 0 if nothing suggests that the tree is wrong. */
+/** Counts the defects of a replay. The result is 0 if nothing suggests that the tree is wrong. */
 export function defectsOf({ digest, mismatches, inapplicable }: Replay): number {
   return digest === 'matches' ? 0 : mismatches + inapplicable.size + Number(digest === 'differs');
 }

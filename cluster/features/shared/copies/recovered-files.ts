@@ -11,7 +11,7 @@ export const checksumFile = 'checksum';
 export const recoveredFiles = (epoch: number) =>
   ['acceptedEpoch', 'currentEpoch', `snapshot.${epoch.toString(16)}00000000`] as const;
 
-/** Equals the output of `cat PATHS | sha`. */
+/** The checksum equals the output of `cat PATHS | sha`. */
 export async function checksumOfFiles(paths: readonly string[]): Promise<string> {
   const hash = createHash('sha256');
   for (const path of paths)

@@ -52,18 +52,24 @@ export interface Branch {
 export interface Relation {
   readonly kind: Exclude<ComparedHistory['relation'], 'main'>;
   readonly why: DisplayText;
-  /** Set if a later leader lacks them, and nothing suggests that they were committed or that a server lost them. */
+  /**
+   * The history's uncommitted proposals. They are set if a later leader lacks them, and nothing suggests that they
+   * were committed or that a server lost them.
+   */
   readonly proposals?: Proposals | null;
 }
 
 export interface RelatedHistory extends History {
-  /** Its relation to the closest history with a higher zxid. Null for the first. */
+  /** The relation of this history to the closest one with a higher zxid, or null for the first history. */
   readonly relation: Relation | null;
-  /** False if discarding it loses no acknowledged write. */
+  /** Whether discarding the history could lose an acknowledged write. */
   readonly isCandidate: boolean;
 }
 
-/** Twice the `initLimit` and `syncLimit` of Apache's sample configuration, for files that come without their own. */
+/**
+ * This timeout is twice the `initLimit` and `syncLimit` of Apache's sample configuration, for files that come without
+ * their own.
+ */
 export const usualLeaderTimeoutMs = 60_000;
 
 export function branchOf(history: History, other: History): Branch {

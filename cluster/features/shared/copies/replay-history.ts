@@ -18,7 +18,7 @@ import { readRuns } from './read-runs.ts';
 import { loadSnapshot, originalPath, type Scan, type Snapshot } from './scan-copies.ts';
 import { type History, rangesOfRuns } from './trace-history.ts';
 
-/** Null stands for the empty tree. */
+/** The snapshot at which a replay begins. Null stands for the empty tree. */
 export type Base = Snapshot | null;
 
 export interface Replay

@@ -22,7 +22,7 @@ import { type Log, mergeLogs, type Run } from './merge-logs.ts';
 export interface Snapshot extends CopyFile, Pick<SnapshotSummary, 'znodes' | 'sizeBytes' | 'treeBytes'> {
   readonly kind: 'snapshot';
   readonly copy: Copy;
-  /** It includes all transactions up to `start`, and some of those up to `last`. */
+  /** The snapshot includes all transactions up to `start`, and some of those up to `last`. */
   readonly start: number;
   readonly last: number;
   /** The time of the latest change to one of its znodes, or 0. */
@@ -41,12 +41,14 @@ export interface InvalidSnapshot extends CopyFile {
 export interface Scan {
   readonly copies: readonly Copy[];
   readonly logs: readonly Log[];
-  /** In zxid order. */
+  /** The runs of transactions, in zxid order. */
   readonly runs: readonly Run[];
   readonly snapshots: readonly Snapshot[];
   readonly invalidSnapshots: readonly InvalidSnapshot[];
   readonly onProgress: NonNullable<CollectOptions['onProgress']>;
-  /** By path: the tree of at most one snapshot, or the failure to load it. The first replay removes it. */
+  /**
+   * The tree of at most one snapshot, or the failure to load it, by the snapshot's path. The first replay removes it.
+   */
   readonly preloaded: Map<string, Promise<ImportedTree>>;
 }
 
@@ -55,7 +57,10 @@ interface ScanOptions extends Pick<CollectOptions, 'onProgress'> {
   readonly needsLatestTree?: boolean;
 }
 
-/** For a command that needs the whole tree. Throws `Refusal`, `UnusableFile` and system errors. */
+/**
+ * Scans the copies at these paths, for a command that needs the whole tree. Throws `Refusal`, `UnusableFile` and
+ * system errors.
+ */
 export async function scanPaths(
   paths: readonly string[],
   options: CollectOptions & ScanOptions,

@@ -25,16 +25,16 @@ interface TraceOptions {
 
 export interface History extends Required<TraceOptions> {
   readonly parts: ReadonlySet<Part>;
-  /** Both are oldest first. */
+  /** `runs` and `snapshots` are oldest first. */
   readonly runs: readonly Run[];
   readonly snapshots: readonly Snapshot[];
   /** The transactions that are known to exist: one range for each epoch. */
   readonly known: readonly IndexRange[];
-  /** By epoch: what preceded it, if the files show that. */
+  /** What preceded each epoch, if the files show that. */
   readonly epochEnds: ReadonlyMap<number, EpochEnd>;
 }
 
-/** One for each letter. */
+/** Each history is named by a letter, which limits their number. */
 const historiesMax = 26;
 
 export const copiesOf = (part: Part): readonly Copy[] => (part.kind === 'run' ? part.copies : [part.copy]);

@@ -16,7 +16,7 @@ import { shortId } from '../repair-plan/losses.ts';
 
 const indexEntry = z.object({
   folder: z.string(),
-  /** As in the header of each backup. A folder can also hold those of other clusters. */
+  /** The cluster's id, as in the header of each backup. A folder can also hold those of other clusters. */
   cluster: z.string(),
   /** The id of a saved connection, and the sources and identities of the servers. */
   keys: z.array(z.string()),

@@ -10,7 +10,7 @@ const backupRequest = z.object({
   /** Muster's home, which has the default folder. */
   home: z.string(),
   folder: z.string().nullable(),
-  /** Null deletes no backup. */
+  /** The number of backups to keep. Null deletes no backup. */
   keep: z.number().nullable(),
 });
 export type BackupRequest = z.infer<typeof backupRequest>;

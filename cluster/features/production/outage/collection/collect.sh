@@ -10,7 +10,7 @@ have() {
 
 # Variables of the login, such as TIME_STYLE, BLOCK_SIZE, GREP_OPTIONS or GZIP, change the output of these tools.
 configurable_tools='ls df du grep gzip ps stat'
-# They run with only the variables that they need. The others remain set, because a start of the server may read them.
+# Those tools run with only the variables that they need. The others remain set, because a start of the server may read them.
 plain_environment='env -i "PATH=$PATH" LC_ALL=C ${TZ:+"TZ=$TZ"} ${LD_LIBRARY_PATH:+"LD_LIBRARY_PATH=$LD_LIBRARY_PATH"}'
 usual_variables='(SSH|SUDO|XDG|LC|SYSTEMD|DBUS)_[A-Z_]*|LANG|PATH|HOME|USER|LOGNAME|MAIL|SHELL|SHLVL|PWD|OLDPWD|TERM|MOTD_SHOWN|_'
 

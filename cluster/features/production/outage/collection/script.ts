@@ -24,11 +24,14 @@ export interface CollectSettings {
   readonly nextFlags?: readonly string[] | undefined;
   readonly withData?: boolean;
   /**
-   * For a backup: only this many snapshots and the transaction logs that they need. It also omits the text logs and the
-   * inspection of the process, so it is the quickest collection without data.
+   * A backup collects only this many snapshots and the transaction logs that they need. It also omits the text logs
+   * and the inspection of the process, so it is the quickest collection without data.
    */
   readonly newestSnapshots?: number | undefined;
-  /** For a check: only the data that a start reads if it falls back to at most this many snapshots, without padding. */
+  /**
+   * A check collects only the data that a start reads if it falls back to at most this many snapshots, without
+   * padding.
+   */
   readonly startSnapshots?: number | undefined;
   /** Only the ends of the text logs that were written in this many seconds. It applies also with `newestSnapshots`. */
   readonly logSeconds?: number | undefined;
@@ -69,7 +72,7 @@ const functionsOf = (script: string, names: readonly string[]) =>
  */
 const comparisonKey = randomUUID();
 
-/** Other scripts for a server's host reuse these. */
+/** Other scripts for a server's host reuse these functions. */
 export const collectionFunctions = (names: readonly string[]): string =>
   functionsOf([body, startFacts, runningServer, changedFiles].join('\n'), names);
 

@@ -52,7 +52,7 @@ interface OutageStarter {
 export class UploadService implements ConsoleDiagnosis {
   /** `dataFolder` holds one folder per upload, whose name starts with the pid of its process. */
   readonly #options: UploadOptions;
-  /** Oldest first. Each promise resolves when the files of its console are removed. */
+  /** The open consoles, oldest first. Each promise resolves when the files of its console are removed. */
   readonly #consoles = new Map<JobRunner, Promise<unknown>>();
   #running = 0;
 

@@ -21,11 +21,11 @@ export interface HostFailure {
 
 interface Order {
   readonly without?: readonly number[] | undefined;
-  /** It is quicker, but the leader can then seem to lack the newest transactions. */
+  /** Collecting all servers at once is quicker, but the leader can then seem to lack the newest transactions. */
   readonly isAtOnce?: boolean;
 }
 
-/** For the text logs of a server, and for the transaction log that it is writing. */
+/** The space reserved for the text logs of a server, and for the transaction log that it is writing. */
 const reserveBytes = 2 ** 27;
 
 /** With data, a leader is collected last, so that its files have every transaction of its followers. */

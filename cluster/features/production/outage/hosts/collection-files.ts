@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { manifestLines } from '../../../../zookeeper-files/input/collection.ts';
 
-/** Empty if the collection lacks that file. */
+/** The text of a collected file. It is empty if the collection lacks that file. */
 export const readEntry = (collection: string, entry: string): string =>
   existsSync(join(collection, entry)) ? readFileSync(join(collection, entry), 'utf8') : '';
 
@@ -20,7 +20,7 @@ export const listedFiles = (
     ...readEntry(collection, 'listing.txt').matchAll(/ (\d+) \w{3} +\d+ +[\d:]+ ((?:log|snapshot)\.\S+)$/gm),
   ].map(([, bytes, name = '']) => ({ name, bytes: Number(bytes) }));
 
-/** Those of all servers that were collected into these folders. */
+/** The manifests of all servers that were collected into these folders. */
 export const manifestsIn = (folders: readonly string[]) =>
   folders.flatMap((folder) =>
     existsSync(folder) ? readdirSync(folder).map((name) => valuesOf(join(folder, name))) : [],

@@ -33,7 +33,7 @@ interface Resolved {
 }
 
 interface Machine extends Resolved {
-  /** Its addresses with the SSH port. */
+  /** The machine's addresses with the SSH port. */
   readonly endpoints: readonly string[];
 }
 
@@ -66,7 +66,7 @@ class Server {
   readonly #runner: ProgramRunner;
   readonly #facts: ServerFacts;
   readonly #ownNames: readonly string[];
-  /** Empty if its configuration was not found. */
+  /** The server's ports. The list is empty if its configuration was not found. */
   readonly #ownPorts: readonly string[];
   readonly #resolved = new Map<string, Promise<Resolved>>();
   #machine: Promise<Machine> | undefined;

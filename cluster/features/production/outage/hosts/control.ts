@@ -3,7 +3,7 @@ import { assert } from '../../../../base/assert.ts';
 import type { CommandResult, Host, HostContainer } from './host.ts';
 
 export interface ScriptRequest {
-  /** For a POSIX shell. */
+  /** The script for a POSIX shell. */
   readonly script: string;
   /** A script for `files` also runs while a container is stopped. A script for `server` needs the running container. */
   readonly place: 'files' | 'server';
@@ -17,7 +17,7 @@ export interface ScriptRequest {
 
 /** Stops and starts a container. On a host, the scripts of the plan do that. Each operation can be repeated. */
 export interface ContainerControl extends HostContainer {
-  /** Also keeps the platform from restarting it. */
+  /** Stops the container, and keeps the platform from restarting it. */
   stop(): Promise<CommandResult>;
   start(): Promise<CommandResult>;
 }

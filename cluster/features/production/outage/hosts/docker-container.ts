@@ -57,7 +57,7 @@ const description = z.object({
 });
 type Description = z.infer<typeof description>;
 
-/** These replace a container that is stopped. */
+/** The labels of orchestrators that replace a container that is stopped. */
 const orchestratorLabels = {
   'com.docker.swarm.task.id': 'Docker Swarm',
   'io.kubernetes.pod.name': 'Kubernetes',

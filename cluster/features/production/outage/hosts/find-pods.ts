@@ -49,7 +49,7 @@ export type FoundPod = PodAddress &
     readonly machine: string;
   };
 
-/** These leave a pod with another image alone, or belong to Strimzi's operator, which can be paused. */
+/** These owners leave a pod with another image alone, or belong to Strimzi's operator, which can be paused. */
 const knownOwners = ['StatefulSet', 'ReplicaSet', 'StrimziPodSet', 'Kafka'];
 
 const podsOf = (name: string, { spec }: StatefulSet) =>

@@ -5,7 +5,7 @@ import type { DisplayText } from '../../../../i18n/message.ts';
 import type { StartCheck } from '../start-inspection/inspect-start.ts';
 
 export interface CommandResult {
-  /** Null if the command was cancelled, timed out or could not be started. */
+  /** The exit code, or null if the command was cancelled, timed out or could not be started. */
   readonly exitCode: number | null;
   /** The end of its standard output and standard error. */
   readonly output: string;
@@ -15,7 +15,10 @@ export interface CommandResult {
 export interface PublishedPort {
   /** The names and addresses under which it is reached. Null if they are unknown, as for a port of every node. */
   readonly hosts: readonly string[] | null;
-  /** Null if the platform chooses it at each start. `own` if the container uses the network of its machine. */
+  /**
+   * The port on the host. It is null if the platform chooses it at each start, and `own` if the container uses the
+   * network of its machine.
+   */
   readonly port: string | 'own' | null;
 }
 
@@ -27,20 +30,20 @@ export interface HostContainer {
 }
 
 export interface Host {
-  /** Its source in a form that names the same server in a later run, including any context. */
+  /** The host's source in a form that names the same server in a later run, including any context. */
   readonly id: string;
   /** The same under any source. It is known after a collection. */
   readonly identity?: string | undefined;
   /** `collectHosts` calls this with each new collection, before anything acts on it. It may throw `Refusal`. */
   admit?: (collection: string) => Promise<void>;
-  /** Unique among the hosts, and valid as a file name. The plan's `Site.name` for this server equals it. */
+  /** The name is unique among the hosts, and valid as a file name. The plan's `Site.name` for this server equals it. */
   readonly name: string;
   /** The Docker or Kubernetes context, for display. */
   readonly context: string | null;
   /** Why Muster can diagnose this deployment, but cannot repair it safely. A collection can reveal a reason. */
   readonly refusal: DisplayText | null;
   readonly container: HostContainer | null;
-  /** Only a container has this. */
+  /** Lists the published ports. Only a container has this method. */
   publishedPorts?(): Promise<Result<readonly PublishedPort[], ApiError>>;
   /** Makes the client port reachable at a loopback address of this computer. `client` is as seen by the server. */
   forward(client: {
@@ -54,13 +57,13 @@ export interface Host {
   collect(request: {
     readonly folder: string;
     readonly withData: boolean;
-    /** See `CollectSettings`. */
+    /** The number of snapshots to collect, as in `CollectSettings`. */
     readonly newestSnapshots?: number | undefined;
     readonly startSnapshots?: number | undefined;
     readonly logSeconds?: number | undefined;
     /** Where the copies that people have left in the data folders are stored. The caller must judge them. */
     readonly leftoverFolder?: string | undefined;
-    /** Also inspects the next start. */
+    /** With this option, the collection also inspects the next start. */
     readonly startCheck?: StartCheck | undefined;
     readonly peer?: ReadonlyMap<string, string> | undefined;
     /** Whether the operator has given this server up, so that it must not delay the others. */
@@ -88,6 +91,6 @@ export interface HostOptions {
   };
   readonly onCommand: (command: readonly string[], result: CommandResult) => void;
   readonly onProgress: (text: DisplayText) => void;
-  /** For a text that must stay visible, also in a pipe. By default, it is shown as progress. */
+  /** Receives a text that must stay visible, also in a pipe. By default, it is shown as progress. */
   readonly onNotice?: (text: DisplayText) => void;
 }

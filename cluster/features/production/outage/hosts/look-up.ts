@@ -4,7 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 export const resolveMsMax = 3_000;
 
-/** Empty if the look-up fails, which does not show that the name has no address. */
+/**
+ * Resolves a name on this computer. The result is empty if the look-up fails, which does not show that the name has
+ * no address.
+ */
 export async function lookUpHere(name: string): Promise<readonly string[]> {
   const found = await Promise.race([
     lookup(name, { all: true }).catch(() => []),

@@ -10,10 +10,10 @@ import type { ProgramRunner } from './program-runner.ts';
 import type { Source } from './sources.ts';
 
 export interface Platform {
-  /** With the names and the context that the platform has reported. */
+  /** The source, with the names and the context that the platform has reported. */
   readonly source: Source;
   readonly runner: ProgramRunner;
-  /** These replace the values that the collection script finds. */
+  /** These values replace the values that the collection script finds. */
   readonly manifest: Readonly<Record<string, string | undefined>>;
   /** The command that runs `sh` with these arguments beside the server. */
   shell(words: Arguments, user?: string): Arguments;
@@ -33,7 +33,7 @@ export interface Container extends Pick<ContainerControl, 'stop' | 'start' | 'de
   /** The generated configuration, if the platform can read it without a process. */
   readConfiguration?(path: string | undefined): Promise<Pick<CollectSettings, 'config' | 'configText'>>;
   publishedPorts(): Outcome<readonly PublishedPort[]>;
-  /** Those of these files that its next start will mount from the host again, as that start will see them. */
+  /** Reads those files that the container's next start will mount from the host again, as that start will see them. */
   readMountedFiles?(paths: readonly string[]): Promise<readonly MountedFile[]>;
   release(): Promise<readonly DisplayText[]>;
 }

@@ -50,12 +50,12 @@ export class ProgramRunner {
     this.#variables = variables;
   }
 
-  /** Its commands also run after a cancellation. */
+  /** Returns a runner whose commands also run after a cancellation. */
   forCleanUp(): ProgramRunner {
     return new ProgramRunner({ ...this.options, signal: AbortSignal.timeout(cleanUpMsMax) }, this.#variables);
   }
 
-  /** Its commands also end with `signal`. */
+  /** Returns a runner whose commands also end with `signal`. */
   until(signal: AbortSignal): ProgramRunner {
     return new ProgramRunner(
       { ...this.options, signal: AbortSignal.any([signal, this.options.signal]) },

@@ -65,7 +65,7 @@ class Collection {
   readonly #platform: Platform;
   readonly #name: string;
   readonly #request: HostRequest;
-  /** It is outside the requested folder, so that an interrupted transfer is never diagnosed. */
+  /** The staging folder is outside the requested folder, so that an interrupted transfer is never diagnosed. */
   readonly #staging: string;
   readonly #earlier: readonly string[];
   readonly #known: KnownFiles;

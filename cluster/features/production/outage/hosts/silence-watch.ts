@@ -8,12 +8,12 @@ const noticeSeconds = 10;
 
 /** The seconds of silence that end each stage: for any host, and for one that the operator has given up. */
 const limits = {
-  /** Longer than the timeout of `ssh`, whose error says more. */
+  /** This limit is longer than the timeout of `ssh`, whose error says more. */
   connecting: { seconds: 35, givenUpSeconds: 2 },
   reading: { seconds: 90, givenUpSeconds: 5 },
   /** A checksum of a large file takes minutes. */
   transferring: { seconds: 900, givenUpSeconds: 5 },
-  /** It includes a question to the operator, and its commands have their own timeouts. */
+  /** The creation of a helper includes a question to the operator, and its commands have their own timeouts. */
   creatingHelper: { seconds: Number.POSITIVE_INFINITY, givenUpSeconds: 2 },
 };
 

@@ -64,7 +64,7 @@ export function refusedSourceText(text: string): string {
   return escapeControls(secretRemover([masked]).fromText(masked));
 }
 
-/** Nothing may store sources before this has accepted them. */
+/** Nothing may store sources before this check has accepted them. */
 export function checkSources(texts: readonly string[] = []): Result<null, ApiError> {
   return texts.map(parseSource).find((source) => !source.ok) ?? ok(null);
 }
@@ -121,7 +121,7 @@ function normalize({ scheme, namespace, name, port, config, dataDir, context }: 
   };
 }
 
-/** Equal for the spellings of one source. Any other text is returned as it is. */
+/** Returns a key that is equal for the spellings of one source. Any other text is returned as it is. */
 export function sourceKey(text: string): string {
   const source = parseSource(text);
   return source.ok ? formatSource(normalize(source.value)) : text;

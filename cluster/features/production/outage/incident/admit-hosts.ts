@@ -28,7 +28,7 @@ interface Admission {
   readonly isNew?: boolean;
 }
 
-/** From now on, `collectHosts` throws `Refusal` for a server that this run must not change. */
+/** After this call, `collectHosts` throws `Refusal` for a server that this run must not change. */
 export function admitHosts(hosts: readonly Host[], admission: Admission, options: HostOptions): void {
   const { incident, protection, isNew } = admission;
   const admitted = new Map<string, Host>();

@@ -128,7 +128,7 @@ function replacedPhases(before: IncidentPlan | null, next: IncidentPlan | null):
     }));
 }
 
-/** Unchanged copies have the same key, so that they are listed once. */
+/** The state that an incident stores for a plan. Unchanged copies have the same key, so that they are listed once. */
 function plannedState(
   incident: Incident,
   repair: ChosenRepair,

@@ -47,7 +47,7 @@ const baseline = z.object({
 });
 const incidentState = baseline.extend({
   version: z.literal(1),
-  /** As the user typed them, and as they were resolved. */
+  /** `sources` has the sources as the user typed them, and `hosts` as they were resolved. */
   sources: texts,
   hosts: texts,
   isClosed: z.boolean().default(false),
@@ -78,7 +78,10 @@ const incidentState = baseline.extend({
   requested: texts,
   /** A person was asked for the login that an import needs. The next run continues with or without it. */
   wasLoginRequested: z.boolean().default(false),
-  /** Null unless it is a rolling restart. `current` is saved before its stop, with the process that it had then. */
+  /**
+   * The state of a rolling restart, or null in any other incident. `current` is saved before its stop, with the
+   * process that it had then.
+   */
   restart: z
     .object({
       done: texts,
@@ -88,7 +91,9 @@ const incidentState = baseline.extend({
       /** The server whose new process has ended the restart, and the keys of what it has lost. */
       loss: z.object({ name: z.string(), keys: texts }).optional(),
       acceptedLosses: z.array(z.string()).optional(),
-      /** By the name of each server that was stopped. */
+      /**
+       * The process before and after the restart, and the expected one, by the name of each server that was stopped.
+       */
       versions: z
         .record(
           z.string(),
@@ -121,7 +126,7 @@ function ownerOf(folder: string): string {
 export class Incident {
   readonly folder: string;
   readonly progress: Progress;
-  /** About the earlier incidents that `open` could not read. */
+  /** The warnings about the earlier incidents that `open` could not read. */
   readonly warnings: ApiError['what'][] = [];
   readonly #locks = new Map<string, FolderLock>();
   #state: IncidentState;
@@ -193,7 +198,7 @@ export class Incident {
     return incident;
   }
 
-  /** Newest first. */
+  /** Lists the folders of the incidents, newest first. */
   static folders(parent: string): readonly string[] {
     const names = existsSync(parent) ? readdirSync(parent).sort().reverse() : [];
     return names.map((name) => join(parent, name)).filter((folder) => existsSync(join(folder, stateFile)));

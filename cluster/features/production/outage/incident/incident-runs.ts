@@ -25,7 +25,7 @@ const cleanUpMsMax = 10 * 60_000;
 
 /** The repairs and rolling restarts of this process. Ending the process could leave one of their servers stopped. */
 export interface HostChanges {
-  /** Their sources. */
+  /** Returns the sources of the servers that are being changed. */
   servers(): readonly string[];
   onChange(listener: () => void): void;
   /** Resolves once each has started any server that it stopped for a restart. */
@@ -151,7 +151,7 @@ export class IncidentRuns {
       if (!started.ok) return started;
       const { address, ensemble, ended } = started.value;
       rehearsal.address = address;
-      // It can also be ended from its own console.
+      // The rehearsal can also be ended from its own console.
       void ended.then(() => {
         rehearsal.address = null;
         return run.interrupt();

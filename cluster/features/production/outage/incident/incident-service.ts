@@ -47,7 +47,7 @@ interface ServiceOptions extends RunOptions {
   readonly folder: string;
   readonly terminal: TerminalAccess | undefined;
   readonly connections: () => Result<readonly ConnectionView[], ApiError>;
-  /** Those of a connection that is open in this process. */
+  /** Returns the secrets of a connection that is open in this process. */
   readonly secretsOf: (
     id: string,
   ) => Pick<CommandInput<'connection.open'>, 'password' | 'passphrases'> | undefined;

@@ -9,7 +9,7 @@ const rehearsalEnsemble = z.object({ url: z.string(), token: z.string(), dataFol
 export type RehearsalEnsemble = z.infer<typeof rehearsalEnsemble>;
 
 const task = z.discriminatedUnion('kind', [
-  /** Only diagnoses. `sample` first generates the evidence. */
+  /** This task only diagnoses. `sample` first generates the evidence. */
   z.object({ kind: z.literal('files'), collection: collectionName, backups: z.array(z.string()) }),
   z.object({ kind: z.literal('sample') }),
   z.object({

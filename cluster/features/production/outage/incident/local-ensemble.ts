@@ -7,10 +7,10 @@ export interface LocalEnsemble {
   readonly members: readonly number[];
 }
 
-/** It allows no parameter, so such a source cannot name another folder, user or unit. */
+/** The pattern allows no parameter, so such a source cannot name another folder, user or unit. */
 const memberSource = /^local:\/\/(\/[^?]+)\/members\/([1-9]\d?)\/conf\/zoo\.cfg$/;
 
-/** Null unless all sources name different servers of one such ensemble. */
+/** Returns the local ensemble of which all sources name different servers, or null if there is none. */
 export function localEnsembleOf(sources: readonly string[]): LocalEnsemble | null {
   const matches = sources.map((source) => memberSource.exec(source));
   const dataFolder = matches[0]?.[1];

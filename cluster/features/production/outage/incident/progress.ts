@@ -27,7 +27,10 @@ const statesAfter: Partial<Record<PlanStep['action'], IncidentServer['state']>> 
   wait: 'serving',
 };
 
-/** For results that the next diagnosis writes again. Undefined if the file is missing or has another format. */
+/**
+ * Reads a result that the next diagnosis writes again. Returns undefined if the file is missing or has another
+ * format.
+ */
 export const readDerived = <Value>(file: string, schema: z.ZodType<Value>): Value | undefined =>
   existsSync(file) ? schema.safeParse(parseJson(readFileSync(file, 'utf8'))).data : undefined;
 

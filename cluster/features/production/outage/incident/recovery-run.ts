@@ -107,7 +107,7 @@ const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]):
 const withState = ({ outcome, texts }: RecoveryEnd, state: readonly DisplayText[]) =>
   outcome === 'verified' ? [...texts, ...state] : [...state, ...texts];
 
-/** Equal for two plans with the same actions and the same causes. */
+/** Returns a key that is equal for two plans with the same actions and the same causes. */
 const evidenceKey = (repair: ChosenRepair, { faults }: PlanContext) =>
   [planId(repair), ...faults.map(({ what }) => String(what)).sort()].join('\n');
 

@@ -9,7 +9,7 @@ import { isUnknown } from '../repair-plan/predicates.ts';
 import type { RepairSituation } from '../repair-plan/situation.ts';
 import type { Incident } from './incident-folder.ts';
 
-/** Their confirmation changes no server. */
+/** Confirming one of these decisions changes no server. */
 const onlyAccepting: readonly ChosenRepair['decision'][] = [
   'irreparableLoss',
   'changedMembership',
@@ -20,7 +20,10 @@ const onlyAccepting: readonly ChosenRepair['decision'][] = [
 const isDisruptive = ({ kind, member }: Action) =>
   kind === 'stop' ? member.state === 'serving' : kind === 'clear' || kind === 'install';
 
-/** Null for a plan that can be repeated without harm, such as the start of a server that has crashed again. */
+/**
+ * Identifies a decision, so that its repetition is noticed. Returns null for a plan that can be repeated without
+ * harm, such as the start of a server that has crashed again.
+ */
 function decisionKey({ decision, loss, actions }: ChosenRepair, { members }: RepairSituation): string | null {
   if (onlyAccepting.includes(decision)) return null;
   const disrupted = actions.filter(isDisruptive).map(({ member }) => member?.site.name);

@@ -11,7 +11,7 @@ import { collected } from '../diagnosis/servers/running-state.ts';
 
 const nameOf = (server: Participant) => escapeControls(collected(server, 'name') ?? server.name);
 
-/** Empty if the sockets of the process are not known. */
+/** The listeners on a server's client ports. There are none if the sockets of the process are not known. */
 function clientListeners(server: Participant): readonly Listener[] {
   const ports = [
     collected(server, 'client')?.split(':').at(-1),

@@ -65,7 +65,7 @@ const when = (isNeeded: unknown, check: Check): readonly Check[] => (isNeeded ? 
 const response = (condition: PeerCondition): Check => ({ kind: 'response', ...condition });
 const succeeded = (action: Action): Check => ({ kind: 'succeeded', action });
 
-/** In the order in which a script makes them. */
+/** Lists the checks of an action, in the order in which a script makes them. */
 export function checksOf(
   action: Action,
   before: readonly Action[],
@@ -106,7 +106,7 @@ function stopChecks(member: Member, before: readonly Action[], situation: Repair
   ];
 }
 
-/** For an action after which the server's own transactions can be gone. */
+/** Lists the checks for an action after which the server's own transactions can be gone. */
 function ensembleChecks(
   member: Member,
   before: readonly Action[],

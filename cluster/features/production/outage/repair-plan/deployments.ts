@@ -23,7 +23,7 @@ export interface Deployment {
     /** What the entry point writes to `myid`, and whether it also replaces an existing file. */
     readonly idSource: string;
     readonly rewritesMyid?: true;
-    /** Its name in a pod, if that is fixed. */
+    /** The container's name in a pod, if that is fixed. */
     readonly container?: string;
     /** A Kubernetes operator that could replace a stopped pod. Only Strimzi's can be paused for one ensemble. */
     readonly operator?: 'strimzi' | 'pravega';

@@ -59,7 +59,7 @@ export async function computeFacts(situation: RepairSituation) {
     ...disks,
     ...memoryFacts(situation),
     leaders,
-    /** Null unless there is exactly one leader. */
+    /** The quorum is null unless there is exactly one leader. */
     quorum,
     quorumLacksWrites,
     needsRecovery,
@@ -122,13 +122,16 @@ function memoryFacts(situation: RepairSituation) {
   const others = members.filter((member) => !waiting.includes(member));
   const loss = waiting.length === 0 ? undefined : memoryLoss(waiting, situation);
   return {
-    /** They serve a tree that their files cannot produce. */
+    /** These servers serve a tree that their files cannot produce. */
     unsaved: unsaved.filter(isServing),
-    /** They run without a quorum, so their tree cannot be compared with any disk. Two histories can have equal zxids. */
+    /**
+     * These servers run without a quorum, so their tree cannot be compared with any disk. Two histories can have
+     * equal zxids.
+     */
     unsavedWithoutQuorum: waiting,
     memoryLoss: loss,
     isMemoryAtRisk: loss !== undefined && !confirmed.includes(loss.id),
-    /** Empty servers can complete a quorum with those, and no disk has later transactions. */
+    /** Empty servers can complete a quorum with those in `unsavedWithoutQuorum`, and no disk has later transactions. */
     canFormQuorumAroundMemory:
       waiting.length < majority &&
       members.filter(isVoter).length >= majority &&
@@ -203,7 +206,7 @@ function quorumFacts(leader: Member, situation: RepairSituation) {
     /** A serving voter whose files have the quorum's tree. */
     source,
     unknown: members.filter((member) => needed.includes(member) && isUnknown(member)),
-    /** They have transactions that the source lacks. */
+    /** These servers have transactions that the source lacks. */
     ahead: members.filter(
       (member) =>
         source !== undefined &&

@@ -8,7 +8,7 @@ import type { OtherHistory } from './situation.ts';
 
 const identitiesListedMax = 3;
 
-/** Empty if the ACLs allow the import to these identities. */
+/** The notes on the login that an import needs. There are none if the ACLs allow the import to these identities. */
 export function loginNotes(
   histories: readonly OtherHistory[],
   identities: readonly KnownIdentity[] = [],

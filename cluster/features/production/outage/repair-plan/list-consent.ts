@@ -23,7 +23,10 @@ export function approvedRolesAfter(
   return approved ?? (rivalList === null ? serverList?.roles : undefined);
 }
 
-/** Null unless the servers now have other members than those with which the repair began. */
+/**
+ * The change of membership to confirm, or null unless the servers now have other members than those with which the
+ * repair began.
+ */
 export function membershipChange(situation: RepairSituation): Loss | null {
   const { serverList, approvedRoles } = situation;
   if (serverList === null || approvedRoles === undefined || approvedRoles === serverList.roles) return null;
@@ -53,7 +56,7 @@ function chooseBetween(first: NamedList, second: NamedList): ListQuestion {
   };
 }
 
-/** Null if the actions change no list, or if a person has confirmed it. */
+/** The question about the server list. It is null if the actions change no list, or if a person has confirmed it. */
 export function listQuestion(actions: readonly Action[], situation: RepairSituation): ListQuestion | null {
   const { serverList, rivalList } = situation;
   if (serverList === null || isListConfirmed(situation)) return null;

@@ -133,7 +133,10 @@ export function historyNotes({ histories, branches }: Recovery): readonly Displa
 export const missingRanges = ({ plan }: Recovery): Loss['ranges'] =>
   plan.missing.map(({ from, to }) => ({ from: Number(from), to: Number(to) }));
 
-/** Its id is that of `muster recover`, so the plan passes on only what the person has typed. */
+/**
+ * Describes the loss of a recovery. Its id is that of `muster recover`, so the plan passes on only what the person
+ * has typed.
+ */
 export function recoveryLoss(recovery: Recovery, situation: RepairSituation): Loss | undefined {
   const { id, isComplete, missing, warnings } = recovery.plan;
   const empty = emptyMajorityLoss(situation);

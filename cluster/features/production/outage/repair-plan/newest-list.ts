@@ -5,16 +5,16 @@ import { majorityOf } from '../../../../base/majority.ts';
 /** A server with the list that it runs with, or else the one in its files. */
 export interface ListHolder {
   readonly id: number | null;
-  /** Both are sorted. */
+  /** `voters` and `observers` are sorted. */
   readonly voters: readonly number[];
   readonly observers: readonly number[];
   /** The zxid that ZooKeeper has given this list. It is 0 without dynamic reconfiguration. */
   readonly version: number;
-  /** Its `currentEpoch`, or 0 if that is unknown. */
+  /** The server's `currentEpoch`, or 0 if that is unknown. */
   readonly epoch: number;
   /** The only serving quorum runs with this list. */
   readonly isInUse: boolean;
-  /** It has writes that every server with a later epoch lacks. */
+  /** The server has writes that every server with a later epoch lacks. */
   readonly hasOwnWrites: boolean;
 }
 

@@ -74,7 +74,9 @@ export type OperationOf<Kind extends Operation['kind']> = Operation & { readonly
 
 /** The transactions that cause a snapshot roll the log several times, and ZooKeeper preallocates 64 MiB each time. */
 const forcedLogsMebibytes = 320;
-/** For loading the data, and for the longest pause between two rounds of an election. */
+/**
+ * The time to join a quorum allows for loading the data, and for the longest pause between two rounds of an election.
+ */
 const joinSecondsMax = 100;
 
 export const operationsOf = (actions: readonly Action[], context: OperationContext): readonly Operation[] =>

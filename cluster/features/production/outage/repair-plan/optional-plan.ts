@@ -8,7 +8,10 @@ import type { Fault, RepairSituation } from './situation.ts';
 const fitsNewOrLostData = ({ cause, affects, changesFolders }: Fault): boolean =>
   cause === 'missingMyid' || cause === 'permissionDenied' || affects === 'quorum' || changesFolders;
 
-/** Null if the operator needs the plan: data is in the evidence, is only in memory, or is at risk in an ensemble. */
+/**
+ * The cautions to show instead of a plan. The result is null if the operator needs the plan: data is in the evidence,
+ * is only in memory, or is at risk in an ensemble.
+ */
 export function cautionWithoutPlan(
   { kind, loss }: ChosenRepair,
   { members, omitted, faults, topology, earlier }: RepairSituation,

@@ -6,7 +6,7 @@ import { isInTurn } from './phases.ts';
 
 type Kind = PlanStep['action'];
 
-/** These are mentioned only in a phase that has nothing else. */
+/** These actions are mentioned only in a phase that has nothing else. */
 const minorKinds: readonly Kind[] = [
   'wait',
   'checkSpace',

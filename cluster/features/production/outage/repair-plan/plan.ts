@@ -40,7 +40,7 @@ export interface PlanContext extends StepContext, EndingContext {
 const stoppedPrefix = 'stopped-';
 const idsOf = (members: readonly Member[]) => members.flatMap(({ id }) => id ?? []);
 
-/** Equal for two plans with the same actions. */
+/** Returns an id that is equal for two plans with the same actions. */
 export const planId = ({ decision, actions, stopsAll }: ChosenRepair): string =>
   `${stopsAll ? stoppedPrefix : ''}${shortId(decision, ...actions.map(({ kind, member }) => `${kind} ${member?.id}`)).slice(0, 6)}`;
 

@@ -11,7 +11,7 @@ export const isVoter = ({ role }: Member): boolean => role === 'voter';
 export const isListed = ({ role }: Member): boolean => role !== 'unlisted';
 export const isUnknown = ({ data }: Member): boolean => data.kind === 'unknown';
 
-/** Its host was reached, and the reasons say what is wrong with its files. */
+/** The server's host was reached, and the reasons say what is wrong with its files. */
 export const hasUnusableFiles = (member: Member): boolean =>
   isServing(member) && member.data.kind === 'unknown' && member.data.reasons.length > 0;
 
@@ -51,14 +51,14 @@ export const canLead = ({ id }: Member, { groups }: RepairSituation): boolean =>
 export const isDiscarded = ({ data: { files } }: Member, { confirmed }: RepairSituation): boolean =>
   files !== undefined && confirmed.includes(files.endId);
 
-/** It serves, and whatever another copy lacks of it is in files that it no longer loads. */
+/** The server serves, and whatever another copy lacks of it is in files that it no longer loads. */
 export function isAheadOnlyInOldFiles(member: Member): boolean {
   const { files } = member.data;
   if (files === undefined || !isServing(member)) return false;
   return [...files.lacks.keys()].some((other) => other.lacks.get(files)?.isInOldFiles);
 }
 
-/** These need a plan even if no rule of the diagnosis applies. */
+/** These faults need a plan even if no rule of the diagnosis applies. */
 export const hasFaultWithoutCause = (situation: RepairSituation): boolean =>
   situation.foreign.length > 0 ||
   openRepairs(situation).length > 0 ||
@@ -96,14 +96,14 @@ export function holds(holder: Member, member: Member): boolean {
 }
 
 /**
- * Whether it has every transaction of all members and earlier copies. A history that was given up is imported after the
+ * Whether the member has every transaction of all members and earlier copies. A history that was given up is imported after the
  * start, unless the previous plan has stopped the quorum because it could not import it.
  */
 export function isComplete(member: Member, { members, earlier, givenUp }: RepairSituation): boolean {
   const { files } = member.data;
   return (
     files !== undefined &&
-    // As the leader, it would commit proposals that clients have already seen to be without effect.
+    // As the leader, the server would commit proposals that clients have already seen to be without effect.
     members.every((other) => holds(member, other) && !other.data.files?.lacks.get(files)?.proposals) &&
     (earlier?.copies ?? []).every(
       (copy) =>
@@ -134,7 +134,7 @@ export const leaderLast = (members: readonly Member[]): readonly Member[] =>
     (a, b) => Number(isServing(a)) + Number(a.isLeader) - Number(isServing(b)) - Number(b.isLeader),
   );
 
-/** Whether its log ends with transactions that `source` lacks, and that may never have been committed. */
+/** Whether the member's log ends with transactions that `source` lacks, and that may never have been committed. */
 export const hasProposals = ({ data: { files } }: Member, source: Member): boolean =>
   files !== undefined && source.data.files?.lacks.get(files)?.proposals !== undefined;
 

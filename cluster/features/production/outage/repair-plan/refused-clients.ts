@@ -44,7 +44,7 @@ export function restoredEndId(situation: RepairSituation): string | undefined {
   return copies.find((copy) => confirmed.includes(restoreIdOf(copy)))?.endId;
 }
 
-/** For the verdict, if the repair has kept a quorum that refuses earlier clients. */
+/** The texts for the verdict, if the repair has kept a quorum that refuses earlier clients. */
 export const refusedClientsTexts = (situation: RepairSituation): readonly DisplayText[] =>
   refusedCopies(situation)
     .slice(0, 1)

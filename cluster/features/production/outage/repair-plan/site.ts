@@ -6,7 +6,7 @@ export interface ServerProcess {
   /** The options of its JVM. A value that may be secret is replaced. */
   readonly flags: readonly string[];
   readonly user: string | undefined;
-  /** Its unit or its parent process, if it has either. */
+  /** The process's unit or its parent process, if it has either. */
   readonly supervisor: string | undefined;
 }
 

@@ -15,7 +15,7 @@ export interface Difference {
   readonly transactions: number;
   /** The transactions that change znodes. */
   readonly writes: number;
-  /** They all continue this copy's own history. */
+  /** All these transactions continue this copy's own history. */
   readonly isContinuation: boolean;
   /** The files prove that both copies have committed transactions of their own. */
   readonly isDiverged: boolean;
@@ -42,7 +42,7 @@ export type Shortfall = Readonly<
 export interface DataFiles {
   /** The files and folders in the input that hold it. */
   readonly paths: readonly string[];
-  /** 0 without transactions. */
+  /** The zxid of the last transaction, or 0 without transactions. */
   readonly lastZxid: number;
   /** The size of the tree that these files give. */
   readonly znodes?: number;
@@ -51,7 +51,7 @@ export interface DataFiles {
   /** The zxid with which it votes, which can be the start of a later epoch. */
   readonly votedZxid: number;
   readonly hasLogs: boolean;
-  /** As a leader, it could send a follower an incomplete list of transactions. */
+  /** As a leader, a server with these logs could send a follower an incomplete list of transactions. */
   readonly hasFlawedLogs: boolean;
   /** The zxid from which the logs are complete, if gaps are their only defect. A snapshot from the leader leaves a gap. */
   readonly logsCompleteFrom?: number | undefined;
@@ -72,7 +72,7 @@ export interface DataFiles {
   readonly listing: Listing;
   /** The server of these files is serving without having loaded them. */
   readonly shortfall?: Shortfall | undefined;
-  /** Has no entry for a copy that could not be compared. */
+  /** What this copy lacks of each other copy. The map has no entry for a copy that could not be compared. */
   readonly lacks: Map<DataFiles, Difference>;
 }
 
@@ -85,7 +85,7 @@ export interface SettingEdit {
   readonly name: string;
   readonly before: string | undefined;
   readonly after: string;
-  /** It is needed only for one start, and is harmful afterwards. */
+  /** The setting is needed only for one start, and is harmful afterwards. */
   readonly isTemporary?: true;
 }
 
@@ -94,11 +94,11 @@ export interface AdviceStep extends Pick<PlanStep, 'text' | 'command' | 'runOn'>
   readonly user?: string | undefined;
   /** The setting that its command changes. */
   readonly edit?: SettingEdit | undefined;
-  /** It asks for a restart, so it is left out if the plan has one. */
+  /** The step asks for a restart, so it is left out if the plan has one. */
   readonly isRestart?: boolean | undefined;
   /** A start would fail again until a person has followed this step. */
   readonly isRequired?: boolean | undefined;
-  /** It concerns all servers and not only the one with the fault. */
+  /** The step concerns all servers and not only the one with the fault. */
   readonly isForAll?: boolean | undefined;
 }
 
@@ -110,7 +110,7 @@ export interface Fault {
   readonly isConsequence: boolean;
   /** Nothing may be done about it before the servers' data files have been compared. */
   readonly needsData: boolean;
-  /** Its advice changes `dataDir` or `dataLogDir`. */
+  /** The fault's advice changes `dataDir` or `dataLogDir`. */
   readonly changesFolders: boolean;
   readonly advice: readonly AdviceStep[];
 }
@@ -126,13 +126,13 @@ export interface Member {
   /** The previous plan has stopped it, so no supervisor restarts it. */
   readonly isKeptStopped: boolean;
   readonly isLeader: boolean;
-  /** It has answered that it is not serving, so its process exists. */
+  /** The server has answered that it is not serving, so its process exists. */
   readonly isLooking: boolean;
-  /** It has found a leader, and is not yet serving. */
+  /** The server has found a leader, and is not yet serving. */
   readonly isSynchronizing: boolean;
-  /** It reports a role, but has not committed a test transaction. */
+  /** The server reports a role, but has not committed a test transaction. */
   readonly isStalled: boolean;
-  /** Its process has no socket on its election port. ZooKeeper gives up after a few attempts to bind it. */
+  /** The server's process has no socket on its election port. ZooKeeper gives up after a few attempts to bind it. */
   readonly lacksElectionListener?: boolean;
   /** The ports of other servers to which its host could not connect. */
   readonly blockedPorts: readonly {
@@ -146,10 +146,10 @@ export interface Member {
   }[];
   /** The last transaction in its memory, if it has reported one. */
   readonly memoryZxid: number | null;
-  /** Its process has a tree that its files cannot produce. */
+  /** The server's process has a tree that its files cannot produce. */
   readonly hasUnsavedTree: boolean;
   readonly data: MemberData;
-  /** Its files load to the correct tree, up to its last transaction. */
+  /** The server's files load to the correct tree, up to its last transaction. */
   readonly isIntact: boolean;
   /** The evidence is a whole copy of its data, and it has not been taking writes. */
   readonly isCopied: boolean;
@@ -220,7 +220,7 @@ export interface UnfinishedRepair {
   readonly time: string;
   /** The `endId` of each history that it has to import. Empty if it has saved a tree from memory instead. */
   readonly endIds: readonly string[];
-  /** Where its incident is. */
+  /** The computer that has the repair's incident. */
   readonly computer: string;
   readonly folder: string;
 }
@@ -240,13 +240,13 @@ export interface Decisions {
 export interface NamedList {
   /** A person confirms the list with this id. */
   readonly id: string;
-  /** Such as "1, 2, 3, 4 (observer)". */
+  /** The ids and roles in the list, such as "1, 2, 3, 4 (observer)". */
   readonly roles: string;
   readonly lines: readonly string[];
 }
 
 export interface RepairSituation extends Decisions {
-  /** Without those that the operator has given up. */
+  /** The members, without those that the operator has given up. */
   readonly members: readonly Member[];
   readonly omitted: readonly Member[];
   /** The sources that the newest list omits, and that have no write of their own. No plan concerns them. */
@@ -261,7 +261,7 @@ export interface RepairSituation extends Decisions {
   readonly majority: number;
   /** The fewest servers that can form a quorum according to any server's list. */
   readonly smallestMajority: number;
-  /** All of them, including those of the members. */
+  /** All faults, including those of the members. */
   readonly faults: readonly Fault[];
   /** Each names an input that does not belong to this ensemble. */
   readonly foreign: readonly DisplayText[];
@@ -270,11 +270,11 @@ export interface RepairSituation extends Decisions {
   readonly unfinished?: readonly UnfinishedRepair[];
   /** The id of the repair whose earlier evidence this has. */
   readonly ownRepairId?: string | undefined;
-  /** Null unless a verification was requested. */
+  /** The earlier copies and their discrepancies, or null unless a verification was requested. */
   readonly earlier: {
     readonly copies: readonly DataFiles[];
     readonly discrepancies: readonly Discrepancy[];
   } | null;
-  /** Null if the input cannot be read a second time. */
+  /** Previews a recovery. It is null if the input cannot be read a second time. */
   readonly previewRecovery: PreviewRecovery | null;
 }

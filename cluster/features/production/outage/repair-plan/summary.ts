@@ -118,7 +118,10 @@ export function summarize(
   ];
 }
 
-/** For an operator who does not run the steps: the loss, where the newest data is, and why this plan was chosen. */
+/**
+ * Summarizes a plan for an operator who does not run the steps: the loss, where the newest data is, and why this plan
+ * was chosen.
+ */
 export function briefSummary(repair: ChosenRepair, situation: RepairSituation): readonly DisplayText[] {
   const { loss, reasons, kind } = repair;
   if (kind === 'advice' || ['foreignInput', 'unloadedData'].includes(repair.decision)) return reasons;

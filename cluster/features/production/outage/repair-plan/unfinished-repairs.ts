@@ -49,7 +49,7 @@ export const openRepairs = (situation: RepairSituation): readonly UnfinishedRepa
 export const describeRepair = ({ time, computer, folder }: UnfinishedRepair): DisplayText =>
   messages.unfinishedRepair({ time, computer, folder });
 
-/** For the exceptions of a verdict. */
+/** Describes the abandoned repairs, for the exceptions of a verdict. */
 export const abandonedRepairTexts = (situation: RepairSituation): readonly DisplayText[] =>
   otherRepairs(situation)
     .filter((repair) => isAbandoned(repair, situation))

@@ -17,7 +17,7 @@ import type { DataFiles, Member, RepairSituation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
 import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
 
-/** Empty if the data is verified. */
+/** The reasons why the verification fails. There are none if the data is verified. */
 export function verificationFailures(situation: RepairSituation): readonly DisplayText[] {
   const { members, topology } = situation;
   const listed = members.filter(isListed);
@@ -110,7 +110,7 @@ export function retiredTexts({ retired, members }: RepairSituation): readonly Di
 }
 
 export interface EndState {
-  /** False if some server would not start again. The state is then not verified. */
+  /** Whether every server would start again. Otherwise the state is not verified. */
   readonly canRestart: boolean;
   /** Why not and the fix, or else the starts that could not be judged. */
   readonly texts: readonly DisplayText[];

@@ -39,7 +39,7 @@ export async function testCommit(target: Target, timeoutMs = 15_000): Promise<Co
   return after.zxid > before.zxid ? { kind: 'untested', reason: messages.commitSlow } : { kind: 'stalled' };
 }
 
-/** Null unless the server is serving. */
+/** Returns the progress that `srvr` reports, or null unless the server is serving. */
 export async function readProgress(target: Target) {
   const asked = await readSrvr(target);
   const status = asked.ok && asked.value.ok ? parseStatus(asked.value.value) : null;

@@ -54,7 +54,7 @@ export interface RunnerEnvironment extends Credentials {
   readonly areStartsChecked?: boolean;
   /** A problem keeps that server from being stopped. */
   readonly beforeStop?: (member: Member) => Attempt;
-  /** Called for each action that has succeeded, or that a person has marked as done. */
+  /** This function is called for each action that has succeeded, or that a person has marked as done. */
   readonly onDone?: (action: Action) => void;
   readonly onProgress?: (text: DisplayText) => void;
 }

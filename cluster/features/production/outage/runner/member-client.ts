@@ -25,7 +25,7 @@ import type { Site } from '../repair-plan/site.ts';
 export interface Credentials {
   /** A saved connection whose credentials the servers require. */
   readonly connection: string | undefined;
-  /** Its secrets, unless they are in the environment of this process. */
+  /** The connection's secrets, unless they are in the environment of this process. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
@@ -42,7 +42,7 @@ interface MemberClient extends ConnectionTarget {
   readonly relay: string;
 }
 
-/** It includes the login of `ssh` or `kubectl`. */
+/** This timeout includes the login of `ssh` or `kubectl`. */
 const responseMsMax = 15_000;
 
 export function savedSettings(name: string | undefined): Result<ConnectionSettings, ApiError> {

@@ -19,7 +19,7 @@ export interface Problem {
   readonly unloaded?: Member;
 }
 
-/** Null means success. */
+/** The result of an operation. Null means success. */
 export type Attempt = Promise<Problem | null>;
 
 export const refused = (text: DisplayText): Problem => ({ kind: 'refused', text });

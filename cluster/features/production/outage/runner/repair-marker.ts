@@ -60,7 +60,10 @@ export async function markUnfinished(
   return problem === null ? null : messages.notMarked({ server: memberName(target), problem });
 }
 
-/** For a serving member of a verified ensemble. Returns a warning if the file remains. */
+/**
+ * Removes the marker of an unfinished repair from a serving member of a verified ensemble. Returns a warning if the
+ * file remains.
+ */
 export async function removeMarker(host: Host, member: Member): Promise<DisplayText | null> {
   const problem = await change(host, member, `rm -f ${path}`, true);
   return problem === null

@@ -12,7 +12,7 @@ import type { Host } from '../hosts/host.ts';
 import type { RunnerEnvironment } from './environment.ts';
 
 export interface Start {
-  /** By `performance.now()`, so that no clock of a host has to be right. */
+  /** The time of the start by `performance.now()`, so that no clock of a host has to be right. */
   readonly atMs: number;
   /** The folders of the collections before it. */
   readonly earlier: readonly string[];
@@ -31,7 +31,7 @@ export interface StartReport extends StartDiagnosis {
 
 interface Question {
   readonly host: Host;
-  /** Undefined if the server was started outside this run. */
+  /** The server's start, or undefined if the server was started outside this run. */
   readonly start: Start | undefined;
   readonly hasExited: boolean;
   readonly asksPeers: boolean;
@@ -47,7 +47,7 @@ const anchorLength = 4_096;
 /** Covers the login, which passes before the host reads its clock. */
 const connectionSecondsMax = 10;
 const peerWaitMsMax = 10_000;
-/** For a server whose start is not known. */
+/** The period of the log that is read for a server whose start is not known. */
 const recentSeconds = 3_600;
 
 function logsIn(collection: string): ReadonlyMap<string, string> {

@@ -81,7 +81,10 @@ export class ServerProbe {
     return found.value ? { ...failed(shortfallText(memberName(unloaded), found.value)), unloaded } : null;
   }
 
-  /** Null unless the server has no process. A failed observation is left to the wait for this server. */
+  /**
+   * Reports that the server has exited. The result is null unless the server has no process. A failed observation is
+   * left to the wait for this server.
+   */
   async #findExit(): Attempt {
     const seen = await this.#observe();
     if (!seen.ok || seen.value.status !== null || seen.value.process !== 'absent') return null;

@@ -138,7 +138,7 @@ export class StepRunner {
     return state.value === 'stopped' ? null : checkFailed(check);
   }
 
-  /** For an operation that a person has marked as done. */
+  /** Checks the result of an operation that a person has marked as done. */
   async #checkResult(operation: Operation): Attempt {
     if ('result' in operation)
       return this.#has(operation.result) ? null : refused(missingResult(operation.action));

@@ -23,19 +23,21 @@ import { fileOf, known, literal } from './shell/values.ts';
 
 export interface StartChanges {
   readonly start: FollowedStart;
-  /** That of the next start. It is the running one unless the start was followed. */
+  /** The Java command of the next start. It is the running one unless the start was followed. */
   readonly command: JavaCommand;
   /** The existing files that the start reads. */
   readonly inputs: readonly string[];
   readonly changed: readonly string[];
   readonly notUnderstood: readonly string[];
   readonly unreadable: readonly string[];
-  /** Of what the running process has used. A later check recognizes it by them. */
+  /**
+   * The fingerprints of the inputs that the running process has used. A later check recognizes those inputs by them.
+   */
   readonly fingerprints: readonly string[];
 }
 
 interface Request extends Omit<StartContext, 'hasChanged'> {
-  /** Those of earlier checks. */
+  /** The fingerprints that earlier checks have recorded. */
   readonly fingerprints: ReadonlySet<string>;
 }
 
@@ -67,7 +69,7 @@ function fingerprinter({ running: { collected }, files }: Pick<Request, 'running
       .digest('hex')
       .slice(0, 32);
   return {
-    /** Undefined if the content is unknown. */
+    /** Returns the fingerprint of a file, or undefined if the content is unknown. */
     file(path: string, view: HostFiles): string | undefined {
       const { kind, access, mode = 0 } = view.status(path) ?? {};
       const content = kind === 'absent' ? '' : view.content(path);

@@ -18,7 +18,7 @@ export interface CheckedCommand {
   /** Changes with each replacement of the Java or of a jar. */
   readonly changeTimes: string;
   readonly unusable: readonly string[];
-  /** That of the configuration, if the server's user cannot write to it. */
+  /** The folder of the configuration, if the server's user cannot write to it. */
   readonly readOnlyFolder: string | undefined;
   readonly notUnderstood: readonly string[];
   /** The names of the flags that the trial does not get, and that the running process has not proved. */

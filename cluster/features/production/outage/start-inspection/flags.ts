@@ -7,7 +7,7 @@ const logFlag =
 /** The check of credentials judges the flags and the settings with these words in their names. */
 export const securityName =
   /^[^=]*(?:[Ss]sl|[Ss]asl|SASL|[Aa]uth|kerberos|[Ss]ecure|X509|[Pp]assword|superDigest|portUnification)/;
-/** These name a file or a port, or run other code. */
+/** These flags name a file or a port, or run other code. */
 const outsideFlag =
   /^(?:@|\/|-javaagent|-agent|-Xrun|-XX:(?:Flags|VMOptionsFile|\w*Archive\w*|\w*Record\w*)(?:=|:|$))|[=:,]\//;
 const jmxFlag = /^-Dcom\.sun\.management/;
@@ -24,10 +24,10 @@ export function sortFlags(flags: readonly string[]) {
   const jvmLogs = ofKind('log').filter((flag) => flag.startsWith('-Xlog'));
   return {
     sizes: ofKind('size'),
-    /** The trial gets these. Its JVM writes its log to the temporary folder. */
+    /** The trial gets these flags. Its JVM writes its log to the temporary folder. */
     tried: [...ofKind('plain'), ...jvmLogs.map((flag) => flag.replace(/([=:])[^:=]*\/[^:]*/, '$1gc.log'))],
     outside: ofKind('outside'),
-    /** The JVM does not start if it cannot open one of these. */
+    /** The JVM does not start if it cannot open one of these files. */
     logFiles: jvmLogs.flatMap((flag) => /[=:]"?(\/[^:"]*)/.exec(flag)?.[1] ?? []),
     namingFiles: ofKind('security', 'outside').filter((flag) => !flag.startsWith('-Djava.io.tmpdir=')),
   };

@@ -16,7 +16,7 @@ export type GivenSupervisor = 'host' | 'script' | 'other';
 
 export interface FollowedStart extends UnitStart {
   readonly reader: ScriptReader;
-  /** Null if the start was not followed up to one Java command. */
+  /** The launch of the server, or null if the start was not followed up to one Java command. */
   readonly launch: ResolvedLaunch | null;
   /** The environment in which Muster would run the start script. */
   readonly launcher?: 'env' | 'with_profile' | undefined;
@@ -95,7 +95,7 @@ export const shellWith = (environment: ReadonlyMap<string, string>, folder: stri
     literal(folder),
   );
 
-/** Null unless all launches give the same command. */
+/** Returns the common launch, or null unless all launches give the same command. */
 export function commonLaunch(
   { launches, steps, surroundings }: Reading,
   { words }: RunningProcess,

@@ -68,14 +68,16 @@ export interface FileStatus {
   readonly access: string;
   readonly mode: number;
   readonly bytes: number;
-  /** In seconds. For an absent file, that of the nearest folder. */
+  /** The time of the last change, in seconds. For an absent file, it is that of the nearest folder. */
   readonly changedAt: number;
-  /** It, or a link on the way to it, has changed since the server started. An absent file may have been removed. */
+  /**
+   * The file, or a link on the way to it, has changed since the server started. An absent file may have been removed.
+   */
   readonly isEdited: boolean;
 }
 
 interface View {
-  /** In seconds. */
+  /** The time at which the server started, in seconds. */
   readonly startedAt: number;
   readonly isContainer: boolean;
   /** Shows the files of `target` in place of those of `link`. */
@@ -102,7 +104,10 @@ export class HostFiles {
     return link !== undefined && `${path}/`.startsWith(`${link}/`) ? target + path.slice(link.length) : path;
   }
 
-  /** Undefined if it is unknown. With a final `/`, a folder also counts as edited if its entries have changed. */
+  /**
+   * Returns the status of a file, or undefined if it is unknown. With a final `/`, a folder also counts as edited if
+   * its entries have changed.
+   */
   status(name: string): FileStatus | undefined {
     const { startedAt, isContainer } = this.#view;
     const path = this.#located(name);
@@ -134,7 +139,10 @@ export class HostFiles {
     };
   }
 
-  /** Undefined unless the whole file could be read. A zero byte is given as the byte 1. */
+  /**
+   * Returns the content of a file, or undefined unless the whole file could be read. A zero byte is given as the byte
+   * 1.
+   */
   content(path: string): string | undefined {
     const status = this.status(path);
     if (status !== undefined && (status.kind !== 'file' || status.bytes > contentBytesMax)) return undefined;
@@ -142,7 +150,7 @@ export class HostFiles {
     return status !== undefined && answer?.startsWith('+') ? answer.slice(1) : undefined;
   }
 
-  /** Undefined for a binary file too. */
+  /** Returns the same as `content`, but undefined for a binary file. */
   text(path: string): string | undefined {
     const content = this.content(path);
     return ['\x01', '\x02', '\x03'].some((byte) => content?.includes(byte)) ? undefined : content;

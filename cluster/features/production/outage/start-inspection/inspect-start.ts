@@ -15,9 +15,9 @@ import type { FactsRequest } from './scripts.ts';
 import { runTrial, type TrialCommand, type TrialHost, type TrialResult, trialMemoryKiBMin } from './trial.ts';
 
 export interface StartCheck {
-  /** Of what earlier checks have seen in use. */
+  /** The fingerprints of the inputs that earlier checks have seen in use. */
   readonly fingerprints: readonly string[];
-  /** By the name of the server: the settings that an earlier check has seen in use. */
+  /** The settings that an earlier check has seen in use, by the name of the server. */
   readonly settings: ReadonlyMap<string, ReadonlyMap<string, string>>;
   /** The file queries of the previous check, by server name. */
   readonly questions?: ReadonlyMap<string, readonly string[]>;
@@ -27,7 +27,7 @@ export interface StartCheck {
 /** A file of a container whose source on the host may have been replaced. */
 export interface MountedFile {
   readonly path: string;
-  /** Null if it cannot be read from the host. */
+  /** The file as the next start will see it, or null if it cannot be read from the host. */
   readonly next: {
     readonly text: string;
     readonly mode: number;
@@ -40,7 +40,10 @@ export interface MountedFile {
 
 export interface InspectedHost {
   readonly supervisor: GivenSupervisor;
-  /** These two return the records that the host has printed, or null if its script did not run to the end. */
+  /**
+   * This method and the next return the records that the host has printed, or null if its script did not run to the
+   * end.
+   */
   readFacts(request: FactsRequest): Promise<string | null>;
   readonly runTrial: TrialHost['run'];
   readMountedFiles(paths: readonly string[]): Promise<readonly MountedFile[]>;
@@ -50,7 +53,7 @@ export interface InspectedHost {
 /** What a collection has found. */
 export interface CollectedServer {
   readonly values: ReadonlyMap<string, string>;
-  /** Those of the configuration and its dynamic file, without secrets. */
+  /** The settings of the configuration and its dynamic file, without secrets. */
   readonly settings: ReadonlyMap<string, string>;
 }
 
@@ -67,13 +70,13 @@ export interface NextStart {
 const roundsMax = 24;
 const questionsMax = 5_000;
 
-/** It belongs to one host, and keeps what makes a repeated check quick. */
+/** An inspector belongs to one host, and keeps what makes a repeated check quick. */
 export class StartInspector {
-  /** Those of the previous check. The next one probably has the same, and asks them all in its first round. */
+  /** The questions of the previous check. The next one probably has the same, and asks them all in its first round. */
   #questions: readonly string[] | undefined;
   readonly #trials = new Map<string, TrialResult>();
 
-  /** Null if the process or its files could not be inspected. */
+  /** Returns the server's next start, or null if the process or its files could not be inspected. */
   async read(host: InspectedHost, server: CollectedServer, check: StartCheck): Promise<NextStart | null> {
     const { values } = server;
     const [pid, startedAt] = [values.get('pid'), Number(values.get('startedAt'))];

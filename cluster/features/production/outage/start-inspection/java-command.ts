@@ -13,7 +13,7 @@ import {
 } from './shell/values.ts';
 
 export interface JavaCommand {
-  /** As it was called, so it may be a name on `searchPath`. */
+  /** The Java program as it was called, so it may be a name on `searchPath`. */
   readonly java: string;
   readonly searchPath: string;
   readonly flags: readonly string[];
@@ -30,7 +30,7 @@ const classPathOption = /^(?:-cp|-classpath|--class-path)$/;
 export const inFolder = (folder: string, path: string): string =>
   path.startsWith('/') ? path : `${folder.replace(/\/$/, '')}/${path}`;
 
-/** Null unless the words start a server. */
+/** Returns the parts of a Java command, or null unless the words start a server. */
 export function splitCommand(
   [java = '', ...words]: readonly string[],
   environment: ReadonlyMap<string, string>,
@@ -61,7 +61,10 @@ export interface ResolvedLaunch {
   readonly command: JavaCommand;
   /** The assignments that give only words which the running process has too. */
   readonly confirmed: Origins;
-  /** Of several possible texts, that of the running process was taken. Another Java could select another one. */
+  /**
+   * A word had several possible texts, and that of the running process was taken. Another Java could select another
+   * one.
+   */
   readonly isChosen: boolean;
 }
 

@@ -31,7 +31,7 @@ export const variablesIn = (text: string, between = '\x01'): ReadonlyMap<string,
 const outputName =
   /^\/(?:dev|proc|sys|run|var\/(?:run|lock|log))(?:\/|$)|^\/tmp\/?$|\/logs?\/?$|\.(?:log|out|pid|lock|hprof)(?:[.-][^/]*)?$/;
 
-/** Null if the process has ended, or cannot be inspected. */
+/** Returns the server's process, or null if the process has ended, or cannot be inspected. */
 export function runningProcess(
   facts: HostFacts,
   collected: ReadonlyMap<string, string>,

@@ -31,7 +31,7 @@ export interface FactsRequest {
   readonly pid: string;
   /** With these, the process is described too. `loginUser` is the user as whom Muster would run the start script. */
   readonly process: { readonly unit: string; readonly loginUser: string } | null;
-  /** See `HostFacts`. */
+  /** The questions for the host, as `HostFacts` defines them. */
   readonly questions: readonly string[];
 }
 

@@ -34,7 +34,7 @@ export interface TrialHost {
 export const trialMemoryKiBMin = 2 ** 18;
 const secondsMax = 90;
 
-/** They come last, so they replace the server's own. */
+/** These flags come last, so they replace the server's own. */
 const untouchedMemory = [
   '-XX:-AlwaysPreTouch',
   '-XX:-UseLargePages',

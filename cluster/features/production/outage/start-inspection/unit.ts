@@ -28,7 +28,7 @@ export interface UnitStart {
   readonly inactive: readonly string[];
   /** The units that systemd has not loaded, each with its `LoadState`. */
   readonly rejected?: readonly string[];
-  /** One of its commands certainly fails. */
+  /** One of the unit's commands certainly fails. */
   readonly fails: boolean;
 }
 

@@ -19,7 +19,7 @@ export interface DamagedCopy {
   readonly files: Files;
   /** The transactions that a checksum still proves. */
   readonly held: readonly Txn[];
-  /** Those with flipped bytes, of which the file still shows that they existed. */
+  /** The transactions with flipped bytes, of which the file still shows that they existed. */
   readonly corrupt: readonly Txn[];
   /** The zxids in the names of the snapshots whose trees are intact. */
   readonly snapshots: readonly number[];
@@ -41,7 +41,7 @@ export function recordsOf(log: Buffer): readonly LoggedRecord[] {
   return records;
 }
 
-/** Oldest first. */
+/** Lists the logs or the snapshots, oldest first. */
 export function filesNamed(files: Files = {}, kind: 'log' | 'snapshot'): (readonly [string, Buffer])[] {
   return Object.entries(files)
     .filter(([name]) => name.startsWith(kind))

@@ -172,7 +172,7 @@ export async function recordOutage(release: Release): Promise<Recording> {
   }
 }
 
-/** Also waits for the snapshots that are being written. */
+/** Waits until the servers have logged the value. It also waits for the snapshots that are being written. */
 function untilLogged(value: string, servers: readonly ApacheServer[]): Promise<void> {
   return vi.waitFor(() => {
     for (const files of servers.map((server) => Object.entries(filesOf(server)))) {

@@ -12,11 +12,11 @@ import { statView } from '../../znodes/client/znode-convert.ts';
 /** The files of a folder `version-2`, by name. */
 export type Files = Readonly<Record<string, Buffer>>;
 
-/** By path: everything that a client can read about a znode. */
+/** Everything that a client can read about each znode, by its path. */
 export type FlatTree = Readonly<Record<string, ReturnType<typeof flatZnode>>>;
 
 export type Stage =
-  /** In the first epoch. Server 2 was stopped for a while after this. */
+  /** This stage is in the first epoch. Server 2 was stopped for a while after this. */
   | 'early'
   /** All servers have crashed. Server 3 was the leader, and logged three proposals that the others never received. */
   | 'crashed'
@@ -29,7 +29,7 @@ export type Stage =
 
 export interface Recording {
   readonly stages: Readonly<Record<Stage, readonly Files[]>>;
-  /** At the stage `final`. */
+  /** The tree at the stage `final`. */
   readonly tree: FlatTree;
 }
 
@@ -48,8 +48,8 @@ export function loadRecording(file: string): Recording {
 }
 
 /**
- * To renew one, copy it from `.cache/recordings` after `recover-files.interop.test.ts` has run. Tests with fixed seeds
- * depend on those of 3.4.14 and 3.5.9.
+ * Loads a stored recording. To renew one, copy it from `.cache/recordings` after `recover-files.interop.test.ts` has
+ * run. Tests with fixed seeds depend on those of 3.4.14 and 3.5.9.
  */
 export function storedRecording(version: '3.4.14' | '3.5.9' | '3.9.3'): Recording {
   return loadRecording(join(import.meta.dirname, `${version}.json.br`));
@@ -73,7 +73,7 @@ export function flatZnode(data: Uint8Array | null, acl: readonly Acl[], stat: St
   return { data: Buffer.from(data ?? []).toString(), acl, ...statView(stat) };
 }
 
-/** Each server maintains these itself. */
+/** Each server maintains these znodes itself. */
 export const isServerLocal = (path: string): boolean =>
   path === configPath || path === '/zookeeper' || path.endsWith('/zookeeper_stats');
 

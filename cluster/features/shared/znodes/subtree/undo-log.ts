@@ -15,7 +15,7 @@ import type { TreeTarget } from './target.ts';
 
 /** The operations that a write needs of its undo file. */
 export interface UndoLog {
-  /** False if records would be ignored, so that their values need not be read. */
+  /** Whether records are saved. If they are not, their values need not be read. */
   readonly isSaving: boolean;
   save(record: UndoRecord): void;
   /** A write calls this before its first request, and stops if the result is an error. */

@@ -13,7 +13,7 @@ const writesNamedMax = 5;
 const wrote = { value: wroteValue, acl: wroteAcl };
 const parts = ['value', 'acl'] as const;
 
-/** Both methods throw system errors. */
+/** Reads the undo files of the writes that followed the undone one. Both methods throw system errors. */
 export class LaterWrites {
   readonly #target: UndoTarget;
   readonly #undone: FoundFile;

@@ -22,7 +22,10 @@ export interface SavedWrite {
   readonly zxid: number;
   /** The last transaction after the write, or infinity if the file does not have it. */
   readonly lastZxid: number;
-  /** False after a crash. `znodes` then also has the znodes that the write did not reach. */
+  /**
+   * Whether the file records the end of the write. It does not after a crash. `znodes` then also has the znodes that
+   * the write did not reach.
+   */
   readonly isEnded: boolean;
   readonly znodes: ReadonlyMap<string, SavedZnode>;
 }

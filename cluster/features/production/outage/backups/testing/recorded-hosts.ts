@@ -19,7 +19,7 @@ export const lastOf = (files: Files | undefined) => transactionsOf(files).at(-1)
 export interface Server {
   readonly mode: string;
   readonly files?: Files | undefined;
-  /** Null if the server reports none. */
+  /** The server's last zxid, or null if the server reports none. */
   readonly zxid?: number | null;
   readonly result?: string;
   /** Further entries of the collection, which replace the others. */

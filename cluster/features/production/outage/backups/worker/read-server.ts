@@ -35,7 +35,7 @@ import { shortfallText } from '../../repair-plan/shortfall.ts';
 interface ReadRequest {
   readonly folder: string;
   readonly newestSnapshots: number;
-  /** The tree must include these. Without any, a server that does not serve gives all that its files have. */
+  /** The tree must include these zxids. Without any, a server that does not serve gives all that its files have. */
   readonly zxids: readonly number[];
   readonly signal: AbortSignal;
   readonly onProgress: (text: DisplayText) => void;

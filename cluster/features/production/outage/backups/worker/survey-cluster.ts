@@ -16,7 +16,7 @@ import { findUnloaded } from './read-server.ts';
 export interface SurveyedServer {
   readonly host: Host;
   readonly error: ApiError | null;
-  /** Null unless it serves as a member of a quorum, or standalone. */
+  /** The server's mode, or null unless the server serves as a member of a quorum, or standalone. */
   readonly mode: string | null;
   readonly zxid: number;
   readonly myid: string;
@@ -25,13 +25,13 @@ export interface SurveyedServer {
 }
 
 export interface ClusterSurvey {
-  /** In the order in which their files are tried: the leader is the last of those that serve. */
+  /** The servers in the order in which their files are tried: the leader is the last of those that serve. */
   readonly servers: readonly SurveyedServer[];
-  /** A backup must include these. One can be the start of an epoch. */
+  /** A backup must include these zxids. One can be the start of an epoch. */
   readonly zxids: readonly number[];
-  /** They cover every write that was acknowledged before the survey. */
+  /** Whether `zxids` cover every write that was acknowledged before the survey. */
   readonly isConfirmed: boolean;
-  /** Why no session was opened to confirm them. */
+  /** Why no session was opened to confirm the zxids. */
   readonly problem?: DisplayText;
 }
 
@@ -115,7 +115,7 @@ async function commitSession({
   }
 }
 
-/** Null unless the server is serving. */
+/** Returns the server's last zxid, or null unless the server is serving. */
 async function readZxid(address: string): Promise<number | null> {
   const parsed = parseServers(address);
   const [server] = parsed.ok ? parsed.value : [];

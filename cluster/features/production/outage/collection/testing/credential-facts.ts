@@ -7,7 +7,7 @@ interface Start {
   readonly jaas?: string;
   /** The fingerprints from an earlier check. */
   readonly known?: string;
-  /** False for a script that `muster collect` prints. */
+  /** Whether the script runs through a source. It is false for a script that `muster collect` prints. */
   readonly hasSource?: boolean;
   /** The system properties that its AdminServer lists. */
   readonly adminAnswer?: string;

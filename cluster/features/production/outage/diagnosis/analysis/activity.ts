@@ -107,7 +107,10 @@ function serverActivity(participant: Participant): Activity[] {
   ];
 }
 
-/** Oldest first. An event that is in two files, such as the log and the standard output, is counted once. */
+/**
+ * The logged events of a server, oldest first. An event that is in two files, such as the log and the standard
+ * output, is counted once.
+ */
 function eventsOf({ streams, id }: Participant): readonly LoggedEvent[] {
   const seen = new Set<string>();
   return streams

@@ -80,8 +80,9 @@ const precedes = (a: Entry, b: Entry): boolean =>
   a.file === b.file && a.at === b.at ? (a.numbers[0] ?? 0) < (b.numbers[0] ?? 0) : byTime(a, b) < 0;
 
 /**
- * Empty if a cause concerns the data. If one has stopped a server, only its earlier errors count, such as the failed
- * `reconfig` that left its id out of the list. A fix that the result already gives is not repeated.
+ * Explains the errors that belong to no cause. The result is empty if a cause concerns the data. If one has stopped a
+ * server, only its earlier errors count, such as the failed `reconfig` that left its id out of the list. A fix that
+ * the result already gives is not repeated.
  */
 function explainBesideCauses(
   findings: readonly CauseFinding[],

@@ -31,7 +31,7 @@ export interface LastError {
 
 /** An error that leaves the server running is history once the log continues without it for this long. */
 const quietMs = 10 * 60_000;
-/** Twice the default timeout of a connection to an election port. */
+/** This delay is twice the default timeout of a connection to an election port. */
 const lateMs = 10_000;
 /** The Java client tries again within two seconds. */
 const retryMs = 3_000;

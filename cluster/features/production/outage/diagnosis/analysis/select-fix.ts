@@ -38,7 +38,10 @@ export function selectFix(finding: CauseFinding): {
   };
 }
 
-/** Newest first. An earlier process may have failed for another reason, so its entries are left out. */
+/**
+ * The text of a finding's errors, newest first. An earlier process may have failed for another reason, so its entries
+ * are left out.
+ */
 function errorOf({ entries, evidence }: CauseFinding): string {
   const lastRuns = new Map(entries.map(({ file, run }) => [file, run]));
   const current = entries.filter(({ file, run }) => lastRuns.get(file) === run).reverse();

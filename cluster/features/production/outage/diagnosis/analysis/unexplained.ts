@@ -75,7 +75,10 @@ function releaseAdvice({ servers }: Ensemble): Variant {
   return { steps: () => [step(diagnosisSteps.readLastError), step(messages.compareRelease({ release }))] };
 }
 
-/** For example, the process ended on a damaged log, and a repair has since installed new files but not yet started it. */
+/**
+ * Whether the cause of the server's errors has been repaired. For example, the process ended on a damaged log, and a
+ * repair has since installed new files but not yet started it.
+ */
 const hasRepairedCause = (server: Participant, errors: readonly Entry[], findings: readonly CauseFinding[]) =>
   findings.some(
     (finding) =>

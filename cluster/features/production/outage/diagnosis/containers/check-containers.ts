@@ -20,7 +20,7 @@ import { volumeChecks } from './volume-checks.ts';
 interface FoundProblem extends Problem {
   readonly check: string;
   readonly container: Container;
-  /** Undefined for a risk. */
+  /** The effect of the problem, or undefined for a risk. */
   readonly effect: ContainerCheck['effect'];
 }
 

@@ -1,7 +1,7 @@
 /** A container as a Compose file, a Kubernetes manifest, a `docker run` command or an environment describes it. */
 
 export interface Variable {
-  /** Null if it depends on something that the evidence does not show. */
+  /** The variable's value, or null if it depends on something that the evidence does not show. */
   readonly value: string | null;
   readonly line: number;
 }
@@ -30,13 +30,19 @@ export interface Container {
   readonly machine: string | null;
   readonly image: string | null;
   readonly variables: ReadonlyMap<string, Variable>;
-  /** False if a file, a command or an omitted part can supply further variables or mounts. */
+  /**
+   * Whether the whole declaration is known. It is not if a file, a command or an omitted part can supply further
+   * variables or mounts.
+   */
   readonly isComplete: boolean;
   readonly mounts: readonly Mount[];
   readonly ports: readonly PublishedPort[];
-  /** False if it shares the network of its host or of another container, or if that is not known. */
+  /**
+   * Whether the container has its own network. The value is false if it shares the network of its host or of another
+   * container, or if that is not known.
+   */
   readonly hasOwnNetwork: boolean;
-  /** Null if it is not known. */
+  /** The number of replicas, or null if it is not known. */
   readonly replicas: number | null;
 }
 

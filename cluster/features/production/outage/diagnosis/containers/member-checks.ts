@@ -9,7 +9,10 @@ import type { ContainerCheck, Problem } from './container-check.ts';
 import { type DeclaredServer, variableLine } from './translate.ts';
 import { hasMalformedList } from './variable-checks.ts';
 
-/** Empty for a standalone server, and for a list that is unresolved or malformed. */
+/**
+ * The entries of a server's list. There are none for a standalone server, and for a list that is unresolved or
+ * malformed.
+ */
 const entriesOf = cached((server: DeclaredServer) => {
   const entries = serverLines(server).flatMap((line) =>
     line.server ? { ...line.server, host: line.server.hosts[0] ?? '', line } : [],
@@ -123,7 +126,10 @@ function isLocalAddress({ entry, server }: ListedEntry): boolean {
   return !acceptsPeers;
 }
 
-/** For example, `server.1=zk-2`, while the container `zk-2` has the id 2. */
+/**
+ * Whether an entry names a container that has another id. For example, `server.1=zk-2`, while the container `zk-2`
+ * has the id 2.
+ */
 function namesOtherContainer({ entry, members }: ListedEntry): boolean {
   const named = members.filter((member) => hasName(member, entry.host));
   const hasOtherId = ({ container, id }: DeclaredServer) =>

@@ -7,7 +7,7 @@ import type { ContainerCheck, Problem } from './container-check.ts';
 import { isZooKeeper } from './images.ts';
 import { type DeclaredServer, neighboursOf } from './translate.ts';
 
-/** Undefined unless the server is known to have exactly one client port. */
+/** The server's client port, or undefined unless the server is known to have exactly one client port. */
 function clientPortOf({
   settings,
   id,

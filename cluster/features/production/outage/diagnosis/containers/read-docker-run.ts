@@ -22,7 +22,7 @@ const options = {
   label: { type: 'string', short: 'l' },
   workdir: { type: 'string', short: 'w' },
 } as const;
-/** All other long options take a value. */
+/** The options of `docker run` that take no value. All other long options take a value. */
 const flag =
   /^(?:detach|rm|interactive|tty|privileged|init|read-only|publish-all|no-healthcheck|oom-kill-disable|quiet|replace)$/;
 

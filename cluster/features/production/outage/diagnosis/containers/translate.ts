@@ -17,7 +17,7 @@ export interface DeclaredServer extends Participant {
   /** The image is known and nothing else configures it, so an absent variable has its default. */
   readonly hasDefaults: boolean;
   readonly hasMountedConfiguration: boolean;
-  /** Its configuration file or folder is mounted, and the image does not overwrite an existing file. */
+  /** The server's configuration file or folder is mounted, and the image does not overwrite an existing file. */
   readonly mayKeepConfiguration: boolean;
   /** The image is another one, or a mounted folder may hold a configuration. */
   readonly mayIgnoreVariables: boolean;

@@ -104,7 +104,10 @@ function findMissingClientPort(server: DeclaredServer): Problem | null {
   };
 }
 
-/** For example, the official image ignores Bitnami's `ZOO_SERVER_ID`, and reads `ZOO_MY_ID` instead. */
+/**
+ * Finds a variable that belongs to another image. For example, the official image ignores Bitnami's `ZOO_SERVER_ID`,
+ * and reads `ZOO_MY_ID` instead.
+ */
 function findOtherImageVariable({ container, image }: DeclaredServer): Problem | null {
   if (namedImage(container) === undefined || !container.isComplete) return null;
   for (const [setting, own] of variablesOf(image)) {

@@ -9,9 +9,9 @@ const joinedLengthMax = 1_000;
 const exceptionLine = /^\s*(?:Caused by: )?\S+(?:Exception|Error)\b/;
 /** The output of a script has no header, but has several words. */
 const sentence = /^(?=.{30})\S+ .* \S+ /;
-/** No message ends like this. */
+/** No complete message has one of these endings. */
 const unfinished = /(?:[:,]| -| (?:a|an|and|at|by|for|from|in|is|not|of|on|or|than|the|to|with))\s*$/;
-/** It begins neither with a capital nor with a label such as `mkdir:`. */
+/** The continuation of a sentence begins neither with a capital nor with a label such as `mkdir:`. */
 const middleOfSentence = /^\s*(?!(?:- )?\S+:(?: |$))[a-z\d([<'"/-]/;
 
 function startsEntry({ text, label, program, time }: NumberedLine): boolean {

@@ -30,7 +30,7 @@ export function headingLabel(line: string): string | null {
   return serverName.exec(heading.exec(line)?.[1] ?? '')?.[0] ?? null;
 }
 
-/** Such a file is taken to be whole and unaltered, unlike a paste. */
+/** A configuration file is taken to be whole and unaltered, unlike a paste. */
 export const isConfigurationFile = (file: string): boolean =>
   /\.(?:cfg|properties|dynamic(?:\.\w+)?)$/.test(file);
 
@@ -63,7 +63,7 @@ const mode =
   /^\s*(?:Mode:|zk_server_state|"server_state" *:) *\s"?(leader|follower|observer|standalone|read-only)\b/;
 const notServing = /not currently serving requests|^Error contacting service\. It is probably not running/;
 
-/** Such a line is whole, even after a heading that looks like a broken sentence, such as `… Mounted on`. */
+/** A row of a table is whole, even after a heading that looks like a broken sentence, such as `… Mounted on`. */
 export const isTableRow = (line: string): boolean => volume.test(line) || listedFile.test(line);
 
 /** Reads a size such as `1.5G`, as `ls`, `df` and the JVM write it. `unitBytes` applies without a suffix. */

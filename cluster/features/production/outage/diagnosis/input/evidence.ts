@@ -9,7 +9,7 @@ import type { Container } from '../containers/container.ts';
 import type { ServerData } from '../servers/server-data.ts';
 
 export const evidenceLimits = {
-  /** All text after decompression. */
+  /** The limit for all text after decompression. */
   totalBytes: 64 * 2 ** 30,
   /** The rest of a longer line is ignored. */
   lineLength: 32 * 1024,
@@ -48,9 +48,9 @@ export type Values = Readonly<Record<string, string | undefined>>;
 export interface Signature {
   /** Text in the message or its stack trace: at least nine characters, and none that JSON escapes. */
   readonly keyword: string;
-  /** Must match the entry. */
+  /** A pattern that must match the entry. */
   readonly pattern?: RegExp;
-  /** Must not match the entry. */
+  /** A pattern that must not match the entry. */
   readonly unless?: RegExp;
   readonly accepts?: (values: Values) => boolean;
   /** The first message of a new process. */
@@ -59,9 +59,9 @@ export interface Signature {
   readonly repeatsStart?: true;
   /** The process ends without a further message. */
   readonly endsProcess?: true;
-  /** Its pattern only extracts values, of which the last count. */
+  /** The signature's pattern only extracts values, of which the last count. */
   readonly isFact?: true;
-  /** Only a ZooKeeper client logs this. */
+  /** Only a ZooKeeper client logs this message. */
   readonly isFromClient?: true;
   /** What the summary counts it as. */
   readonly event?: LoggedEvent['event'];
@@ -77,7 +77,7 @@ export interface LoggedEvent {
 export interface LogTally {
   readonly events: readonly LoggedEvent[];
   readonly warnings: ReadonlyMap<string, { readonly example: string; readonly count: number }>;
-  /** False if some events or warnings were not counted. */
+  /** Whether all events and warnings were counted. */
   readonly isComplete: boolean;
 }
 
@@ -98,7 +98,10 @@ export interface Entry {
   /** An entry without a time has that of the previous entry, or else of the first one with a time. */
   at: number | null;
   readonly level: ProcessLogLevel;
-  /** False for a line of a configuration, a pod description or other output. */
+  /**
+   * Whether the entry comes from a log. The value is false for a line of a configuration, a pod description or other
+   * output.
+   */
   readonly isLogged: boolean;
   readonly run: Run;
 }
@@ -138,7 +141,7 @@ export interface Configuration extends Origin {
   })[];
   /** The release in the tag of a container's image. */
   readonly version?: string | undefined;
-  /** It has only the settings that a dynamic configuration file may have. */
+  /** The configuration has only the settings that a dynamic configuration file may have. */
   readonly isDynamic: boolean;
 }
 

@@ -12,7 +12,7 @@ interface Row {
 const sampleLength = 20_000;
 const nestingMax = 8;
 
-/** Null if the text is no such export. */
+/** The log lines in an export, or null if the text is no such export. */
 export function exportedLines(text: string): readonly NumberedLine[] | null {
   if (/^\s*(?:\[\s*\{|\{\s*\n|\{.{0,500}"\s*:\s*\[\s*\{)/.test(text)) return jsonLines(text);
   for (const delimiter of [',', ';', '\t']) {

@@ -13,7 +13,7 @@ interface Candidate<Value> {
   /** The position of the group in the keyword. */
   readonly offset: number;
   readonly length: number;
-  /** Its last four bytes, which rule out almost every false match. */
+  /** The keyword's last four bytes, which rule out almost every false match. */
   readonly ending: number;
   readonly value: Value;
 }

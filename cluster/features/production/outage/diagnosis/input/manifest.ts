@@ -18,7 +18,9 @@ export const collectionFolders = (files: readonly string[]): readonly string[] =
     .map((file) => file.slice(0, -'manifest.txt'.length))
     .filter((folder) => files.includes(`${folder}result.txt`));
 
-/** Such a file has the lines that its program wrote. An archive begins with its manifest, but a folder does not. */
+/**
+ * A collected file has the lines that its program wrote. An archive begins with its manifest, but a folder does not.
+ */
 export const isCollected = (file: string, { manifests }: Evidence, folders: readonly string[]): boolean =>
   [...folders, ...manifests.keys()].some(
     (folder) => file.startsWith(folder) && ownEntry.test(file.slice(folder.length)),

@@ -37,7 +37,7 @@ export function roleOf(name: string): Role | undefined {
 
 const isLogText = (text: string): boolean => hasLandmark(text) || traceLineKind(text) !== null;
 
-/** Null if no field holds a log message. The text can have several lines. */
+/** The log line in a record, or null if no field holds a log message. The text can have several lines. */
 export function lineOfRecord(fields: Fields): UnwrappedLine | null {
   const all = (role: Role) => fields.filter(([name]) => roleOf(name) === role).map(([, value]) => value);
   const first = (role: Role) => all(role).find(Boolean);
@@ -97,7 +97,7 @@ function fieldsOf(value: unknown, name: string, depth: number): Fields {
   return Object.entries(value).flatMap(([key, inner]) => fieldsOf(inner, `${name}.${key}`, depth + 1));
 }
 
-/** Null if the text is not a JSON object with a log message. */
+/** The log line in a JSON record, or null if the text is not a JSON object with a log message. */
 export function lineOfJson(text: string): UnwrappedLine | null {
   let record: { log?: unknown; apiVersion?: unknown };
   try {

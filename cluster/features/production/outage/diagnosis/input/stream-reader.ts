@@ -13,11 +13,11 @@ interface OpenEntry {
   readonly level: Entry['level'];
   readonly isLogged: boolean;
   hasTrace: boolean;
-  /** Set when the entry is first closed. */
+  /** The run to which the entry belongs. It is set when the entry is first closed. */
   run: Run | null;
 }
 
-/** Beyond this, only the `Caused by` lines of a stack trace are kept, and only up to twice as many. */
+/** Beyond this number of lines, only the `Caused by` lines of a stack trace are kept, and only up to twice as many. */
 const entryLinesMax = 100;
 const recentEntriesMax = 1_000;
 const recentObservationsMax = 1_000;

@@ -14,11 +14,11 @@ import type { Vocabulary } from './word-breaks.ts';
 import { unwrap } from './wrappers.ts';
 
 export interface Structure {
-  /** Oldest first. */
+  /** The lines of the text, oldest first. */
   readonly lines: readonly NumberedLine[];
   /** Reads a further line of the same file. */
   readonly unwrapLine: (line: string) => UnwrappedLine;
-  /** Its lines cannot be read one at a time. */
+  /** The text's lines cannot be read one at a time. */
   readonly needsWholeText: boolean;
   readonly isNewestFirst: boolean;
   /** The parts that were not understood. */

@@ -46,7 +46,7 @@ export class TextReader {
   readonly #writers = new Map<string, Writer>();
   #unread: Buffer[] = [];
   #unreadBytes = 0;
-  /** Set while the rest of an overlong line is dropped. */
+  /** The flag is set while the rest of an overlong line is dropped. */
   #isInLongLine = false;
   /** The last whole block. It is held back, because it may be near the end of the file. */
   #held: Buffer | null = null;

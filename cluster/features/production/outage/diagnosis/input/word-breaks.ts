@@ -6,11 +6,11 @@ export type Vocabulary = ReadonlySet<string>;
 const lastWord = (text: string): string => /[a-z]*$/i.exec(text.slice(-40))?.[0].toLowerCase() ?? '';
 const firstWord = (text: string): string => /^[a-z]*/i.exec(text)?.[0].toLowerCase() ?? '';
 
-/** For example, `bind` and `port: 3888`. */
+/** Whether a line break divides a known phrase, such as `bind` and `port: 3888`. */
 export const splitsPhrase = (previous: string, text: string, words: Vocabulary): boolean =>
   words.has(`${lastWord(previous.trimEnd())} ${firstWord(text.trimStart())}`);
 
-/** For example, `Excep` and `tion`, but not `a` and `not`. */
+/** Whether a line break divides a known word, such as `Excep` and `tion`, but not `a` and `not`. */
 export function splitsWord(previous: string, text: string, words: Vocabulary): boolean {
   const parts = [lastWord(previous), firstWord(text)];
   return !parts.includes('') && words.has(parts.join('')) && !parts.every((part) => words.has(part));

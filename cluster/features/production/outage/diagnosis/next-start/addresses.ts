@@ -27,7 +27,7 @@ const { unsafe, untested } = obstaclesOfKind('configuration');
 interface NextListener {
   /** The setting that names its address. */
   readonly setting: string;
-  /** Undefined if its name was not resolved. */
+  /** The listener's address, or undefined if its name was not resolved. */
   readonly address: string | undefined;
   readonly port: number;
   /** A server listens on its quorum port only in some roles. */
@@ -73,7 +73,7 @@ function nextListeners(server: Participant): readonly NextListener[] {
   ];
 }
 
-/** Those of the process, without the ports that depend on its role or that the system has assigned. */
+/** The listeners of the process, without the ports that depend on its role or that the system has assigned. */
 export function lastingListeners(server: Participant): readonly Listener[] {
   const next = nextListeners(server);
   const [low = 32_768, high = 60_999] = collectedWords(server, 'ephemeralPorts').map(Number);

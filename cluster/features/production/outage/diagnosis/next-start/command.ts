@@ -47,7 +47,7 @@ const shownOutput = (text: string) => escapeControls(secretRemover([text]).fromT
 export const flagsIn = (server: Participant, list: 'jvmFlags' | 'nextFlags') =>
   effectiveFlags(collectedWords(server, list).map(escapeControls));
 
-/** Empty unless the next start is known. */
+/** The JVM flags that the next start changes. There are none unless the next start is known. */
 export function changedFlags(server: Participant) {
   const running = flagsIn(server, 'jvmFlags');
   const next = isNextStartKnown(server) ? flagsIn(server, 'nextFlags') : running;

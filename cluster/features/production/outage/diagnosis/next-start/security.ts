@@ -37,7 +37,10 @@ export function securityObstacles(server: Participant, ensemble: Ensemble): Obst
   ];
 }
 
-/** Undefined if it is unknown, and empty if the process does not have the setting. */
+/**
+ * The value of a setting in the running process. It is undefined if it is unknown, and empty if the process does not
+ * have the setting.
+ */
 function runningValue(server: Participant, name: string): string | undefined {
   const configured = isConfigurationEdited(server)
     ? reportedSetting(server, name)

@@ -129,7 +129,10 @@ export function judgeStart(
   return describeServer(server, obstaclesOf(server, servers, further));
 }
 
-/** For evidence without an inspection of the next start. With `areOwnServers`, Muster itself has the command of that start. */
+/**
+ * Judges each server's start from evidence without an inspection of the next start. With `areOwnServers`, Muster
+ * itself has the command of that start.
+ */
 export function startsInFiles(
   ensemble: Ensemble,
   members: readonly Member[],
@@ -141,7 +144,10 @@ export function startsInFiles(
     .map((server) => judgeStart(server, { ensemble, members }, ifUninspected));
 }
 
-/** For a diagnosis: what will keep a running server from starting again, unless a cause already concerns that server. */
+/**
+ * Lists, for a diagnosis, what will keep a running server from starting again, unless a cause already concerns that
+ * server.
+ */
 export function restartRisks(diagnosed: Diagnosed): OutageDiagnosis['risks'] {
   const { ensemble, causes } = diagnosed;
   return ensemble.servers

@@ -113,7 +113,10 @@ export const stepOutcome = ({ checks, expect, otherwise }: PlanStep): DisplayTex
     ' ',
   );
 
-/** Empty if the fix is enough, or if the plan collects the evidence anyway. */
+/**
+ * The steps that collect missing evidence. There are none if the fix is enough, or if the plan collects the evidence
+ * anyway.
+ */
 export const missingSteps = ({ plan, missing }: OutageDiagnosis): readonly PlanStep[] =>
   plan?.isOptional || plan?.steps.some(({ action }) => action === 'collect') ? [] : missing;
 

@@ -18,7 +18,10 @@ export interface ReportedIncident
   readonly latest: OutageDiagnosis;
 }
 
-/** For each server, around the first evidence of the cause. The chart has the others. */
+/**
+ * The number of role changes listed for each server, around the first evidence of the cause. The chart has the
+ * others.
+ */
 const changesListedMax = 4;
 
 const dated = (atMs: number, text: DisplayText) =>

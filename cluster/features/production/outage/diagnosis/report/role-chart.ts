@@ -25,7 +25,7 @@ export interface RoleChart {
   readonly isTruncated: boolean;
 }
 
-/** Null if no server has a history. */
+/** Returns the layout of the chart of roles, or null if no server has a history. */
 export function layOutRoleChart({
   servers,
   causes,

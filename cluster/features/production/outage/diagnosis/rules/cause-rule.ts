@@ -80,7 +80,7 @@ export interface ErrorSignature extends Signature, Variant {
   readonly scope: Scope;
   /** The text if the peer works, so that the fault lies with the server that logs the error. */
   readonly whatIfOwn?: Variant['what'];
-  /** Whose fault it is, if the message names no peer. */
+  /** The server that is at fault, if the message names no peer. */
   readonly concerns?: 'reporter' | 'leader' | 'follower';
   /** Checks a message that can mislead against the configuration or the versions of the program that logged it. */
   readonly holds?: (reporter: Participant, observation: Observation) => boolean;

@@ -151,7 +151,7 @@ export const knownMessages: readonly KnownMessage[] = [
 
 const searchedLengthMax = 2_000;
 
-/** -1 if the entry does not have the message. */
+/** The position of a message in an entry, or -1 if the entry does not have the message. */
 export const positionOf = (pattern: RegExp, entry: string): number =>
   entry.slice(0, searchedLengthMax).search(pattern);
 

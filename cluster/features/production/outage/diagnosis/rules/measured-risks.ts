@@ -20,7 +20,7 @@ import {
 import { dataVolumes } from './deductions.ts';
 
 interface Measurement {
-  /** 0 at the threshold of the warning, and 1 at the failure. Below 0 or NaN, there is no risk. */
+  /** The urgency is 0 at the threshold of the warning, and 1 at the failure. Below 0 or NaN, there is no risk. */
   readonly urgency: number;
   readonly what: DisplayText;
 }

@@ -29,7 +29,7 @@ it.each(unrecordedRefusals)('selects the fix %s for %j', async (name, log) => {
   expect(await fixOf(log)).toMatchObject({ key: `fix.${name}` });
 });
 
-/** These depend on the class path, the host, the command line or another file. */
+/** These refusals depend on the class path, the host, the command line or another file. */
 const needsMoreThanFile =
   /\/(?:canonicalName|className|clientAddress|extraArgument|foreignAddress|idNotInPeerList|invalidMyid|jaasSection|keytab|logGap|loginModule|metricsProvider|missingDynamicFile|missingFolder|missingMyid|permissionDenied|serverJaas|digestAlgorithm|dynamicFile-version|dynamicFile-setting)\b/;
 /** An option of the JVM can supply what these lack. */

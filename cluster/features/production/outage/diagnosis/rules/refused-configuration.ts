@@ -147,7 +147,7 @@ const missingProperties: Check = (server) => {
 
 const applyAll = (server: Participant, checks: readonly Check[]) => checks.flatMap((check) => check(server));
 
-/** No further line would make ZooKeeper accept these. */
+/** No further line would make ZooKeeper accept these conflicting settings. */
 export const conflictsOf: Check = (server) =>
   applyAll(server, [malformedEscapes, sessionTimeouts, serverGroups, twoClientPorts, misplacedLines]);
 

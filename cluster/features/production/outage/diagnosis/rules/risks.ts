@@ -83,7 +83,7 @@ const noForceSync: RiskCheck = (server) => {
   return line === undefined ? [] : [line];
 };
 
-/** For a server whose configuration is not in the evidence. */
+/** The checks of the log, for a server whose configuration is not in the evidence. */
 const logChecks: Readonly<Partial<Record<keyof typeof texts, RiskCheck>>> = {
   noSnapshot,
   noAutopurge: fact('purgeInterval', (value) => value === '0'),
@@ -104,7 +104,7 @@ const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
   unlimitedConnections: setting('maxClientCnxns', (value) => value === '0'),
 };
 
-/** On the scale of the measured risks. The other settings have 0. */
+/** The urgencies of risky settings, on the scale of the measured risks. The other settings have 0. */
 const urgencies: Readonly<Record<string, number>> = {
   differentLists: 0.4,
   wildcardHost: 0.35,
@@ -153,7 +153,7 @@ function settingRisks(ensemble: Ensemble): readonly Risk[] {
   });
 }
 
-/** For a server that is not known to have started. One fix is listed once. */
+/** Lists the possible refusals to start of a server that is not known to have started. One fix is listed once. */
 export function possibleRefusals({ servers }: Ensemble): readonly Risk[] {
   const refusals = servers.flatMap((server) =>
     hasAcceptedConfiguration(server) ? [] : findRefusals(server).possible.slice(0, 1),

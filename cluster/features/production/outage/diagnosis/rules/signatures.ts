@@ -10,7 +10,7 @@ import type { ErrorSignature } from './cause-rule.ts';
 
 export type Details = Omit<ErrorSignature, 'keyword' | 'scope'>;
 
-/** One signature for each keyword. */
+/** Creates one signature for each keyword. */
 export const inScope =
   (scope: ErrorSignature['scope']) =>
   (keywords: string | readonly string[], details: Details = {}): readonly ErrorSignature[] =>

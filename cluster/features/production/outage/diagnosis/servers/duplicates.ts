@@ -7,7 +7,10 @@ import type { Group } from './group.ts';
 const keyOf = ({ entry: { at, text }, index, signature }: Observation) =>
   `${at} ${signature.keyword} ${text.slice(index, text.indexOf('\n', index)).replace(/ \([\w.$]+\)$/, '')}`;
 
-/** Oldest first. Two runs that share an entry are one process, and its entries are returned once. */
+/**
+ * Merges the observations of several logs, oldest first. Two runs that share an entry are one process, and its
+ * entries are returned once.
+ */
 export function mergeObservations(streams: readonly LogStream[]): readonly Observation[] {
   const startOf = ({ observations }: LogStream) => observations[0]?.entry.at ?? 0;
   const seen = new Map<string, Observation[]>();

@@ -22,16 +22,16 @@ import { signOf } from './signs.ts';
 
 export interface Setting extends EvidenceLine {
   readonly value: string;
-  /** Null unless it is a `server.N` line. */
+  /** The parsed server, or null unless the setting is a `server.N` line. */
   readonly server: ServerSetting | null;
 }
 
 export interface Participant {
   readonly id: number | null;
   readonly name: string;
-  /** False for a client or another program. */
+  /** Whether the participant is a server, and not a client or another program. */
   readonly isServer: boolean;
-  /** Oldest first. Those without a time come first. */
+  /** The participant's observations, oldest first. Those without a time come first. */
   readonly observations: readonly Observation[];
   readonly streams: readonly LogStream[];
   readonly documents: readonly Document[];
@@ -47,7 +47,7 @@ export interface Participant {
 export interface Ensemble {
   readonly participants: readonly Participant[];
   readonly servers: readonly Participant[];
-  /** From the most common server list, or else every id in the evidence. */
+  /** The ids of the voters in the most common server list, or else every id in the evidence. */
   readonly voters: readonly number[];
   /** Without a server list, an ensemble is taken to have at least three voters. */
   readonly voterCount: number;
@@ -112,7 +112,7 @@ function peerOf(observation: Observation): number | null {
   return peer === undefined || signOf(observation) === null ? null : Number(peer);
 }
 
-/** Of equally common lists, the first is returned. */
+/** Returns the most common list, or the first of several equally common ones. */
 export function mostCommon(lists: readonly (readonly number[])[]): readonly number[] | undefined {
   const counts = new Map<string, number>();
   const count = (list: readonly number[]) => counts.get(String(list)) ?? 0;

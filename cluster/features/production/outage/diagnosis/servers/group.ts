@@ -15,7 +15,7 @@ export class Group {
   readonly name: string;
   readonly streams: LogStream[] = [];
   readonly documents: Document[] = [];
-  /** Set when the groups are merged. */
+  /** The server's id, which is set when the groups are merged. */
   id: number | null = null;
   manifest: Manifest | undefined;
   readonly #kinds = new Set<Document['kind']>();

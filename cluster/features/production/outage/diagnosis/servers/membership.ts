@@ -29,7 +29,7 @@ export interface Membership {
   readonly holder: Participant | undefined;
   /** Another list that may be the right one, until a person has chosen. */
   readonly rival: ServerList | undefined;
-  /** False if neither a leader nor any data shows which list is the newest. */
+  /** Whether a leader or some data shows which list is the newest. */
   readonly isDated: boolean;
 }
 
@@ -111,7 +111,7 @@ function overwrittenList(
   return undoesReconfig || restoresFormerMember ? stored : null;
 }
 
-/** Null if the evidence has no list of several servers. */
+/** Returns the ensemble's membership, or null if the evidence has no list of several servers. */
 function findMembership(
   ensemble: Ensemble,
   evidence: Evidence,
@@ -181,7 +181,7 @@ function retiredServers(membership: Membership, ensemble: Ensemble): readonly Pa
   });
 }
 
-/** Null if the evidence leaves the list open, or if the caller judges every source. */
+/** Returns the membership, or null if the evidence leaves the list open, or if the caller judges every source. */
 export const decidedList = (membership: Membership | null, { isCheck }: ListOptions): Membership | null =>
   membership?.isDated && membership.rival === undefined && !isCheck ? membership : null;
 

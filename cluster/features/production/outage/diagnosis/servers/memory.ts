@@ -20,7 +20,7 @@ export function memoryZxidOf(server: Participant): number | null {
   return proposed === undefined ? null : Number(proposed);
 }
 
-/** -1 if there is no such file. */
+/** The zxid in the name of the newest log or snapshot, or -1 if there is no such file. */
 export const newestZxid = (names: readonly string[], kind: 'log' | 'snapshot') =>
   Math.max(
     -1,

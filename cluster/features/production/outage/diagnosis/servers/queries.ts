@@ -18,7 +18,7 @@ export function documentsOf<Kind extends Document['kind']>({ documents }: Partic
 
 export const statusOf = (server: Participant) => documentsOf(server, 'status').at(-1);
 
-/** Null unless the evidence has exactly one whole copy of the server's data. */
+/** The server's data, or null unless the evidence has exactly one whole copy of the server's data. */
 export function dataOf(server: Participant): ServerData | null {
   const [data, other] = documentsOf(server, 'data');
   return data !== undefined && data.state.kind !== 'unknown' && other === undefined ? data : null;

@@ -23,7 +23,7 @@ export const isConfigurationEdited = (server: Participant): boolean =>
 export const isAtLeast = (version: string, release: string): boolean =>
   version.localeCompare(release, 'en', { numeric: true }) >= 0;
 
-/** False if its release is unknown. */
+/** Whether the server runs this release or a later one. The result is false if its release is unknown. */
 export const runsAtLeast = (server: Participant, release: string): boolean =>
   isAtLeast(versionOf(server) ?? '0', release);
 
@@ -53,7 +53,7 @@ export const runningSettings = cached((server: Participant): ReadonlyMap<string,
 export const nextList = ({ settings }: Participant): readonly ServerSetting[] =>
   [...settings.values()].flatMap(({ server }) => server ?? []);
 
-/** Empty for a standalone server, and null if it is unknown. */
+/** The server list of the running process. It is empty for a standalone server, and null if it is unknown. */
 export function runningList(server: Participant): readonly ServerSetting[] | null {
   const reported = [...runningSettings(server)].flatMap(
     ([name, value]) => parseServerSetting(name, value) ?? [],
@@ -99,7 +99,7 @@ export const collectedPaths = (server: Participant, name: string): string | unde
 export const maxBufferOf = (server: Participant): number =>
   Number(collected(server, 'maxBuffer')) || clientFrameBytesMax;
 
-/** NaN if it is unknown. */
+/** The server's maximum heap size, or NaN if it is unknown. */
 export const heapBytesOf = (server: Participant): number =>
   parseSize(flagOf(server, 'jvmFlags', '-Xmx') ?? factOf(server, 'heap') ?? '');
 

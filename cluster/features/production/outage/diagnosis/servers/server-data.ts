@@ -6,12 +6,12 @@ import type { DataFiles } from '../../repair-plan/situation.ts';
 
 export interface ServerData extends DataFiles {
   readonly kind: 'data';
-  /** Those of another file of its server. */
+  /** `file` and `label` are those of another file of the same server. */
   readonly file: string;
   readonly label: string;
   readonly evidence: EvidenceLine;
   readonly state: DataState;
-  /** That of its newest valid snapshot. */
+  /** The zxid of the copy's newest valid snapshot. */
   readonly snapshotZxid: number | null;
   /** The size of the tree that its files give. */
   readonly znodes: number;
@@ -22,7 +22,9 @@ export interface ServerData extends DataFiles {
   readonly isLoadable: boolean;
   /** The files of all servers together give the tree at its last transaction. */
   readonly isRecoverable: boolean;
-  /** It has every log and no snapshot, as release 3.4 can leave it. Later releases need `snapshot.trust.empty`. */
+  /**
+   * The copy has every log and no snapshot, as release 3.4 can leave it. Later releases need `snapshot.trust.empty`.
+   */
   readonly predatesSnapshots: boolean;
   /** Why ZooKeeper would load an incorrect tree without an error. */
   readonly wrongTree: { readonly isGap: boolean; readonly text: string } | null;

@@ -18,7 +18,10 @@ export function isFrozen(server: Participant | undefined, findings: readonly Ran
   return silence === 'suspended' || (silence === 'timeout' && wasDropped);
 }
 
-/** False if the sockets of its process are unknown. */
+/**
+ * Whether the server does not listen on its election port. The result is false if the sockets of its process are
+ * unknown.
+ */
 export function lacksElectionListener(server: Participant | undefined): boolean {
   if (server === undefined) return false;
   const ownPorts = collectedWords(server, 'ownPorts');

@@ -3,7 +3,7 @@ import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 
 export interface Identity {
   readonly name: string;
-  /** Base64, as the collection reports them. */
+  /** The certificate in Base64, as the collection reports it. */
   readonly certificate: string;
   readonly publicKey: string;
   readonly privateKey: KeyObject;

@@ -12,7 +12,7 @@ export type Files = Readonly<Record<string, string | Uint8Array>>;
 interface Expectation {
   readonly cause: string;
   readonly state: 'active' | 'resolved';
-  /** Null if the evidence cannot show it. */
+  /** The affected member, or null if the evidence cannot show it. */
   readonly member: number | null;
 }
 
@@ -72,6 +72,6 @@ export async function diagnoseAt(
 export const diagnoseFiles = (files: Files, options?: DiagnosisOptions): Promise<OutageDiagnosis> =>
   diagnoseAt(writeEvidence(files), undefined, options);
 
-/** For example `diskFull on 2`. */
+/** Lists the active causes, such as `diskFull on 2`. */
 export const activeCauses = ({ causes }: OutageDiagnosis): readonly string[] =>
   causes.flatMap(({ cause, state, member }) => (state === 'active' ? [`${cause} on ${member}`] : []));

@@ -20,7 +20,7 @@ export const serverLines = (...ids: number[]): string[] => ids.map((id) => `serv
 const valuesOf = (lines: readonly string[]): Record<string, string> =>
   Object.fromEntries(lines.map((line) => line.split(/=(.*)/, 2)));
 
-/** It has only the fields that those checks read. */
+/** Builds a participant with only the fields that the checks of the next start read. */
 export function participantOf(id: number, evidence: ServerEvidence): Participant {
   const { config = [], facts = [], log = [], list = serverLines(1, 2, 3), version = '3.8.4' } = evidence;
   const entry = { run: {} };

@@ -37,9 +37,9 @@ import { documentsOf } from '../servers/queries.ts';
 
 export interface FoundCopy {
   readonly copy: Copy;
-  /** By their names in the evidence. */
+  /** The copy's files, by their names in the evidence. */
   readonly files: ReadonlyMap<string, FoundFile>;
-  /** Undefined for an earlier copy, which belongs to no server. */
+  /** The copy's server, or undefined for an earlier copy, which belongs to no server. */
   readonly server: Participant | undefined;
 }
 

@@ -62,7 +62,7 @@ export interface DiagnosisOptions extends DecisionOptions {
   readonly temporaryFolder?: string;
   /** What running servers have just answered. */
   readonly responses?: readonly StatusResponse[];
-  /** In bytes. `total` is 0 if the size of the input is not known. */
+  /** Receives the progress in bytes. `total` is 0 if the size of the input is not known. */
   readonly onProgress?: (progress: { readonly done: number; readonly total: number }) => void;
   /** The check of the data files, which follows the reading. */
   readonly onDataProgress?: CollectOptions['onProgress'];
@@ -82,7 +82,7 @@ export async function diagnosePaths(
   return examined.ok ? ok(examined.value.diagnosis) : examined;
 }
 
-/** For the collections in one folder, if the caller needs no repair. */
+/** Examines the collections in one folder, if the caller needs no repair. */
 export const examineCollections = (folder: string, options: DiagnosisOptions = {}) =>
   examinePaths([folder], { ...options, temporaryFolder: folder, isCheck: true });
 

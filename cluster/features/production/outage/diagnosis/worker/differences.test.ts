@@ -12,7 +12,7 @@ const opened = txn(first + 32, opcodes.createSession, (writer) => writer.writeIn
   timeMs: first + 32,
 });
 const creations = numbers.map((number) => create(first + number, number));
-/** Of one session, which the transaction before them has opened. */
+/** The deletions of one session, which the transaction before them has opened. */
 const deletions = (pauseMs = 1) =>
   numbers.map((number) =>
     txn(first + 31 + number, opcodes.delete, deleted(`/n${first + number}`), {

@@ -56,7 +56,7 @@ it.each([
 
 it.each([
   ['backup', backup],
-  // Its zxids could precede those of the ensemble.
+  // The backup's zxids could precede those of the ensemble.
   ['backup', () => join(writeEvidence(snapshot(1, create(1, 1, 30))), 'snapshot.1')],
   ['earlier copy', () => writeEvidence(collected([{ files: older }]))],
 ])('refuses the %s of another ensemble', async (name, path) => {

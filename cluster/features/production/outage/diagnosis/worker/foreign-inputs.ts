@@ -34,7 +34,7 @@ const shareAddress = (a: readonly ServerSetting[], b: readonly ServerSetting[]) 
     ),
   );
 
-/** One name may lack the domain. Two different domains can be two environments. */
+/** Compares two host names. One name may lack the domain. Two different domains can be two environments. */
 const isSameHost = (a: string, b: string) =>
   `${a}.`.toLowerCase().startsWith(`${b}.`.toLowerCase()) ||
   `${b}.`.toLowerCase().startsWith(`${a}.`.toLowerCase());
@@ -50,7 +50,7 @@ function arePeers(a: ServerCopy, b: ServerCopy): boolean {
 
 /** What is known about all inputs. */
 interface Inputs {
-  /** Those whose data is known. */
+  /** The servers whose data is known. */
   readonly servers: readonly ServerCopy[];
   readonly history: SharedHistory;
   readonly lacks: Lacks;
@@ -71,7 +71,10 @@ function chooseReference({ servers, history }: Inputs): ServerCopy | undefined {
 
 const areDiverged = (a: Copy, b: Copy, { lacks }: Inputs) => lacks(a, b) && lacks(b, a);
 
-/** For a server with the right configuration. For example, the volume of another ensemble was attached to its host. */
+/**
+ * Whether a server with the right configuration has foreign data. For example, the volume of another ensemble was
+ * attached to its host.
+ */
 function hasForeignData(copy: Copy, reference: Copy, inputs: Inputs): boolean {
   const { history } = inputs;
   if (history.relatedTo([reference]).has(copy)) return false;
@@ -80,7 +83,7 @@ function hasForeignData(copy: Copy, reference: Copy, inputs: Inputs): boolean {
   return showsOtherHistory && history.overlap(copy, reference);
 }
 
-/** For a server whose list has no address in common with that of the reference. */
+/** Whether a server belongs to the ensemble although its list has no address in common with that of the reference. */
 function belongsWithoutList(
   { server, copy }: ServerCopy,
   reference: ServerCopy,
@@ -141,11 +144,14 @@ async function originOf(copy: Copy, lines: readonly ServerSetting[]): Promise<Di
 }
 
 type EarlierFact =
-  /** It is a backup or a single snapshot, and not the data directory of a server. */
+  /** The earlier copy is a backup or a single snapshot, and not the data directory of a server. */
   | 'isBackup'
-  /** It shares a transaction with the servers. */
+  /** The earlier copy shares a transaction with the servers. */
   | 'isRelated'
-  /** Its stored server list has no address in common with theirs. Before release 3.5, it has no such list. */
+  /**
+   * The earlier copy's stored server list has no address in common with theirs. Before release 3.5, it has no such
+   * list.
+   */
   | 'listsOthers'
   | 'listsServers'
   | 'serversHaveList'
@@ -154,7 +160,7 @@ type EarlierFact =
   | 'mayPrecede'
   /** The data of a server is unknown, or another earlier directory is related to the servers. */
   | 'mayBeOfSameIncident'
-  /** It was written at the same time as the data of a server. */
+  /** The earlier copy was written at the same time as the data of a server. */
   | 'overlaps';
 
 /** Whether an earlier copy belongs to the ensemble. A person must confirm one that is `unproven`. */

@@ -7,7 +7,10 @@ import type { Comparison } from '../../../../shared/copies/compare-copies.ts';
 import { writeRecovered } from '../../../../shared/copies/write-recovered.ts';
 import { installCommand, requiredVariable } from '../../repair-plan/steps/install-commands.ts';
 
-/** Has the preconditions and the errors of `writeRecovered`. */
+/**
+ * Writes the directory and returns its installation steps. It has the preconditions and the errors of
+ * `writeRecovered`.
+ */
 export async function writeForInstallation(
   comparison: Comparison,
   plan: CopiesPlan,

@@ -70,7 +70,7 @@ async function openLastSnapshot(
   return tree.digest === 'matches' && state.warnings.length === 0 && isContinued ? state : null;
 }
 
-/** Not a number if the log has no valid record. */
+/** The time of a log's first transaction, or NaN if the log has no valid record. */
 function firstTimeOf(log: CopyFile): number {
   const scanner = openLog(log);
   try {
@@ -93,7 +93,10 @@ async function unlessRefused<Value>(read: () => Promise<Value>): Promise<Value |
 const isTooLarge = (failure: unknown) =>
   failure instanceof Refusal && failure.error.facts['reason'] === 'tooLarge';
 
-/** For listing transactions. A tree is built only if the logs leave a doubt. Throws as `openTree` does. */
+/**
+ * Opens a history for listing transactions. A tree is built only if the logs leave a doubt. Throws as `openTree`
+ * does.
+ */
 export async function openHistory(
   copies: readonly Copy[],
   selection: Selection,

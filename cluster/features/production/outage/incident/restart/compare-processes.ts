@@ -18,7 +18,7 @@ import type { processFacts } from '../incident-folder.ts';
 export type ProcessFacts = z.infer<typeof processFacts>;
 
 export interface ServerProcesses {
-  /** It changes with the process. In a container, the pid alone does not. */
+  /** The identity changes with the process. In a container, the pid alone does not. */
   readonly identity: string;
   readonly running: ProcessFacts;
   /** The running process with the pending changes. Its release and Java are absent unless they are known. */

@@ -44,7 +44,7 @@ class Servers {
   skipped: readonly string[] = [];
   isIntact = true;
   ids = [1, 2, 3];
-  /** Called after each change. */
+  /** This function is called after each change. */
   onChange: (change: string) => unknown = () => undefined;
   /** How a server differs after its restart from what the check has predicted. */
   newProcess: ProcessFacts = {};

@@ -31,7 +31,7 @@ import { idsToLeaveOut, isLeftOut, isSelected, selectionError } from './selectio
 export interface CheckedEnsemble {
   readonly check: RestartCheck;
   readonly context: PlanContext;
-  /** By the name of the server. */
+  /** The processes, by the name of the server. */
   readonly processes: ReadonlyMap<string, ServerProcesses>;
 }
 
@@ -44,7 +44,7 @@ export interface RestartEnvironment {
   readonly isDryRun: boolean;
   readonly interruption: DeferredInterruption;
   readonly selection: RestartSelection;
-  /** It does not contact the hosts with these names, whose servers are then unknown. */
+  /** The check does not contact the hosts with these names, whose servers are then unknown. */
   check(skipped: readonly string[]): Outcome<CheckedEnsemble>;
   /** Whether the first of these peers can reach its client port. Undefined if that cannot be tested. */
   isReachable(member: Member, peers: readonly Member[]): Promise<boolean | undefined>;
@@ -218,7 +218,7 @@ export class RollingRestart {
     this.#hasReviewedDone = true;
   }
 
-  /** Null unless a server that counts has an obstacle which nobody can accept. */
+  /** Returns the refusal to restart, or null unless a server that counts has an obstacle which nobody can accept. */
   #refusal({ check, context }: CheckedEnsemble): RestartEnd | null {
     const { without = [] } = this.#environment.selection;
     const idsOf = (server: CheckedServer) => idsToLeaveOut(server, context.members);
@@ -367,7 +367,7 @@ export class RollingRestart {
       // An interrupted stop may have run in part. A start script leaves a running server alone, but a pod's start does not.
       const needsStart = hasStopped || (signal.aborted && member.site.supervisor !== 'kubernetes');
       if (stopFailure !== null && !needsStart) return stopFailure;
-      // Its data is current, so its start depends on no other server. They may be in an election.
+      // The server's data is current, so its start depends on no other server. The others may be in an election.
       return this.#start(startOf(member), { ...context, members: [member] });
     });
     if (failure !== null || signal.aborted) return failure;

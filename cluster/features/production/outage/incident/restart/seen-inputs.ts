@@ -26,7 +26,7 @@ const fingerprintsMax = 1_000;
 
 export class SeenInputs {
   readonly #file: string;
-  /** By the name of the server. */
+  /** The inputs seen in use, by the name of the server. */
   readonly #seen: z.infer<typeof seenInputs>;
 
   constructor(home: string, sources: readonly string[]) {

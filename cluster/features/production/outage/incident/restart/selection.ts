@@ -15,7 +15,7 @@ export const isLeftOut = ({ id }: Member, { without = [] }: RestartSelection): b
 /** The verdicts of the other servers count on every serving voter, so its obstacles apply even if it is left out. */
 const isDispensable = (member: Member) => !isServing(member) || !(isVoter(member) || member.isLeader);
 
-/** Null if every name and id is that of a server. */
+/** The error in a selection of servers, or null if every name and id is that of a server. */
 export function selectionError(
   { only = [], without = [] }: RestartSelection,
   members: readonly Member[],

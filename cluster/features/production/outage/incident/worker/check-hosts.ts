@@ -30,7 +30,7 @@ interface CheckRequest extends Credentials {
   readonly folder: string;
   readonly earlier: readonly string[];
   readonly signal: AbortSignal;
-  /** False keeps the check from starting a trial server. */
+  /** Whether the check may start a trial server. */
   readonly withTrial?: boolean | undefined;
   readonly operator: { report(text: DisplayText): void };
   readonly onProgress?: (text: DisplayText) => void;
@@ -52,8 +52,9 @@ const needsHistory = ({ context }: CheckedEnsemble): boolean =>
   context.members.some((it) => !isServing(it) && it.data.kind !== 'unknown');
 
 /**
- * It reads what a start reads: the newest snapshot and the logs after it. A start falls back to older snapshots, and a
- * purge, a new log or an election during the copy can look like damage. A problem with data therefore widens the check.
+ * The check reads what a start reads: the newest snapshot and the logs after it. A start falls back to older
+ * snapshots, and a purge, a new log or an election during the copy can look like damage. A problem with data
+ * therefore widens the check.
  */
 export async function checkHosts(hosts: readonly Host[], request: CheckRequest): Outcome<CheckedHosts> {
   let result = await checkOnce(hosts, request, 1);

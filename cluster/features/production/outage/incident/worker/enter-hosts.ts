@@ -18,7 +18,7 @@ import { memberHost } from './member-host.ts';
 import { hostOptions, type Session, showNotice } from './session.ts';
 
 export interface Entry {
-  /** They come from the person, and never from the incident's folder. */
+  /** The sources come from the person, and never from the incident's folder. */
   readonly sources: readonly string[];
   readonly sudo: boolean;
   readonly purpose: 'recovery' | 'restart' | 'check';

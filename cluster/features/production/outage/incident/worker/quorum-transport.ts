@@ -16,7 +16,7 @@ import type { Host } from '../../hosts/host.ts';
 const probe = Buffer.from('160301000f0100000b030300ffffffffffffffff', 'hex');
 const answerMsMax = 15_000;
 
-/** Null if the port gives no result. */
+/** Whether a port uses TLS, or null if the port gives no result. */
 function speaksTls(address: string): Promise<boolean | null> {
   const [host, port] = address.split(':');
   return new Promise<boolean | null>((resolve) => {

@@ -51,7 +51,7 @@ async function rehearse(
   const without = servers.flatMap(({ member, copy, originalId }) =>
     copy === null || omitted.includes(originalId ?? -1) ? member : [],
   );
-  // Its evidence is deleted with the servers. Only the progress is kept with the real incident.
+  // The rehearsal's evidence is deleted with the servers. Only the progress is kept with the real incident.
   const incident = Incident.create(
     dirname(dataFolder),
     { givenUp: original.incident.state.givenUp },

@@ -37,7 +37,10 @@ const toleranceSeconds = 2;
 
 const startOf = (server: Participant) => Number(collected(server, 'startedAt'));
 
-/** In seconds. The time between two lines of one log does not depend on the host's time zone. */
+/**
+ * The time of the leader's election, in seconds. The time between two lines of one log does not depend on the host's
+ * time zone.
+ */
 function electedAt(leader: Participant): number {
   const run = leader.observations.at(-1)?.entry.run;
   const firstAtMs = leader.observations.find(({ entry }) => entry.run === run)?.entry.at ?? Number.NaN;

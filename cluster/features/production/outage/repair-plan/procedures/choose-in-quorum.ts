@@ -15,9 +15,9 @@ import { repairInQuorum } from './repair-in-quorum.ts';
 
 interface Option extends Pick<PlanChoice, 'kind' | 'text'> {
   readonly loss: Loss;
-  /** They save the other history before any server changes. */
+  /** These actions save the other history before any server changes. */
   readonly before: readonly Action[];
-  /** They follow the start of every server, so that their failure leaves none stopped. */
+  /** These actions follow the start of every server, so that their failure leaves none stopped. */
   readonly after: readonly Action[];
 }
 
@@ -29,7 +29,7 @@ function missingWrites({ source, ahead }: Quorum, facts: Facts): readonly Displa
     : openDiscrepancies(facts).map(({ what }) => what);
 }
 
-/** For the choices that keep the quorum's zxids. */
+/** Adds that clients remain refused, for the choices that keep the quorum's zxids. */
 const withRefusal = (text: DisplayText, facts: Facts) =>
   copyToRestore(facts) === undefined ? text : joinText([text, dataRepairMessages.clientsStayRefused], ' ');
 

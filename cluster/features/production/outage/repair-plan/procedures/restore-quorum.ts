@@ -40,7 +40,10 @@ function furtherVoter(facts: Facts, isRunning: (member: Member) => boolean): rea
     .slice(0, 1);
 }
 
-/** Empty unless the measured ports leave no quorum. Of two servers, the one with the higher id makes the connection. */
+/**
+ * Describes the blocked election links. The result is empty unless the measured ports leave no quorum. Of two
+ * servers, the one with the higher id makes the connection.
+ */
 function cutElectionLinks(running: readonly Member[], facts: Facts): readonly DisplayText[] {
   const portOf = (from: Member, to: Member) =>
     (from.id ?? 0) > (to.id ?? 0)

@@ -12,7 +12,7 @@ import { endIfDone, refuseUnless, shellScript } from './shell-script.ts';
 import { supervisorFor } from './supervisors.ts';
 
 export interface CheckCommand {
-  /** These differ only for a container: outside it, beside its process, or where its volumes are mounted. */
+  /** The places differ only for a container: outside it, beside its process, or where its volumes are mounted. */
   readonly place: 'supervisor' | 'server' | 'files';
   readonly command: string;
 }
@@ -25,7 +25,10 @@ export function isStoppedTest(site: Site): string {
   return isStopped;
 }
 
-/** For the checks that need only the server itself. `skipped` gives the refusal if an earlier action was left out. */
+/**
+ * Returns the commands of the checks that need only the server itself. `skipped` gives the refusal if an earlier
+ * action was left out.
+ */
 export function checkCommands(
   check: Check,
   { id, site }: Member,
@@ -112,7 +115,7 @@ export function responseCommand(condition: PeerCondition, site: Site): string {
   return state === 'down' && ask !== null ? command : `[ -n "\${PEERS_CHECKED-}" ] || ${command}`;
 }
 
-/** It runs where the server's supervisor is. */
+/** The command that waits until a server serves. It runs where the server's supervisor is. */
 export const waitCommand = (site: Site, secondsMax: number): string =>
   shellScript(
     [`wait_until_serving ${quote(`${askFrom(site, site)}`)} ${secondsMax} ${quote(isStoppedTest(site))}`],

@@ -65,6 +65,6 @@ function printStep(step: SequenceStep): string {
     : `n=0 && while :; do ${query} && ${printIf(step.until, 'break')}; [ $((n += 1)) -lt ${pollsMax} ] || exit; sleep ${pollSeconds}; done`;
 }
 
-/** One shell command for each step. They belong in a subshell, joined by `&&`. */
+/** Prints one shell command for each step. They belong in a subshell, joined by `&&`. */
 export const printSteps = (sequence: CommandSequence): readonly string[] =>
   sequence.map((step) => (step.when === undefined ? printStep(step) : printIf(step.when, printStep(step))));

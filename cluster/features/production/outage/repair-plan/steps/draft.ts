@@ -15,7 +15,10 @@ export interface Draft extends Command {
   readonly text: DisplayText;
   readonly checks?: DisplayText | null;
   readonly expect?: DisplayText;
-  /** By default, the operator skips to the collection at the end of the plan, which leads to a new plan. */
+  /**
+   * What to do if the step fails. By default, the operator skips to the collection at the end of the plan, which
+   * leads to a new plan.
+   */
   readonly otherwise?: readonly [next: 'repeat' | 'continue' | 'stop', text: DisplayText | null];
 }
 

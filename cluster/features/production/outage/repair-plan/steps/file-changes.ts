@@ -21,7 +21,7 @@ import { endIfDone, refuseUnless } from './shell-script.ts';
 
 export interface FileChange {
   readonly text: DisplayText;
-  /** Null if only a person can make the change. `isDone` is a test. */
+  /** The script of the change, or null if only a person can make the change. `isDone` is a test. */
   readonly script: { readonly isDone: string; readonly statements: readonly string[] } | null;
   readonly needsRoot?: true;
   /** The data files after the change, if it affects them. Null stands for files that are not known. */

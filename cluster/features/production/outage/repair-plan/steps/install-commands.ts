@@ -26,7 +26,10 @@ export const checkStagedCommand = ({ staged, epoch, checksum }: Installation): s
     'The recovered files have the wrong checksum. Transfer them again.',
   );
 
-/** It stays true after the server has started, so that a repeated installation does not discard newer writes. */
+/**
+ * The test for a completed installation stays true after the server has started, so that a repeated installation does
+ * not discard newer writes.
+ */
 export const isInstalledTest = ({ dataDir, epoch, id }: Installation): string =>
   `{ grep -qx ${id} ${dataDir}/.muster-installed && [ "$(cat ${dataDir}/version-2/currentEpoch)" -ge ${epoch} ]; } 2>/dev/null`;
 

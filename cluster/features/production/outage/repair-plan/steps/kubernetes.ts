@@ -9,7 +9,10 @@ export interface PodAddress {
   readonly namespace: string | undefined;
   readonly pod: string;
   readonly container: string;
-  /** Set if the pod may not exist: with `OrderedReady`, a StatefulSet creates none while an earlier one is not ready. */
+  /**
+   * The pod's StatefulSet. It is set if the pod may not exist: with `OrderedReady`, a StatefulSet creates none while
+   * an earlier one is not ready.
+   */
   readonly statefulSet: string | undefined;
   /** The Kafka resource, if Strimzi's operator would replace a stopped pod. */
   readonly strimziCluster: string | undefined;
@@ -43,7 +46,10 @@ const claimedVolumes = (pod: string) => [
   `    claimName: {.metadata.name}-${pod}{end}`,
 ];
 
-/** It has the server's user, variables and volumes, but not its labels, probes, sidecars or resource requests. */
+/**
+ * The helper pod has the server's user, variables and volumes, but not its labels, probes, sidecars or resource
+ * requests.
+ */
 function helperManifest({ pod, container }: PodAddress, spec: '.spec' | '.spec.template.spec'): string {
   const copied = (indent: string, parent: string, names: string) =>
     names.split(' ').map((name) => `${indent}${name}: {${parent}.${name}}`);
@@ -115,7 +121,7 @@ export class PodCommands {
     return this.#kubectl('exec', ...options, pod, '-c', this.#address.container, '--');
   }
 
-  /** Of the previous and of the current process. */
+  /** The commands that print the logs of the previous and of the current process. */
   logs(): readonly Arguments[] {
     const logs = this.#kubectl('logs', '--tail=20000', this.#address.pod, '-c', this.#address.container);
     return [[...logs, '--previous'], logs];

@@ -102,7 +102,7 @@ check_not_serving() {
   ! read_response "$2" 'Mode: [lfos]' || refuse "The plan expects $1 not to be serving."
 }
 
-# Its zxid must be at least $3, and below $4 if that is given.
+# The peer's zxid must be at least $3, and below $4 if that is given.
 check_peer_serving() {
   z=-1
   if read_response "$2" '^Mode: [lfo]'; then z=$(echo "$response" | sed -En 's/^Zxid: (0x[0-9a-f]+)$/\1/p'); fi

@@ -8,7 +8,7 @@ with_profile() {
 }
 
 # preview_start LAUNCHER SCRIPT sets $preview to a text with the flags of a start, or fails with $problem.
-# It is never printed, because flags can be secret. Only Apache's script can print its command.
+# The text is never printed, because flags can be secret. Only Apache's script can print its command.
 preview_start() {
   if grep -q print-cmd "$2"; then
     preview=$("$1" "$2" print-cmd "$C" 2>/dev/null)

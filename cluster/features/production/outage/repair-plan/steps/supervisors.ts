@@ -17,14 +17,14 @@ import { dockerCommands, folderVariables, stoppedStatuses } from './docker.ts';
 import { PodCommands, stoppedImage } from './kubernetes.ts';
 
 export interface Command {
-  /** Null if the evidence does not show a command. */
+  /** The shell command, or null if the evidence does not show a command. */
   readonly command: string | null;
   readonly runOn: 'local' | 'server' | 'client';
   readonly user?: string | undefined;
 }
 
 export interface Supervisor {
-  /** Also keeps the server from being restarted. */
+  /** The stop command also keeps the server from being restarted. */
   readonly stop: Command;
   readonly stopNote: DisplayText;
   readonly start: Command;
@@ -63,7 +63,7 @@ export const local = (command: string | null): Command => ({ command, runOn: 'lo
 
 const processesCommand = ({ config = '', dataDir = '' }: Site) => `zkpids ${quote(config)} ${quote(dataDir)}`;
 
-/** Such a server does not start on a new disk until its folders exist. */
+/** A server with `zookeeper.datadir.autocreate=false` does not start on a new disk until its folders exist. */
 const createFolders = ({ start, dataDir, dataLogDir }: Site): readonly string[] =>
   dataDir && dataLogDir && start?.expected?.flags.includes('-Dzookeeper.datadir.autocreate=false')
     ? ['create_like "$D"/version-2 "$D"', 'create_like "$L"/version-2 "$L"']

@@ -22,13 +22,13 @@ import { endIfDone, refusedExitCode, refuseUnless, shellScript } from './shell-s
 import { type Command, local, supervisorFor } from './supervisors.ts';
 
 export interface StepContext extends OperationContext {
-  /** Differs between two collections. */
+  /** An id that differs between two collections. */
   readonly evidenceId: string;
 }
 
 type Step = Omit<Draft, 'action'> & Partial<Pick<Draft, 'action'>>;
 
-/** As seen from the operator's computer. */
+/** The server's client address, as seen from the operator's computer. */
 function clientAddress(site: Site): string {
   if (isContainer(site)) return containerSource(site);
   const host = site.client.host === 'localhost' || !site.isLocal ? (site.host ?? 'HOST') : site.client.host;

@@ -5,7 +5,7 @@ import type { SeededRandom } from '../../../../../base/seeded-random.ts';
 export interface Transaction {
   readonly zxid: number;
   readonly path: string;
-  /** Unique, and higher for later writes. */
+  /** The value is unique, and higher for later writes. */
   readonly value: number;
   readonly parent: History;
   readonly isDeletion?: boolean;
@@ -24,7 +24,7 @@ export interface Disk {
 export interface Server {
   readonly id: number;
   readonly isVoter: boolean;
-  /** Its list is not that of the others, so it neither votes nor joins. */
+  /** The server's list is not that of the others, so it neither votes nor joins. */
   hasOtherList?: boolean;
   disk: Disk;
   process: { memory: History; isServing: boolean; isLogDeleted: boolean } | null;
@@ -33,7 +33,7 @@ export interface Server {
 export const emptyDisk: Disk = { head: null, corrupt: null, epoch: 0, acceptedEpoch: 0 };
 export const zxidOf = (history: History): number => history?.zxid ?? 0;
 
-/** Newest first. */
+/** Lists the transactions of a history, newest first. */
 export function transactionsOf(history: History): Transaction[] {
   const all: Transaction[] = [];
   for (let next = history; next !== null; next = next.parent) all.push(next);
@@ -131,7 +131,10 @@ export class ModelEnsemble {
     server.disk = { ...server.disk, isPurged: true };
   }
 
-  /** Only an older snapshot remains. A running server keeps writing to the deleted file. */
+  /**
+   * Deletes the server's logs, so that only an older snapshot remains. A running server keeps writing to the deleted
+   * file.
+   */
   deleteLogs(server: Server): void {
     server.disk = {
       ...server.disk,

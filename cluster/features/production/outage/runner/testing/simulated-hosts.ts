@@ -26,7 +26,7 @@ const lostConnection = fail(apiFailure('operationFailed', 'The connection was lo
 
 export class SimulatedHosts {
   readonly hosts: readonly Host[];
-  /** Such as `stop3`, with the id of the server. */
+  /** The recorded calls, such as `stop3`, with the id of the server. */
   readonly calls: string[] = [];
   /** The calls that have succeeded and do more than read or mark the repair as unfinished. */
   readonly changes: string[] = [];
@@ -34,7 +34,7 @@ export class SimulatedHosts {
   readonly running: Set<number | null>;
   /** Replaces the result of a call, which then has no effect. */
   intercept: (call: string, script: string) => CommandResult | undefined = () => undefined;
-  /** By id. */
+  /** The log of each server, by its id. */
   readonly logs = new Map<number | null, string>();
   /** Replaces the response to `srvr`. */
   readonly responses = new Map<number | null, string>();

@@ -131,7 +131,7 @@ const echo: Builtin = ({ operands, reader, frame, shell }) => {
 const printLine = ({ frame, shell }: Call, value: Value) =>
   endWith(print(frame, shell, concat([value, literal('\n')])), true);
 
-/** For a command that prints a function of its only argument. */
+/** Models a command that prints a function of its only argument. */
 const computing =
   (compute: (text: string, call: Call) => string | undefined, option?: RegExp): Builtin =>
   (call) => {
@@ -201,7 +201,7 @@ const filter: Builtin = (call) => {
   try {
     if (!new RegExp(pattern).test(line.trimEnd())) return endWith(call.shell, false);
   } catch {
-    // It is then a program like any other.
+    // With a pattern that JavaScript rejects, `grep` is treated like any other program.
     return null;
   }
   return endWith(print(call.frame, call.shell, dependingOn(literal(line), originsOf(call.words))), true);

@@ -42,9 +42,9 @@ const shebang = /^#! *(?:\S*\/env +|\S*\/)(ba|da|a)?sh(?: +-([a-z]+))? *\n/;
 /** Programs that scripts use to compute a text. */
 const queries =
   /^(?:[ef]?grep|sed|awk|cat|cut|tr|head|tail|expr|date|printf|ps|uname|hostname|id|ls|nproc|wc|getconf)$/;
-/** These do not read the files in a folder that they are given. */
+/** These programs do not read the files in a folder that they are given. */
 const folderPrograms = /^(?:mkdir|chown|chmod|chgrp|install|rm|find|ls|df|mountpoint|restorecon)$/;
-/** These can set any variable, so the Java command is unknown after a use that is not modelled. */
+/** These commands can set any variable, so the Java command is unknown after a use that is not modelled. */
 const assigningCommands =
   /^(?:eval|export|declare|typeset|readonly|local|read|getopts|mapfile|readarray|let)$/;
 
@@ -53,7 +53,7 @@ export const print = ({ isCaptured }: Frame, shell: Shell, text: Value): Shell =
 
 const fieldsOf = ({ texts }: Value) => texts.flatMap((text) => text.split(separator));
 
-/** Null if there is no such program, and undefined if that is unknown. */
+/** Finds a program as the shell would. Returns null if there is no such program, and undefined if that is unknown. */
 export function findProgram({ surroundings: { files } }: Reading, name: string, shell: Shell) {
   const folders = name.includes('/') ? [undefined] : known(shell.variables.get('PATH'))?.split(':');
   const paths = folders?.map((folder) =>
@@ -129,7 +129,7 @@ function followScript(reader: ScriptFollower, child: Child, frame: Frame, shell:
   return ending;
 }
 
-/** Null unless the file is a shell script that can be executed. */
+/** Returns the script at a path, or null unless the file is a shell script that can be executed. */
 function scriptAt({ surroundings: { files, isRoot } }: Reading, path: string, parameters: readonly Value[]) {
   const [line, dialect, options] = shebang.exec(files.text(path) ?? '') ?? [];
   const status = files.status(path);
@@ -234,7 +234,10 @@ function addProgramFile(
   else addFilesInText(reader, text, { ...unfollowed, file: path }, shell);
 }
 
-/** For a text that is not a shell script, such as the file of a supervisor. A variable in a path is a wildcard. */
+/**
+ * Adds the files named in a text that is not a shell script, such as the file of a supervisor. A variable in a path
+ * is a wildcard.
+ */
 export function addFilesInText(reader: ScriptFollower, text: string, frame: Frame, shell: Shell): void {
   const lines = text.split('\n').filter((line) => !/^\s*[#;]/.test(line));
   const values = lines.map((line) =>

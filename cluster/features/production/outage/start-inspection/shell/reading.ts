@@ -24,7 +24,7 @@ export interface Step {
   /** The command with its resolved arguments. */
   readonly text: string;
   readonly origins: Origins;
-  /** It only computes a text. */
+  /** The step only computes a text. */
   readonly isQuery: boolean;
 }
 
@@ -37,7 +37,10 @@ export interface Launch {
   /** The files that receive its output. */
   readonly outputs: readonly string[];
   readonly isInBackground: boolean;
-  /** False if it was reached through a program such as `su`, which may change its environment. */
+  /**
+   * Whether the launch was followed exactly. The value is false if it was reached through a program such as `su`,
+   * which may change its environment.
+   */
   readonly isFollowed: boolean;
 }
 
@@ -51,7 +54,7 @@ export interface Frame {
   readonly depth: number;
   readonly isCondition?: boolean;
   readonly isInBackground?: boolean;
-  /** Its output is the value of a command substitution. */
+  /** The frame's output is the value of a command substitution. */
   readonly isCaptured?: boolean;
   /** The output of the previous command in a pipeline. */
   readonly input?: Value | undefined;
@@ -67,7 +70,7 @@ export interface Surroundings {
   readonly environment: ReadonlyMap<string, string>;
   /** The output of the commands that describe the host or the user, such as `uname -n`. */
   readonly answers: ReadonlyMap<string, string>;
-  /** That of the start script which the class path of the running server shows. */
+  /** The folder of the start script which the class path of the running server shows. */
   readonly scriptFolder: string | undefined;
   /** Where a file is looked for if only its name is known. */
   readonly usualFolders: readonly string[];
@@ -93,7 +96,7 @@ export class Reading {
   readonly createdFolders = new Set<string>();
   /** The scripts that read a file whose name is unknown. */
   readonly withUnknownInputs = new Set<string>();
-  /** False if a command may have set variables that Muster does not know. */
+  /** The reading is incomplete if a command may have set variables that Muster does not know. */
   isComplete = true;
   /** The last text that a script prints, which explains a failure. */
   lastMessage = '';

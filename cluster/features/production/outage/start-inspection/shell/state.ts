@@ -13,7 +13,7 @@ export interface Shell {
   readonly parameters: readonly Value[];
   /** The letters of `set`, and the names of `shopt`. */
   readonly options: ReadonlySet<string>;
-  /** What it has printed within a command substitution. */
+  /** What the shell has printed within a command substitution. */
   readonly output: Value;
   /** The changes on which it depends that this point is reached. */
   readonly control: Origins;
@@ -81,7 +81,7 @@ function mergeTwo(left: Shell | null, right: Shell | null): Shell | null {
   };
 }
 
-/** A state that stands for any of these. */
+/** A state that stands for any of these states. */
 export const merge = (...shells: readonly (Shell | null)[]): Shell | null => shells.reduce(mergeTwo, null);
 
 export const mergeEndings = (...endings: readonly Ending[]): Ending => ({

@@ -64,7 +64,7 @@ export const concat = (values: readonly Value[], between = ''): Value =>
         ),
       );
 
-/** Undefined unless the value has exactly one text without a wildcard. */
+/** Returns the text of a value, or undefined unless the value has exactly one text without a wildcard. */
 export function known(value: Value | undefined): string | undefined {
   const [text, other] = value?.texts ?? [];
   return other === undefined && !text?.includes(wildcard) ? text : undefined;

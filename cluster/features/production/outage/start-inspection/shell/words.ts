@@ -39,12 +39,12 @@ export class Expansion {
     this.#substitute = substitute;
   }
 
-  /** As in an assignment. */
+  /** Expands a word as in an assignment. */
   text(word: Word): Value {
     return mapValue(this.#word(word, false), (text) => withoutMarks(text).replaceAll(separator, ' '));
   }
 
-  /** Has `star` for each unquoted `*`. */
+  /** Expands a word to a pattern, which has `star` for each unquoted `*`. */
   pattern(word: Word): Value {
     return mapValue(this.#word(word, true), (text) => text.replaceAll(quoted, '').replaceAll(separator, ' '));
   }
@@ -133,7 +133,7 @@ export class Expansion {
     return mapValue(value, (text) => text.replace(/[ \t\n]+/g, separator).replaceAll('*', star));
   }
 
-  /** It depends on each variable whose name is in its source. */
+  /** Returns an unknown value, which depends on each variable whose name is in its source. */
   #unknown(source: string): Value {
     const used = (source.match(/[A-Za-z_]\w*/g) ?? []).flatMap((name) => this.#variable(name) ?? []);
     this.#reading.addStep(this.#frame, this.shell, [literal(source), ...used], true);

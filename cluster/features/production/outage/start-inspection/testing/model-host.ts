@@ -34,7 +34,7 @@ export class ModelHost {
   /** The announcements and the variables of the trials, in their order. */
   readonly trials: (Readonly<Record<string, string>> | 'announced')[] = [];
 
-  /** These files are older than the server. A text that begins with `->` is a link. */
+  /** The initial files are older than the server. A text that begins with `->` is a link. */
   constructor(files: Readonly<Record<string, string>>) {
     const java = {
       '/jdk/bin/java': '',

@@ -57,7 +57,9 @@ export class UndoFolder {
   readonly path: string;
   /** The connection's servers, each with the chroot and any SSH destination. */
   readonly addresses: readonly string[];
-  /** False if the user has switched undo files off. The existing ones can still be used. */
+  /**
+   * Whether the connection saves undo files. If the user has switched them off, the existing ones can still be used.
+   */
   readonly isEnabled: boolean;
   readonly #limits: UndoLimits;
 

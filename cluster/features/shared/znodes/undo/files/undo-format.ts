@@ -90,7 +90,7 @@ const headerBytesMax = 64 * 1024;
 /** A line can hold a value of 16 MiB with every byte escaped. */
 const lineLengthMax = 96 * 1024 * 1024;
 
-/** Null data differs from empty data. */
+/** Returns the digest of a znode's data. Null data differs from empty data. */
 export function digestOf(data: Uint8Array | null): string {
   return data === null ? 'null' : createHash('sha256').update(data).digest('base64').slice(0, 22);
 }

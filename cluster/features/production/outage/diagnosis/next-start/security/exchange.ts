@@ -23,7 +23,7 @@ export interface Exchange {
   presentsAlike(server: Participant, witness: Participant): boolean;
   /** Whatever `witness` accepts, `server` accepts too. */
   acceptsAlike(server: Participant, witness: Participant): boolean;
-  /** Its process may have loaded a changed file. */
+  /** Whether the server's process may have loaded a changed file. */
   reloads(server: Participant): boolean;
 }
 

@@ -11,7 +11,7 @@ export const negotiatedSettings = [
   'quorum.auth.kerberos.servicePrincipal',
 ];
 
-/** A process cannot use quorum TLS without one of these. */
+/** A process cannot use quorum TLS without one of these settings. */
 export const keySources = ['ssl.quorum.keyStore.location', 'ssl.quorum.context.supplier.class'];
 
 /** The collection reports these from the process, if the AdminServer lists its system properties. */
@@ -25,11 +25,17 @@ const valueIn = (server: Participant, list: string, name: string) =>
     .find((line) => line.startsWith(`${name}=`))
     ?.slice(name.length + 1);
 
-/** From the configuration that an earlier check saw in use. Empty if that lacked it, and undefined without such a check. */
+/**
+ * The value of a setting in the configuration that an earlier check saw in use. It is empty if that configuration
+ * lacked the setting, and undefined without such a check.
+ */
 export const recordedSetting = (server: Participant, name: string): string | undefined =>
   collected(server, 'recordedSettings') && (valueIn(server, 'recordedSettings', name) ?? '');
 
-/** Empty for a setting that the process does not have, and undefined if that is unknown. */
+/**
+ * The reported value of a setting. It is empty for a setting that the process does not have, and undefined if that is
+ * unknown.
+ */
 export function reportedSetting(server: Participant, name: string): string | undefined {
   const recorded = recordedSetting(server, name);
   const asFlag = flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`);
@@ -45,7 +51,7 @@ export type StoreName = 'quorum' | 'quorumTrust' | 'client' | 'clientTrust';
 type FileName = StoreName | 'jaas' | `jaas${'Learner' | 'Server' | 'Clients'}KeyTab`;
 
 export interface CredentialFile {
-  /** Undefined if the next start does not name one. */
+  /** The file's path, or undefined if the next start does not name one. */
   readonly path: string | undefined;
   /** `usable`, `unusable`, `unread`, or `unverified` if its key could not be tested. */
   readonly state: string | undefined;

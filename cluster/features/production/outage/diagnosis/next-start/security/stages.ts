@@ -67,7 +67,7 @@ export const sasl: Protocol = {
 const stagesWith = ({ stages }: Protocol, values: readonly (boolean | undefined)[]): readonly number[] =>
   stages.flatMap((stage, index) => (stage.every((isOn, at) => isOn === (values[at] ?? isOn)) ? index : []));
 
-/** Undefined for a combination that ZooKeeper rejects. */
+/** The protocol's stage at the next start, or undefined for a combination that ZooKeeper rejects. */
 export const nextStage = (protocol: Protocol, { settings }: Participant): number | undefined =>
   stagesWith(
     protocol,
