@@ -20,7 +20,6 @@ import { en as paxosTerms } from './messages/paxos-terms.en.ts';
 import { en as practice } from './messages/practice.en.ts';
 import { en as processLogs } from './messages/process-logs.en.ts';
 import { en as recovery } from './messages/recovery.en.ts';
-import { en as recoverySteps } from './messages/recovery-steps.en.ts';
 import { en as replay } from './messages/replay.en.ts';
 import { en as restore } from './messages/restore.en.ts';
 import { en as runbook } from './messages/runbook.en.ts';
@@ -57,7 +56,6 @@ export const en = {
   ...processLogs,
   ...recovery,
   ...runbook,
-  ...recoverySteps,
   ...replay,
   ...restore,
   ...sessions,

@@ -20,7 +20,6 @@ import { zh as paxosTerms } from './messages/paxos-terms.zh.ts';
 import { zh as practice } from './messages/practice.zh.ts';
 import { zh as processLogs } from './messages/process-logs.zh.ts';
 import { zh as recovery } from './messages/recovery.zh.ts';
-import { zh as recoverySteps } from './messages/recovery-steps.zh.ts';
 import { zh as replay } from './messages/replay.zh.ts';
 import { zh as restore } from './messages/restore.zh.ts';
 import { zh as runbook } from './messages/runbook.zh.ts';
@@ -57,7 +56,6 @@ export const zh = {
   ...processLogs,
   ...recovery,
   ...runbook,
-  ...recoverySteps,
   ...replay,
   ...restore,
   ...sessions,

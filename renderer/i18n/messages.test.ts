@@ -10,14 +10,16 @@ import { en as courseEn } from './messages/course.en.ts';
 import { zh as courseZh } from './messages/course.zh.ts';
 import { en as incidentEn } from './messages/incident.en.ts';
 import { zh as incidentZh } from './messages/incident.zh.ts';
+import { en as recoveryEn } from './messages/recovery-steps.en.ts';
+import { zh as recoveryZh } from './messages/recovery-steps.zh.ts';
 import { en as treeEn } from './messages/remote-tree.en.ts';
 import { zh as treeZh } from './messages/remote-tree.zh.ts';
 import { type Catalogue, createTranslate, type MessageKey } from './translate.ts';
 
 const renderer = fileURLToPath(new URL('..', import.meta.url));
 const messages: Readonly<Record<'en' | 'zh', Catalogue>> = {
-  en: { ...en, ...incidentEn, ...courseEn, ...treeEn },
-  zh: { ...zh, ...incidentZh, ...courseZh, ...treeZh },
+  en: { ...en, ...incidentEn, ...courseEn, ...recoveryEn, ...treeEn },
+  zh: { ...zh, ...incidentZh, ...courseZh, ...recoveryZh, ...treeZh },
 };
 const keys = Object.keys(messages.en) as MessageKey[];
 /** The key that an engine's variant replaces. */

@@ -1,6 +1,7 @@
 /** Recovery step that asks for a backup taken after the outage started, as a fallback besides the archive. */
+
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { routeHash } from '../../store/route.ts';
 import { CommandButton } from '../command-button.tsx';
 import { useAge } from '../use-age.ts';
@@ -28,7 +29,7 @@ function BackupFacts(props: {
   readonly isNew: boolean;
   readonly onTaken: () => void;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const ageOf = useAge();
   const { newest } = props;
   return (

@@ -1,7 +1,8 @@
 /** Previews the steps and blockers of a membership change, with a button to start it. */
+
 import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { changeTitles } from '../overview/change-labels.ts';
@@ -10,7 +11,7 @@ import { stepLabels } from './change-steps.tsx';
 import { ServerRejectionNote } from './rejection-note.tsx';
 
 export function ChangePlanView({ request }: { readonly request: ChangeRequest | null }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { query, refetch } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
   const plan = query.last?.value ?? null;
   if (plan === null) {

@@ -2,11 +2,12 @@
  * The "Force quorum recovery" method, which is blocked while a quorum can still be started. Progress is
  * derived from the ensemble and the timeline, so it survives a page reload.
  */
+
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { RecoveryPreview, RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { Failure } from '../../store/failure.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -33,7 +34,7 @@ interface ForceProps {
 }
 
 export function ForceRecoveryMethod({ ensemble, survey }: ForceProps) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));
   const isServing = isEnsembleServing(ensemble);
   const isPermitted =
@@ -61,7 +62,7 @@ const titles = [
 
 function ForceRefused({ survey }: Pick<ForceProps, 'survey'>) {
   const majority = survey?.majority ?? null;
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   return (
     <MethodPanel
       title={t('recovery.method.force')}
@@ -89,7 +90,7 @@ function ForceRefused({ survey }: Pick<ForceProps, 'survey'>) {
 }
 
 function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, survey } = props;
   const confirmations = useConfirmations();
   const [chosen, choose] = useState<number | null>(null);
@@ -169,7 +170,7 @@ function survivorStep(props: {
 }
 
 function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));
   const applied = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered: applied, recoveryId: `force ${run.atMs}` });

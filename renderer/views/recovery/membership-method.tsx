@@ -1,10 +1,11 @@
 /** The "Replace a member" method, which also promotes, removes and adds members. It requires a quorum. */
+
 import { useState } from 'react';
 import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { ChangePlanView } from './change-plan.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
@@ -24,7 +25,7 @@ export function MembershipMethod(props: {
   /** Member preselected in the URL. */
   readonly member: number | null;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, step } = props;
   const method = methodOf(step, ensemble);
   const recommended = method === 'members' ? step?.member : null;
@@ -97,7 +98,7 @@ function ChangePicker(props: {
   readonly onKindChange: (changeKind: MembershipAction) => void;
   readonly onMember: (member: number) => void;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, changeKind, member } = props;
   return (
     <div className="flex flex-wrap items-center gap-3">

@@ -1,6 +1,7 @@
 /** Steps after a forced recovery or rebuild: replace lost members, verify, and check the clients. */
+
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { CommandButton } from '../command-button.tsx';
@@ -57,7 +58,7 @@ export function usePostRecoverySteps(
 
 /** The buttons are disabled during a membership change, because only one can run at a time. */
 function MissingMembers(props: { readonly ensemble: EnsembleView; readonly missing: readonly MemberView[] }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, missing } = props;
   const { change } = ensemble;
   const isBusy = change !== null && (change.state === 'running' || isUnfinished(change));
@@ -86,7 +87,7 @@ function ClientCheck(props: {
   readonly isConfirmed: boolean;
   readonly onChange: (checked: boolean) => void;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const blocked = useBlocked() !== null;
   const { members } = props.ensemble;
   const connections = members.reduce((sum, { report }) => sum + (report?.connections ?? 0), 0);

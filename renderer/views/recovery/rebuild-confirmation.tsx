@@ -1,6 +1,7 @@
 /** Preview and typed confirmation of a rebuild from a backup. */
+
 import { hexId } from '../../../cluster/base/ids.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
@@ -14,7 +15,7 @@ import { useFreshQuery } from '../use-fresh-query.ts';
 const phrase = 'rebuild';
 
 export function RebuildConfirmation(props: { readonly backup: string; readonly isLossConfirmed: boolean }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { count } = useFormats();
   const live = useSelect(selectIsLive);
   const { backup, isLossConfirmed } = props;

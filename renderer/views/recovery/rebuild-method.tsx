@@ -1,10 +1,11 @@
 /** The "Rebuild from a backup" method (`refound`), which is blocked while any data directory is readable. */
+
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useQuery } from '../use-query.ts';
@@ -33,7 +34,7 @@ const titles = [
 ] as const;
 
 export function RebuildMethod({ ensemble, survey }: RebuildProps) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const run = lastRebuild(useSelect((state) => state.timeline.events));
   const isServing = isEnsembleServing(ensemble);
   const permitted = isServing || survey === null || survey.unassisted ? null : permittedMethod(survey);
@@ -64,7 +65,7 @@ export function RebuildMethod({ ensemble, survey }: RebuildProps) {
 }
 
 function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, survey } = props;
   const confirmations = useConfirmations();
   const { query } = useQuery('backup.list', {}, { everyMs: 5_000 });
@@ -116,7 +117,7 @@ function latestIntactBackup(backups: readonly BackupView[], ownCluster: string |
 }
 
 function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const run = lastRebuild(useSelect((state) => state.timeline.events));
   const isRecovered = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `refound ${run.atMs}` });

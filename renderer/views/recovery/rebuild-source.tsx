@@ -1,7 +1,8 @@
 /** Selects and verifies the backup for a rebuild. */
+
 import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Field, Select } from '../../ui/field.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { useAge } from '../use-age.ts';
@@ -11,7 +12,7 @@ export function RebuildSource(props: {
   readonly chosen: BackupView | null;
   readonly onChoose: (name: string) => void;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const ageOf = useAge();
   const { backups, chosen } = props;
   if (chosen === null) return <p className="text-bad">{t('recovery.rebuild.noBackup')}</p>;

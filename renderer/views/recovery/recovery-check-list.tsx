@@ -1,8 +1,9 @@
 /** Results of the post-recovery checks, with a button to test a write. */
+
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { fail, ok, type Result } from '../../../cluster/base/result.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { Failure } from '../../store/failure.ts';
 import { Button } from '../../ui/button.tsx';
 import { FailureText } from '../failure-text.tsx';
@@ -11,7 +12,7 @@ import { useFormats } from '../use-formats.ts';
 import type { CheckStatus, RecoveryChecks } from './recovery-checks.ts';
 
 export function RecoveryCheckList({ checks }: { readonly checks: RecoveryChecks }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { voters, digests, writes } = checks;
   return (
     <div className="flex flex-col gap-2">
@@ -53,7 +54,7 @@ function CheckItem(props: { readonly status: CheckStatus; readonly children: Rea
 
 /** Tests the quorum by creating and deleting an ephemeral znode. */
 function WriteProbe() {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { sendCommand } = useOperations();
   const { duration } = useFormats();
   const [probe, setProbe] = useState<Result<number, Failure> | 'running' | null>(null);

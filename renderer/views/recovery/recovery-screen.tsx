@@ -1,9 +1,10 @@
 /** The Recovery screen: the next step, current problems, recovery options and the selected method's steps. */
+
 import { lazy, Suspense, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { RecoveryMethodName } from '../../store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -37,7 +38,7 @@ const ServerRecovery = lazy(async () => ({
 }));
 
 export function RecoveryScreen() {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const ensemble = useSelect(selectEnsemble);
   const hasServerFiles = useUnavailableReason('serverFiles') === null;
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
@@ -97,7 +98,7 @@ function UnfinishedChange({
   readonly ensemble: EnsembleView;
   readonly method: RecoveryMethodName | null;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { change } = ensemble;
   if (!isUnfinished(change) || method === 'members') return null;
   return (
@@ -116,7 +117,7 @@ function SelectedMethod(props: {
   readonly method: RecoveryMethodName | null;
   readonly member: number | null;
 }) {
-  const t = useTranslate();
+  const t = useRecoveryTranslate();
   const { ensemble, survey, step, method } = props;
   const { found } = survey;
   switch (method) {
