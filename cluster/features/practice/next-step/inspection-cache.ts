@@ -1,5 +1,6 @@
 /** Runs inspections of the data directories in the background, and keeps the latest for as long as it is valid. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { isEnsembleServing } from '../../../api/findings/findings.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { startAgain } from '../../../api/recovery/start-again.ts';
@@ -8,6 +9,7 @@ import { nextStepMessages as messages } from '../../../i18n/messages/next-step.e
 import { BackupStore } from '../backups/backup-store.ts';
 import { filesChangedAtMs, type InspectionSource, inspectDirectories } from './inspection.ts';
 import type { EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
+import { inspect } from './steps.ts';
 
 type Facts = Pick<EnsembleSituation, 'ensemble' | 'members'>;
 
@@ -29,6 +31,8 @@ const untroubled = 'running';
 export class InspectionCache {
   readonly #source: Source;
   #latest: { readonly of: Fingerprint; readonly inspection: Inspection } | null = null;
+  /** The last two inspections have proposed the same last resort. */
+  #isRepeated = false;
   #failure: { readonly atMs: number; readonly step: NextStep } | null = null;
   #isRunning = false;
 
@@ -40,10 +44,16 @@ export class InspectionCache {
   read(facts: Facts): Inspection | NextStep | null {
     const now = this.#fingerprint(facts);
     const valid = this.#stillValid(now, facts);
-    if (valid !== null) return valid;
+    const needsLogEnds = !valid?.hasQuorum || facts.ensemble.settings.elections === 'manual';
+    const hasOldEnds = needsLogEnds && now.outage !== null && now.outage !== this.#latest?.of.outage;
+    if (valid !== null && !hasOldEnds) return valid;
     const isRetryDue = performance.now() - (this.#failure?.atMs ?? -retryMs) >= retryMs;
     if (!this.#isRunning && isRetryDue)
       void this.#source.backgroundTasks.run(() => this.#inspect(now, facts));
+    // A leader can append entries although nobody is served, so no inspection would ever have the ends of the logs.
+    // Only the last resort depends on them then.
+    if (valid !== null && facts.ensemble.members.some(({ report }) => report?.role === 'leader'))
+      return this.#isRepeated ? valid : { ...valid, lastResort: valid.lastResort && inspect };
     return this.#isRunning || isRetryDue ? null : (this.#failure?.step ?? null);
   }
 
@@ -52,6 +62,9 @@ export class InspectionCache {
     const inspected = await inspectDirectories(this.#source, ensemble).finally(() => {
       this.#isRunning = false;
     });
+    this.#isRepeated =
+      inspected.ok &&
+      isDeepStrictEqual(inspected.value.lastResort?.calls, this.#latest?.inspection.lastResort?.calls);
     this.#latest = inspected.ok ? { of, inspection: inspected.value } : null;
     this.#failure = inspected.ok
       ? null
@@ -62,7 +75,7 @@ export class InspectionCache {
   }
 
   /** Starting a member on a usable directory changes nothing, so several can be started after one inspection. */
-  #stillValid(now: Fingerprint, { ensemble, members }: Facts): Inspection | null {
+  #stillValid(now: Fingerprint, { members }: Facts): Inspection | null {
     if (this.#latest === null) return null;
     const { of, inspection } = this.#latest;
     const directories = new Map(inspection.directories);
@@ -74,10 +87,7 @@ export class InspectionCache {
       if (!wasStarted || !(isWorking || directory.state === 'usable')) return null;
       directories.set(id, { ...directory, state: 'usable', problem: null });
     }
-    const needsLogEnds = !inspection.hasQuorum || ensemble.settings.elections === 'manual';
-    return now.outage !== null && needsLogEnds && now.outage !== of.outage
-      ? null
-      : { ...inspection, directories };
+    return { ...inspection, directories };
   }
 
   #fingerprint({ ensemble, members }: Facts): Fingerprint {

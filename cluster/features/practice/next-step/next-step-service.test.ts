@@ -124,6 +124,15 @@ describe('the next step', () => {
     expect(await sample.steps()).toEqual(['wait']);
   });
 
+  it('gets beyond the inspection while the log of a leader grows although nobody is served', async () => {
+    const { state, service, steps } = sampleService();
+    state.view = { settings: { ...emptyView.settings, elections: 'manual' } };
+    state.members = [stopped, stopped, { report: { role: 'leader', last: 10 } }];
+    expect(await steps()).toContain('start 1');
+    state.members[2] = { report: { role: 'leader', last: 11 } };
+    expect(service.next()).toMatchObject({ kind: 'start', member: 1 });
+  });
+
   it('names the leader last', async () => {
     const { state, steps } = sampleService();
     state.members = [paused, paused, paused];
