@@ -7,6 +7,7 @@
  * Clients reject a line whose quorum and election ports are equal. Muster uses one port for both, so it lists
  * the client port as the election port unless a `reconfig` specified one.
  */
+import { isLoopbackOrWildcard } from '../../base/loopback.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 
@@ -92,7 +93,7 @@ function parseServerLine(line: string): Result<ServerLine, ServerLineError> {
     );
   }
   const { host = '', clientHost = anyAddress } = match;
-  const remoteHost = [host, clientHost].find((name) => !isLocalHost(name));
+  const remoteHost = [host, clientHost].find((name) => !isLoopbackOrWildcard(name));
   if (remoteHost !== undefined)
     return unsupported(`${remoteHost} is not a local address; members must run on this machine`);
   const role = (match['role'] ?? 'participant').toLowerCase();
@@ -120,10 +121,6 @@ function hasDefaultAddresses({ clientPort }: ServerLine, announced: AnnouncedAdd
     announced.clientHost === defaults.clientHost &&
     announced.electionPort === defaults.electionPort
   );
-}
-
-function isLocalHost(host: string): boolean {
-  return host === 'localhost' || host === '0.0.0.0' || host === '[::1]' || /^127\.\d+\.\d+\.\d+$/.test(host);
 }
 
 function isBetweenOneAnd(max: number, value: number | undefined): value is number {
