@@ -183,6 +183,15 @@ export const scenes = {
       await page.waitForTimeout(3_000);
     },
   },
+  lock: {
+    hash: '#/overview',
+    prepare: async (page, muster) => {
+      await muster('heal');
+      await page.locator('main button:has(.lucide-lock-keyhole)').click();
+      // The session of the holder expires after six seconds.
+      await page.waitForTimeout(11_000);
+    },
+  },
   steps: {
     hash: '#/overview',
     prepare: async (page, muster) => {

@@ -67,6 +67,7 @@ export function createHandlers(
     },
     'tree.applications': ({ path }) => applications.find(path),
     'recovery.next': async () => ok(supervisor.nextStep.next()),
+    'experiment.cutLockHolder': () => supervisor.lockExperiment.start(),
     'ensemble.reset': () => supervisor.reset(),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),

@@ -30,8 +30,10 @@ import { queryMember } from '../control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../control/supervisor/timeline.ts';
 import { machineMonotonicMs } from '../engine/member/protocol/member-messages.ts';
+import type { TrafficReport } from '../engine/observation/traffic-report.ts';
 import { Autopilot } from '../features/practice/autopilot/autopilot.ts';
 import { BackupService } from '../features/practice/backups/backup-service.ts';
+import { LockExperiment } from '../features/practice/experiments/lock-experiment.ts';
 import { ExplanationService } from '../features/practice/explanation/explanation-service.ts';
 import type { ExplanationSource } from '../features/practice/explanation/explanation-source.ts';
 import { FaultService } from '../features/practice/faults/fault-service.ts';
@@ -112,6 +114,7 @@ export class Supervisor {
   readonly serverFiles: ServerFileService;
   readonly nextStep: NextStepService;
   readonly explanations: ExplanationService;
+  readonly lockExperiment: LockExperiment = new LockExperiment(this);
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
@@ -159,7 +162,7 @@ export class Supervisor {
       created: (id) => this.#bootstrap.created(id),
       reconfigure: (plan) => reconfigure(this.changes, plan),
       steps: (steps) => this.explanations.addSteps(steps),
-      traffic: (report) => this.explanations.addTraffic(report),
+      traffic: (report) => this.#addTraffic(report),
       ...notifications,
     });
     this.#bootstrap = new Bootstrap(this.#memberProcesses, ensembleStore);
@@ -189,14 +192,15 @@ export class Supervisor {
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
     const faultChanged = (record: FaultRecord) => this.explanations.faultChanged(record);
+    const sessions = () => this.explanations.clients.sessions;
     this.faults = new FaultService({
       ...context,
-      spawn,
-      memberModule,
+      ...workers,
       drill,
       changes,
       offline,
       faultChanged,
+      sessions,
     });
     const { settings, backups, workload, faults, recovery, backgroundTasks } = this;
     const hidesFaults = drill !== null || this.rehearsal !== null;
@@ -218,6 +222,11 @@ export class Supervisor {
     });
   }
 
+  #addTraffic(report: TrafficReport): void {
+    this.explanations.addTraffic(report);
+    this.faults.addTraffic(report);
+  }
+
   #explanationSource(): ExplanationSource {
     return {
       nowMs: Date.now,
@@ -225,6 +234,12 @@ export class Supervisor {
       view: () => this.view(),
       isSuspended: (pid) => isStoppedBySignal(pid) === true,
       injecting: () => this.faults.injecting,
+      activeFaults: () => this.faults.open.map(({ record }) => record),
+      isDrill: this.drill !== null,
+      exist: async (paths) => {
+        const acls = await this.inspection.readAcls({ paths: [...paths] });
+        return acls.ok ? ok(acls.value.map((acl) => acl !== null)) : acls;
+      },
       readLogs: (query) => this.readProcessLogs(query),
       query: (member, query) => queryMember(this.#context, member, query),
       storage: this.inspection.storage,
@@ -377,7 +392,7 @@ export class Supervisor {
   async #reset(): Outcome<{ readonly archive: string }> {
     const [store, processes] = [this.#ensembleStore, this.#memberProcesses];
     this.#isDiscarding = true;
-    await Promise.all([this.workload.discard(), this.changes.idle()]);
+    await Promise.all([this.workload.discard(), this.lockExperiment.close(), this.changes.idle()]);
     await Promise.all(processes.members.map((member) => member.stop()));
     await Promise.all([this.faults.discard(), this.releaseMemberFolders()]);
     // A recovery or a restore that is writing files cannot be interrupted.
@@ -421,7 +436,7 @@ export class Supervisor {
     this.autopilot.close();
     await this.#resetting;
     // Stop the clients first, while the members can still delete their data.
-    await Promise.all([this.faults.stopLoads(), this.workload.close()]);
+    await Promise.all([this.faults.stopLoads(), this.lockExperiment.close(), this.workload.close()]);
     const services = [this.changes, this.tree, this.backups, this.jobs, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();

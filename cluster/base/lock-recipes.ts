@@ -3,6 +3,7 @@
 type ContenderKind = 'writer' | 'reader' | 'candidate';
 
 const sequenceDigits = 10;
+const leaseMarker = /\blease-$/;
 
 /** The end of a name before its sequence number, as in kazoo, Curator, Apache's recipes and the recipes guide. */
 const markers: readonly (readonly [RegExp, ContenderKind | null])[] = [
@@ -10,7 +11,7 @@ const markers: readonly (readonly [RegExp, ContenderKind | null])[] = [
   [/(__lock__|__WRIT__|\block-|\bwrite-|^x--?\d+-)$/, 'writer'],
   [/\b(latch-|n_)$/, 'candidate'],
   // The leases of Curator's semaphore are held together.
-  [/\blease-$/, null],
+  [leaseMarker, null],
 ];
 
 /** For other names, the parent or its parent must state the purpose, as in `/locks/orders/worker-0000000007`. */
@@ -28,8 +29,16 @@ export interface LockQueue {
   readonly others: readonly string[];
 }
 
+/** The sequence number at the end of a name or a path, or null. */
+export function sequenceOf(name: string): number | null {
+  return /\d{10}$/.test(name) ? Number(name.slice(-sequenceDigits)) : null;
+}
+
+export const isLease = (name: string): boolean =>
+  sequenceOf(name) !== null && leaseMarker.test(name.slice(0, -sequenceDigits));
+
 export function contenderKind(parent: string, name: string): ContenderKind | null {
-  if (!/\d{10}$/.test(name)) return null;
+  if (sequenceOf(name) === null) return null;
   const prefix = name.slice(0, -sequenceDigits);
   const rule = markers.find(([marker]) => marker.test(prefix)) ?? parents.find(([path]) => path.test(parent));
   return rule?.[1] ?? null;

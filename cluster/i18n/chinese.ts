@@ -16,6 +16,7 @@ import { capability } from './messages/capability.zh.ts';
 import { causes } from './messages/causes.zh.ts';
 import { check } from './messages/check.zh.ts';
 import { client } from './messages/client.zh.ts';
+import { clientRecovery } from './messages/client-recovery.zh.ts';
 import { collection, leftover } from './messages/collection.zh.ts';
 import { condition } from './messages/condition.zh.ts';
 import { container } from './messages/container.zh.ts';
@@ -93,6 +94,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   causes,
   check,
   client,
+  clientRecovery,
   collection,
   leftover,
   condition,

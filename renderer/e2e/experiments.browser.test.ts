@@ -1,6 +1,8 @@
 // Runs the Overview's experiments on a real ensemble at 1280×720. TEST_ENGINE selects the engine.
+
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createZkClient } from '../../cluster/client/client.ts';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { clippedContent } from '../testing/clipping.ts';
 import { LiveConsole } from '../testing/live-console.ts';
@@ -27,7 +29,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     const controls = (await visibleControls(page)).filter(
       ({ name }) => !/Step through it|Compare the members/.test(name),
     );
-    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(26);
+    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(27);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
@@ -46,7 +48,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await outcome().getByRole('figure').getByText('Cause', { exact: true }).waitFor();
     await outcome().getByText('No acknowledged write was lost.').waitFor();
     await page
-      .getByRole('img', { name: /^Workload client .* on member/ })
+      .getByRole('button', { name: /^Workload client .* on member/ })
       .first()
       .waitFor();
     const chart = await outcome().getByRole('figure').first().boundingBox();
@@ -68,9 +70,30 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
   });
 
+  it('expire a client from the ring, and name its znode until it is back', async () => {
+    const register = async () => {
+      const client = createZkClient({ servers: live.connectString, sessionTimeoutMs: 30_000 });
+      onTestFinished(() => client.close());
+      await client.create({ path: '/worker', mode: 'ephemeral' });
+    };
+    await register();
+    await page.getByRole('button', { name: /^\/worker, on member/ }).click();
+    await page.getByLabel(/Expire its session/).check();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await press(/^Inject/);
+    await outcome()
+      .getByText(/znode \/worker was lost .* has no successor/)
+      .waitFor();
+    await register();
+    await outcome()
+      .getByText(/^Recovered: \/worker/)
+      .waitFor();
+  });
+
   it.each([
     [/Isolate the leader/, /^Can there be two leaders\? \w/, /^Repair the network/],
     [/Lose the quorum/, /^Why does a minority stop\? \w/, /^Start member/],
+    [/Cut off a lock/, /^Can two clients hold a lock\? \w/, /^Repair the network of client-a/],
     [/Slow a/, /^Does everyone have to wait\? No/, /^Repair the/],
   ])('run %s and its repair', { tags: ['exhaustive'] }, async (title, explanation, repair) => {
     await press(title);

@@ -10,7 +10,8 @@ interface Experiment {
   readonly title: LabelKey;
   readonly question: LabelKey;
   readonly watch: LabelKey;
-  readonly fault: Fault;
+  /** Null if the server starts the clients of the experiment and injects its fault. */
+  readonly fault: Fault | null;
   /** Selects the targets from the voters. The followers come first, and the leader is the last. */
   readonly targets: (voters: readonly number[]) => readonly number[];
   readonly needsPeers?: true;
@@ -58,12 +59,25 @@ export const experiments: Readonly<Record<ExperimentName, Experiment>> = {
     targets: follower,
     needsPeers: true,
   },
+  cutLockHolder: {
+    title: 'experiment.cutLockHolder',
+    question: 'experiment.cutLockHolder.question',
+    watch: 'experiment.cutLockHolder.watch',
+    fault: null,
+    targets: () => [],
+  },
 };
 
 /** Muster cannot slow the disk of a ZooKeeper server, so it slows that server's links instead. */
 export function offeredExperiments({ engine }: EnsembleView): readonly ExperimentName[] {
   const canSlowDisk = kindUnavailableReason(engine, 'slowDisk') === null;
-  return ['killLeader', 'isolateLeader', 'loseQuorum', canSlowDisk ? 'slowDisk' : 'slowLink'];
+  return [
+    'killLeader',
+    'isolateLeader',
+    'loseQuorum',
+    canSlowDisk ? 'slowDisk' : 'slowLink',
+    'cutLockHolder',
+  ];
 }
 
 /** Why the experiment would not show what its text promises, or null. */

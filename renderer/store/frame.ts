@@ -13,7 +13,13 @@ export const toolTabs = ['client', 'words', 'examples'] as const;
 /** A number is the shell of that member. */
 export type TerminalTab = number | (typeof toolTabs)[number];
 
-export type ExperimentName = 'killLeader' | 'isolateLeader' | 'loseQuorum' | 'slowDisk' | 'slowLink';
+export type ExperimentName =
+  | 'killLeader'
+  | 'isolateLeader'
+  | 'loseQuorum'
+  | 'slowDisk'
+  | 'slowLink'
+  | 'cutLockHolder';
 
 export interface ExperimentRun {
   readonly name: ExperimentName;

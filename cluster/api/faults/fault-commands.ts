@@ -17,12 +17,14 @@ export const faultCommands = {
   partition: {
     description: 'Cuts all links between groups of members. A member in no group is isolated.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     input: z.object({ groups: z.array(z.array(member).min(1)).min(1) }),
     output: z.null(),
   },
   heal: {
     description: 'Heals all faults, without a report.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
     input: z.object({}),
     output: z.null(),
@@ -30,12 +32,14 @@ export const faultCommands = {
   'fault.list': {
     description: 'Lists the faults injected since startup, oldest first.',
     access: 'read',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     input: z.object({}),
     output: z.array(faultRecord),
   },
   'fault.inject': {
     description: 'Injects a fault and waits until it takes effect.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
     input: faultRequest,
     output: faultRecord,
@@ -43,18 +47,21 @@ export const faultCommands = {
   'fault.plan': {
     description: 'Previews the targets of a fault, or why it would be refused.',
     access: 'read',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     input: faultRequest,
     output: faultPlan,
   },
   'fault.cutLinks': {
     description: 'Cuts exactly these directed links and restores all others.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true },
     input: z.object({ links: z.array(directedLink).max(directedLinksMax) }),
     output: z.null(),
   },
   'fault.heal': {
     description: 'Heals one fault, or all if the id is null, and verifies the result.',
     access: 'write',
+    drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
     input: z.object({ id: z.string().nullable() }),
     output: healReport,
@@ -62,15 +69,18 @@ export const faultCommands = {
   'znode.createOn': {
     description: 'Creates a persistent znode as a new client of one member, once that member serves.',
     ...memberWrite,
+    drill: { isScriptable: true },
   },
   'znode.setOn': {
     description: 'Sets a znode’s data as a new client of one member, once that member serves.',
     ...memberWrite,
+    drill: { isScriptable: true },
   },
   'site.repair': {
     description:
       'Repairs links, client links, a disk, a clock or a configuration, or ends a load or a removed member’s process.',
     access: 'write',
+    drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 3,
     input: siteRepair,
     output: z.object({ mended: z.array(displayText) }),
@@ -78,12 +88,14 @@ export const faultCommands = {
   'faultSchedule.start': {
     description: 'Injects faults one at a time until it is stopped or all faults are healed.',
     access: 'write',
+    drill: { isForbiddenToOperators: true },
     input: faultSchedule,
     output: scheduleView,
   },
   'faultSchedule.stop': {
     description: 'Stops the fault schedule and heals its active fault.',
     access: 'write',
+    drill: { isForbiddenToOperators: true },
     timeoutMinutes: 3,
     input: z.object({}),
     output: scheduleView.nullable(),
@@ -91,6 +103,7 @@ export const faultCommands = {
   'faultSchedule.read': {
     description: 'Returns the current or last fault schedule, or null.',
     access: 'read',
+    drill: { isForbiddenToOperators: true },
     input: z.object({}),
     output: scheduleView.nullable(),
   },

@@ -2,10 +2,12 @@
  * Schemas for the kinds of fault and their records. `cluster/engine/fault-injection/catalogue.ts` describes each
  * kind and the platforms that support it.
  */
+
 import { z } from 'zod';
 import { apiMessages } from '../../i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
+import { znodePath } from '../tree/znode.ts';
 import { withMessage } from '../validation.ts';
 
 /** Limited to one week to stay within the range of timers. */
@@ -23,6 +25,9 @@ export const faultTarget = z
     withMessage(apiMessages.invalidTarget),
   );
 export type FaultTarget = z.infer<typeof faultTarget>;
+
+/** A session id, an ephemeral znode or a lock. A decimal id has more digits than a member id. */
+export const isClientTarget = (text: string): boolean => /^(?:0x[\da-f]{1,16}|\d{4,19}|\/.*)$/i.test(text);
 
 /** Code locations at which a crash can be injected. */
 export const crashPoint = z.enum(['beforeSave', 'afterSave', 'beforeApply', 'afterApply', 'duringSnapshot']);
@@ -208,6 +213,12 @@ export const fault = z.discriminatedUnion('kind', [
     path: z.string().startsWith('/').default('/'),
   }),
   loadFault,
+  /** Affects one client on every member. The target names the client. `path` restricts `loseReply` to a subtree. */
+  z.object({
+    kind: z.literal('client'),
+    how: z.enum(['disconnect', 'cut', 'expire', 'loseReply']).default('disconnect'),
+    path: znodePath.default('/'),
+  }),
 ]);
 export type Fault = z.infer<typeof fault>;
 export type FaultKind = Fault['kind'];
@@ -215,7 +226,12 @@ export type FaultOf<Kind extends FaultKind> = Extract<Fault, { readonly kind: Ki
 
 export const faultRequest = z.object({
   fault,
-  target: faultTarget,
+  target: z
+    .string()
+    .refine(
+      (text) => isClientTarget(text) || faultTarget.safeParse(text).success,
+      withMessage(apiMessages.invalidTarget),
+    ),
   /** The time until automatic healing; null requires manual healing. */
   durationMs: milliseconds.positive().nullable().default(null),
   /** Applies to each target independently. */
@@ -231,6 +247,8 @@ export const faultRecord = z.object({
   id: z.string(),
   request: faultRequest,
   members: z.array(member),
+  /** The target of a `client` fault, with its decimal session id and the number of its ephemeral znodes. */
+  client: z.object({ session: z.string(), name: displayText, ephemerals: z.number() }).optional(),
   /** `stuck` means that healing failed; every `heal` retries it. */
   state: z.enum(['active', 'healed', 'stuck']),
   injectedAtMs: z.number(),

@@ -2,7 +2,8 @@
 
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
-import { observedClient, sessionEnd } from './observed-sessions.ts';
+import { znodePath } from '../tree/znode.ts';
+import { observedClient, outstandingItem, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
 
 const lifeline = z.enum(['follower', 'candidate', 'leader', 'crashed']);
@@ -118,6 +119,8 @@ const failureAccount = z.object({
   /** The first of `clientCount` affected clients. */
   clients: z.array(affectedClient).readonly(),
   clientCount: z.number(),
+  /** The first of the items that have not come back. The field is absent in older recordings. */
+  outstanding: z.array(outstandingItem).readonly().optional(),
   hasUndismissedLoss: z.boolean(),
   /** The failure lasts, or some of its effects are not known yet. */
   isChanging: z.boolean(),
@@ -168,6 +171,27 @@ export const explanationCommands = {
       count: z.number().int().positive(),
     }),
     output: z.array(failureExplanation).readonly(),
+  },
+  'explanation.check': {
+    description: 'Checks whether the ensemble and the applications in a subtree have recovered.',
+    access: 'read',
+    input: z.object({ path: znodePath }),
+    output: z.object({
+      isRecovered: z.boolean(),
+      /** The reasons against a recovery, other than the outstanding items. */
+      obstacles: z.array(displayText).readonly(),
+      outstanding: z.array(outstandingItem).readonly(),
+      /** What the check has observed, and what it cannot observe. */
+      scope: z.array(displayText).readonly(),
+    }),
+  },
+  'experiment.cutLockHolder': {
+    description: 'Starts two clients that contend for a lock, and cuts off its holder.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: z.null(),
   },
   'explanation.dismiss': {
     description: 'Dismisses the losses of a failure.',

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 
-/** `workload` and `load` are the clients of Muster's workload and of a load fault. */
+/** `workload`, `load` and `example` are the clients of Muster's workload, a load fault and the lock experiment. */
 export const observedClient = z.object({
   /** The decimal session id. */
   session: z.string(),
   name: displayText,
-  role: z.enum(['application', 'workload', 'load', 'console']),
+  role: z.enum(['application', 'workload', 'load', 'example', 'console']),
 });
 
 /** `paths` may be truncated. */
@@ -34,6 +34,17 @@ export type SessionEnd = z.infer<typeof sessionEnd>;
 
 const endedSession = observedClient.extend({ member: z.number(), end: sessionEnd, text: displayText });
 export type EndedSession = z.infer<typeof endedSession>;
+
+/** Something that an application had before a failure and has not regained, or a queue in which it waits for itself. */
+export const outstandingItem = z.object({
+  kind: z.enum(['ephemeral', 'watch', 'ownLock']),
+  path: z.string(),
+  session: z.string(),
+  text: displayText,
+  /** The usual cause and its fix. */
+  advice: displayText,
+});
+export type OutstandingItem = z.infer<typeof outstandingItem>;
 
 const memberClients = z.object({
   member: z.number(),

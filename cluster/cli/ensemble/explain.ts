@@ -1,14 +1,15 @@
 /** `explain`: prints what a failure of the local ensemble did to the service, the data and the clients. */
 
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DataChange, FailureExplanation } from '../../api/history/explanations.ts';
 import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { clockTime } from '../../base/timestamp.ts';
 import { accountMessages } from '../../i18n/messages/account.en.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
-import { integerParser } from '../shared/option-values.ts';
+import { withInstance, withPracticeOptions } from '../shared/instance-client.ts';
+import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
+import { type CheckOptions, checkRecovery, outstandingLines } from './explain-check.ts';
 import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.ts';
 
 const clientsListedMax = 1_000;
@@ -17,24 +18,41 @@ const help = `
 Without a number, it prints the latest failure, and the summary of each earlier one with an undismissed loss.
 During a drill, the account is withheld until the debrief.
 
+With --check, the exit code is 0 once the ensemble is healthy, no fault is active, the clients have had time to react,
+their ephemeral znodes and watches have come back, and no session is queued behind itself. It is 1 after the timeout.
+
 Examples:
   $ muster explain
   $ muster explain --all --json
-  $ muster explain 2 --dismiss`;
+  $ muster explain 2 --dismiss
+  $ muster explain --check --timeout 30s --path /services`;
 
-type Options = InstanceOptions & { readonly all?: true; readonly dismiss?: true };
+type Options = CheckOptions & { readonly check?: true; readonly all?: true; readonly dismiss?: true };
 
 export function addExplainCommand(program: Command): void {
-  withInstanceOptions(program.command('explain'))
+  withPracticeOptions(program.command('explain'))
     .description('show what a failure did to the service, the data and the clients')
     .argument('[failure]', 'the number of a failure', integerParser({ min: 1 }))
     .option('--all', 'print every failure that is kept')
     .option('--dismiss', 'dismiss the losses of the printed failures')
+    .addOption(
+      new Option('--check', 'wait until the ensemble and the applications have recovered').conflicts([
+        'all',
+        'dismiss',
+      ]),
+    )
+    .option('--timeout <duration>', 'with --check: the longest time to wait (default: 30s)', parseDuration)
+    .option('--path <path>', 'with --check: consider only this subtree')
     .addHelpText('after', help)
     .action(explain);
 }
 
 function explain(id: number | undefined, options: Options): Promise<void> {
+  if (options.check && id !== undefined)
+    throw new InvalidArgumentError('--check covers every failure, so it takes no number.');
+  if (options.check) return checkRecovery(options);
+  if (options.timeout !== undefined || options.path !== undefined)
+    throw new InvalidArgumentError('--timeout and --path need --check.');
   return withInstance(options, async ({ send }) => {
     const listed = await send('explanation.read', {
       id: id ?? null,
@@ -80,6 +98,7 @@ function accountBlocks(
       `Data     ${answers.data}`,
       `Clients  ${answers.clients}`,
     ]),
+    section('Not recovered', outstandingLines(account.outstanding ?? [])),
     section(
       'Data',
       data.flatMap((change) => changeLines(change, options)),

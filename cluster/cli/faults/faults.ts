@@ -6,14 +6,19 @@ import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import {
   type FaultRecord,
   faultRequest,
-  faultTarget,
   type HealReport,
   type SiteRepair,
   siteRepair,
 } from '../../api/faults/faults.ts';
+import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import {
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+  withPracticeOptions,
+} from '../shared/instance-client.ts';
 import { parseDuration } from '../shared/option-values.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
@@ -68,10 +73,10 @@ function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] 
     atMs === null ? '-' : new Date(atMs).toISOString().slice(11, 19);
   return [
     ['id', 'kind', 'members', 'state', 'injected', 'ends', 'healed'],
-    ...faults.map(({ id, request, members, state, injectedAtMs, endsAtMs, healedAtMs }) => [
+    ...faults.map(({ id, request, members, client, state, injectedAtMs, endsAtMs, healedAtMs }) => [
       id,
       standardFaultKind(request.fault.kind),
-      members.join(',') || '-',
+      client === undefined ? members.join(',') || '-' : `session ${hexId(client.session)}`,
       state === 'stuck' ? 'heal failed' : state,
       time(injectedAtMs),
       time(endsAtMs),
@@ -86,20 +91,29 @@ interface InjectOptions extends InstanceOptions {
   readonly seed?: string;
 }
 
+const injectHelp = `
+The kind client has four modes. disconnect drops the client's connection, cut blocks its session on every member until
+the fault is healed, expire ends its session, and loseReply applies its next write and discards the reply.
+
+Examples:
+  $ muster fault inject delayLinks leader delayMs=200 --for 30s
+  $ muster fault inject client /locks/orders mode=cut
+  $ muster fault inject client 0x100000004 mode=loseReply path=/locks`;
+
 function addInject(command: Command): void {
-  withInstanceOptions(command.command('inject'))
+  withPracticeOptions(command.command('inject'))
     .description('inject a fault')
     .argument('<kind>', 'fault kind from `muster fault list --kinds`')
     .argument(
       '<target>',
-      'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2',
+      'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2; for the kind client, a session id, an ephemeral znode or a lock',
       parseTarget,
     )
     .argument('[settings...]', 'fault settings as name=value')
     .option('--for <duration>', 'heal automatically after this time, such as 30s', parseDuration)
     .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseProbability)
     .option('--seed <seed>', 'seed for random choices (default: random)')
-    .addHelpText('after', '\nExample:\n  $ muster fault inject delayLinks leader delayMs=200 --for 30s')
+    .addHelpText('after', injectHelp)
     .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
       const fault = parseFault(kind, settings);
       const { for: durationMs = null, probability = 1, seed = null } = options;
@@ -116,9 +130,11 @@ function addInject(command: Command): void {
 }
 
 function parseTarget(text: string): string {
-  const parsed = faultTarget.safeParse(text);
+  const parsed = faultRequest.shape.target.safeParse(text);
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError('Expected member ids such as 1,3, or a selector such as leader.');
+  throw new InvalidArgumentError(
+    'Expected member ids such as 1,3, a selector such as leader, or for the kind client a session id or a path.',
+  );
 }
 
 function parseProbability(text: string): number {
@@ -127,12 +143,15 @@ function parseProbability(text: string): number {
   throw new InvalidArgumentError('Expected a number from 0 to 1.');
 }
 
-function injectedText({ id, request, members, state, done, undo }: FaultRecord): string {
-  const targets = members.length === 0 ? 'no members' : `member ${members.join(', ')}`;
+function injectedText({ id, request, members, client, state, done, undo }: FaultRecord): string {
+  const memberText = members.length === 0 ? 'no members' : `member ${members.join(', ')}`;
+  const targets = client === undefined ? memberText : `session ${hexId(client.session)}`;
   const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
   const end =
     state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
-  return [`${id}: injected ${standardFaultKind(request.fault.kind)} into ${targets}.`, ...lines, end].join(
+  const { fault } = request;
+  const mode = fault.kind === 'client' ? ` mode=${fault.how}` : '';
+  return [`${id}: injected ${standardFaultKind(fault.kind)}${mode} into ${targets}.`, ...lines, end].join(
     '\n',
   );
 }

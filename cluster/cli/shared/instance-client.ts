@@ -1,7 +1,7 @@
 /** Finds the running instance and sends it API commands. */
 
 import { resolve } from 'node:path';
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import { messageBytesMax } from '../../api/protocol.ts';
 import { unreachable } from '../../base/assert.ts';
@@ -36,6 +36,18 @@ export function withInstanceOptions(command: Command): Command {
   return command
     .option('--data <folder>', 'data folder of the instance, if several are running')
     .option('--json', 'print one JSON object instead of text');
+}
+
+/** Like `withInstanceOptions`, for a command that users may expect to accept a remote connection. */
+export function withPracticeOptions(command: Command): Command {
+  const refuse = () => {
+    throw new InvalidArgumentError(
+      'Muster injects and explains failures only in its own ensemble, never in a remote cluster. Start one with `muster up`.',
+    );
+  };
+  return withInstanceOptions(command).addOption(
+    new Option('--connection <name>').hideHelp().argParser(refuse),
+  );
 }
 
 export interface InstanceClient {

@@ -11,12 +11,18 @@ import {
   sessionsListedMax,
   type WatchList,
 } from '../../api/tree/sessions.ts';
+import { assert } from '../../base/assert.ts';
 import { durationText } from '../../base/duration-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { countText } from '../shared/count-text.ts';
 import { parseSession } from '../shared/ids.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withPracticeOptions,
+} from '../shared/instance-client.ts';
 import {
   type TargetClient,
   type TargetOptions,
@@ -41,9 +47,11 @@ export function addSessionCommands(program: Command): void {
     .argument('<session>', 'session id from `muster session list`', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
     .action(show);
-  withInstanceOptions(command.command('expire'))
+  withPracticeOptions(command.command('expire'))
     .description('expire a session and delete its ephemeral znodes')
-    .argument('<session>', 'session id from `muster session list`', parseSession)
+    .argument('<session>', 'session id from `muster session list`, an ephemeral znode or a lock', (text) =>
+      text.startsWith('/') ? text : parseSession(text),
+    )
     .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
     .action(expire);
   withTargetOptions(program.command('watches'))
@@ -103,12 +111,38 @@ async function show(session: string, options: TargetOptions): Promise<void> {
   });
 }
 
-async function expire(session: string, options: InstanceOptions): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const expired = await send('session.expire', { session });
+/** The operator's command needs an embedded leader and a session id. The fault `client` covers the other cases. */
+async function expireTarget({ send }: InstanceClient, target: string) {
+  const view = await send('ensemble.read', {});
+  if (!view.ok) return view;
+  const isPath = target.startsWith('/');
+  if (!isPath && unavailableReason(view.value.engine, 'sessionExpiry') === null) {
+    const expired = await send('session.expire', { session: target });
+    return expired.ok ? ok({ session: target, ...expired.value }) : expired;
+  }
+  const injected = await send('fault.inject', {
+    fault: { kind: 'client', how: 'expire', path: '/' },
+    target: isPath ? target : hexId(target),
+    durationMs: null,
+    probability: 1,
+    seed: null,
+  });
+  if (!injected.ok) return injected;
+  const { client, injectedAtMs, healedAtMs } = injected.value;
+  assert(client !== undefined, 'the fault names no client');
+  return ok({
+    session: client.session,
+    ephemerals: client.ephemerals,
+    tookMs: (healedAtMs ?? Date.now()) - injectedAtMs,
+  });
+}
+
+async function expire(target: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async (client) => {
+    const expired = await expireTarget(client, target);
     if (!expired.ok) return expired;
-    const human = `Expired session ${hexId(session)} and deleted ${countText(expired.value.ephemerals, 'ephemeral znode')}.`;
-    printResult(formatOf(options), { human, json: { session, ...expired.value } });
+    const human = `Expired session ${hexId(expired.value.session)} and deleted ${countText(expired.value.ephemerals, 'ephemeral znode')}.`;
+    printResult(formatOf(options), { human, json: expired.value });
     return ok(null);
   });
 }

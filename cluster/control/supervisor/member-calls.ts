@@ -29,6 +29,8 @@ export async function requestMemberOperation(
 ): Promise<Result<OperationRefusal | null, ApiError>> {
   const response = await member.request((request) => ({ kind: 'operate', request, operation }));
   if (!response.ok) return response;
+  if (response.value.kind === 'queryResult' && response.value.result.kind === 'failed')
+    return fail(response.value.result.error);
   if (response.value.kind !== 'operated')
     return fail(supervisorErrors.unexpectedResponse({ member: member.id }));
   const { outcome } = response.value;

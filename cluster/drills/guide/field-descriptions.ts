@@ -78,6 +78,8 @@ const faults = {
   'fault[breakConnections].how':
     '`reset`: connections are reset; `halfOpen`: they stay open but deliver nothing.',
   everyMs: 'The interval.',
+  'fault[client].how': 'What happens to the client. A drill cannot inject this fault.',
+  'fault[client].path': 'The subtree in which a write loses its reply.',
   'fault[clientLinks].how': 'Whether clients are disconnected or delayed.',
   'fault[clientLinks].clients':
     'Fraction of clients affected, 0 to 1. A client that reconnects is always affected.',

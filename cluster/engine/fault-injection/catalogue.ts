@@ -280,6 +280,16 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoLoad,
     anchor: 'Roblox, 2021-10-28',
   },
+  client: {
+    code: 'F26',
+    layer: 'links',
+    lasts: 'condition',
+    site: 'clientLinks',
+    systems: allSystems,
+    what: faultsMessages.describeClient,
+    undo: faultsMessages.undoClientLinks,
+    anchor: 'Curator, KillSession',
+  },
 };
 
 export function isFaultSupported(kind: FaultKind, platform: string): boolean {

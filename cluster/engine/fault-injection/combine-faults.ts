@@ -15,6 +15,7 @@ export function combineFaults(parts: readonly Partial<MemberFaults>[]): MemberFa
     return {
       links: [...before.links, ...next.links],
       clients: combineClients(before.clients, next.clients),
+      sessions: [...before.sessions, ...next.sessions],
       disk: combineDisks(before.disk, next.disk),
       clock: combineClocks(before.clock, next.clock),
       apply: combineApply(before.apply, next.apply),

@@ -11,6 +11,8 @@ export interface ActiveFault {
   readonly members: readonly number[];
   /** The other ends of the affected links. Null means all members. */
   readonly peers: readonly number[] | null;
+  /** The decimal id of the session that a `client` fault targets. */
+  readonly session?: string | undefined;
   /** Wall-clock time of injection. */
   readonly sinceMs: number;
   /** Members on which the fault has been repaired. */
@@ -76,8 +78,11 @@ function linkEffect(fault: Fault): Partial<LinkFault> | null {
 
 function localFaultsOn(
   member: number,
-  { fault, members, mended, sinceMs }: ActiveFault,
+  { fault, members, mended, sinceMs, session }: ActiveFault,
 ): Partial<MemberFaults> {
+  // The client must not reach a member that was added after the injection either.
+  if (fault.kind === 'client' && session !== undefined && !mended.includes(member))
+    return { sessions: [{ session, losesReplyIn: fault.how === 'loseReply' ? fault.path : null }] };
   if (!members.includes(member) || mended.includes(member)) return {};
   switch (fault.kind) {
     case 'starve':

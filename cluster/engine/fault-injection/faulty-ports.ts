@@ -1,4 +1,5 @@
 /** Wraps a member's clock, disk, network and engine for fault injection. Used by real and simulated members. */
+
 import type { MemberId } from '../../base/ids.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Consensus } from '../ports/consensus.ts';
@@ -12,6 +13,7 @@ import { wrapDiskToCrash } from './crash-disk.ts';
 import { wrapDisk } from './disk-faults.ts';
 import { type MemberFaults, noMemberFaults } from './member-faults.ts';
 import { wrapNetwork } from './network-faults.ts';
+import { FaultySessions } from './session-faults.ts';
 
 export interface RealPorts {
   readonly self: MemberId;
@@ -26,6 +28,7 @@ export class FaultyPorts {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly clients: FaultyClients;
+  readonly sessions = new FaultySessions();
   readonly #real: RealPorts;
   readonly #wallClock: ReturnType<typeof wrapClock>;
   readonly #storage: ReturnType<typeof wrapDisk>;
@@ -69,6 +72,7 @@ export class FaultyPorts {
       JSON.stringify(before[part]) !== JSON.stringify(faults[part]);
     if (hasChanged('links')) this.#links?.setLinks(faults.links);
     if (hasChanged('clients')) this.clients.setFaults(faults.clients);
+    if (hasChanged('sessions')) this.sessions.setFaults(faults.sessions);
     if (hasChanged('disk')) this.#storage.setFaults(faults.disk);
     if (hasChanged('clock')) this.#wallClock.setFault(faults.clock);
     if (hasChanged('apply')) this.#consensus?.setApply(faults.apply);

@@ -9,6 +9,7 @@ export interface MemberFaults {
   /** Entries with the same peer and direction are combined. */
   readonly links: readonly LinkFault[];
   readonly clients: ClientFaults;
+  readonly sessions: readonly SessionFault[];
   readonly disk: DiskFaults;
   readonly clock: ClockFault;
   readonly apply: ApplyFault;
@@ -45,6 +46,13 @@ export interface ClientFaults {
   readonly share: number;
   /** Delay in each direction. Null blocks all traffic until the fault is healed. */
   readonly delayMs: number | null;
+}
+
+export interface SessionFault {
+  /** The decimal session id. */
+  readonly session: string;
+  /** The subtree in which the next write loses its reply. Null cuts the session's connections at once. */
+  readonly losesReplyIn: string | null;
 }
 
 /** At real time `t`, the wall clock reads `t + offsetMs + (t - sinceMs) × (rate - 1)`. */
@@ -84,6 +92,7 @@ export const healthyLink: Omit<LinkFault, 'peer' | 'direction'> = {
 export const noMemberFaults: MemberFaults = {
   links: [],
   clients: { share: 0, delayMs: 0 },
+  sessions: [],
   disk: noDiskFaults,
   clock: { offsetMs: 0, rate: 1, sinceMs: 0 },
   apply: { kind: 'normal' },

@@ -1,22 +1,22 @@
-/** Shows the packets of a client connection to the member's traffic observer. */
+/** Shows the packets of a client connection to the member's traffic observer, and applies its session's faults. */
 
 import type { Accept } from '../fault-injection/client-faults.ts';
-import type { ConnectionObserver } from '../observation/connection-observer.ts';
+import type { FaultySessions, SessionFilter } from '../fault-injection/session-faults.ts';
 import type { TrafficObserver } from '../observation/traffic-observer.ts';
 import type { ClientLink } from '../ports/client-link.ts';
 
-export function observeClients(traffic: TrafficObserver, accept: Accept): Accept {
+export function observeClients(traffic: TrafficObserver, sessions: FaultySessions, accept: Accept): Accept {
   return (link) => {
-    const observer = traffic.observe(link.label);
-    const handler = accept(new ObservedLink(link, observer));
+    const filter = sessions.filter(traffic.observe(link.label), () => link.close());
+    const handler = accept(new ObservedLink(link, filter));
     return {
       received(bytes) {
-        observer.fromClient(bytes);
-        handler.received(bytes);
+        filter.fromClient(bytes);
+        if (!filter.isBlocked) handler.received(bytes);
       },
       drained: () => handler.drained(),
       closed() {
-        observer.closed();
+        filter.closed();
         handler.closed();
       },
     };
@@ -28,14 +28,14 @@ class ObservedLink implements ClientLink {
   readonly certificateSubject: string | null;
   readonly label: string;
   readonly #link: ClientLink;
-  readonly #observer: ConnectionObserver;
+  readonly #filter: SessionFilter;
 
-  constructor(link: ClientLink, observer: ConnectionObserver) {
+  constructor(link: ClientLink, filter: SessionFilter) {
     this.remoteAddress = link.remoteAddress;
     this.certificateSubject = link.certificateSubject;
     this.label = link.label;
     this.#link = link;
-    this.#observer = observer;
+    this.#filter = filter;
   }
 
   get unsentBytes(): number {
@@ -43,8 +43,8 @@ class ObservedLink implements ClientLink {
   }
 
   send(bytes: Uint8Array): void {
-    this.#observer.toClient(bytes);
-    this.#link.send(bytes);
+    const delivered = this.#filter.toClient(bytes);
+    if (delivered.length > 0) this.#link.send(delivered);
   }
 
   pauseReading(): void {
@@ -56,7 +56,7 @@ class ObservedLink implements ClientLink {
   }
 
   close(): void {
-    this.#observer.closed();
+    this.#filter.closed();
     this.#link.close();
   }
 }

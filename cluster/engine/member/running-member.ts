@@ -170,7 +170,9 @@ async function start(
   const clients = await openClientPorts(configuration, {
     replica,
     trace,
-    accept: observeClients(traffic, (link) => ports.clients.accept(link, (faulty) => replica.accept(faulty))),
+    accept: observeClients(traffic, ports.sessions, (link) =>
+      ports.clients.accept(link, (faulty) => replica.accept(faulty)),
+    ),
   });
   if (!clients.ok) return clients;
   scope.add(clients.value.stop);

@@ -1,11 +1,11 @@
 /**
- * Follows the packets of one client connection, on the client's side of any injected fault. It changes nothing, and
- * leaves a malformed packet to the server, which rejects it.
+ * Follows the packets of one client connection, on the client's side of any injected fault. It changes nothing, but finds
+ * the reply that a fault is to discard. It leaves a malformed packet to the server, which rejects it.
  */
 
 import { int32At } from '../../base/frames.ts';
 import { contenderKind } from '../../base/lock-recipes.ts';
-import { nameOf, parentPath } from '../../base/path.ts';
+import { isWithin, nameOf, parentPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { permits } from '../store/acl.ts';
 import { zkErrorCodes } from '../store/errors.ts';
@@ -15,6 +15,7 @@ import {
   type ClientRole,
   decodeConnectResponse,
   exactSessionIdOf,
+  resumedSessionId,
   roleOf,
 } from '../store/wire/connect-client.ts';
 import { opcodes, reservedXids } from '../store/wire/opcodes.ts';
@@ -25,7 +26,7 @@ import { FrameScanner } from './frame-scanner.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
 import { recordWrite, replyHeaderBytes } from './write-packets.ts';
-import { type Field, type WriteRecorder, writeKinds } from './write-records.ts';
+import { type Field, WriteCursor, WriteRecorder, writeKinds } from './write-records.ts';
 
 export interface ObserverHost {
   readonly writes: WriteRecorder;
@@ -50,11 +51,16 @@ interface PendingRequest {
 
 /** A client's name is looked for in this many of its ephemeral znodes. */
 const labelAttemptsMax = 8;
-const slowHandshakeMs = 1_000;
+/** A client waits for each server for an equal share of its session timeout, which can be 4 s for seven members. */
+const slowHandshakeMs = 500;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
 
 export class ConnectionObserver {
+  /** The decimal id of the session that the client has, or has asked to resume. */
+  sessionId: string | null = null;
+  /** The client does not receive the reply to its next successful write in this subtree, nor any later packet. */
+  losesReplyIn: string | null = null;
   readonly #host: ObserverHost;
   readonly #address: string;
   readonly #requests = new FrameScanner(requestBytesMax, (bytes, start, end) =>
@@ -64,13 +70,18 @@ export class ConnectionObserver {
   readonly #watches = new WatchedPaths();
   #phase: 'fresh' | 'observed' | 'ignored' = 'fresh';
   #role: ClientRole | null = null;
-  #session: (Field & { readonly id: string; readonly openedAtMs: number }) | null = null;
+  #session:
+    | (Field & { readonly id: string; readonly password: Uint8Array; readonly openedAtMs: number })
+    | null = null;
   /** The requests without a response, as a linked list. Flow control limits their number. */
   #oldest: PendingRequest | null = null;
   #newest: PendingRequest | null = null;
   #arrival: WaitStart = { fromMs: 0, isUpperBound: false };
   #waited: ConnectionReport['waited'] = null;
   #reportedWaiting: WaitStart | null = null;
+  #lostReply: Uint8Array | null = null;
+  /** The number of bytes of the current chunk that precede the discarded reply. */
+  #bytesBeforeLoss: number | null = null;
   #label: string | null = null;
   #labelAttempts = 0;
   #writes = 0;
@@ -97,8 +108,11 @@ export class ConnectionObserver {
     this.#requests.push(bytes);
   }
 
-  toClient(bytes: Uint8Array): void {
+  /** Returns the number of bytes that the client receives. It is less than the chunk only because of `losesReplyIn`. */
+  toClient(bytes: Uint8Array): number {
+    if (this.#bytesBeforeLoss !== null) return 0;
     if (this.#phase === 'observed') this.#replies.push(bytes);
+    return this.#bytesBeforeLoss ?? bytes.length;
   }
 
   closed(): void {
@@ -122,8 +136,10 @@ export class ConnectionObserver {
       oldest !== null && (this.#closedAtMs !== null || nowMs - oldest.fromMs >= notableWaitMs);
     const waiting = isNotable ? oldest : null;
     if (this.#session === null || (!this.#hasChanged && waiting === this.#reportedWaiting)) return null;
+    const watchChanges = this.#watches.takeChanges();
     const report = {
       session: this.#session.id,
+      password: this.#session.password,
       address: this.#address,
       role: this.#role ?? 'application',
       label: this.#label || null,
@@ -134,7 +150,10 @@ export class ConnectionObserver {
       waited: this.#waited,
       writes: this.#writes,
       watches: this.#watches.summary,
+      watchChanges: this.#role === 'application' ? watchChanges : [],
+      lostReply: this.#lostReply,
     };
+    this.#lostReply = null;
     this.#reportedWaiting = waiting;
     this.#waited = null;
     this.#writes = 0;
@@ -152,6 +171,7 @@ export class ConnectionObserver {
     if (this.#role === null) {
       const hello = decodeConnectRequest(bytes.subarray(start, end));
       this.#role = hello.ok ? roleOf(hello.value.password) : 'application';
+      if (hello.ok) this.sessionId = resumedSessionId(bytes.subarray(start, end));
       return;
     }
     if (this.#isUnconfirmed) {
@@ -175,25 +195,56 @@ export class ConnectionObserver {
   }
 
   #reply(bytes: Uint8Array, start: number, end: number): void {
+    if (this.#bytesBeforeLoss !== null) return;
     const xid = int32At(bytes, start);
     const request = this.#oldest;
     if (this.#session === null) this.#open(bytes.subarray(start, end));
     else if (request !== null && xid === int32At(request.bytes, request.start)) {
+      const error = int32At(bytes, start + replyHeaderBytes - 4);
+      if (
+        this.losesReplyIn !== null &&
+        error === zkErrorCodes.ok &&
+        this.#loseReply(request, { bytes, at: start })
+      )
+        return;
       this.#oldest = request.next;
       if (request.next === null) this.#newest = null;
       // Of the requests that arrived together, the last one has waited longest.
       if (request.next?.arrival !== request.arrival) this.#measure(request.arrival);
       // A finished request in the old generation would otherwise keep all later ones alive until a full collection.
       request.next = null;
-      const error = int32At(bytes, start + replyHeaderBytes - 4);
-      const isExists = int32At(request.bytes, request.start + 4) === opcodes.exists;
-      if (error === zkErrorCodes.ok || (isExists && error === zkErrorCodes.noNode))
-        this.#succeeded(request, bytes, start);
+      if (error === zkErrorCodes.ok) this.#succeeded(request, bytes, start);
+      else if (
+        error === zkErrorCodes.noNode &&
+        int32At(request.bytes, request.start + 4) === opcodes.exists &&
+        setsWatch(request)
+      )
+        this.#changeWatches(request, true);
     } else if (xid === reservedXids.watchEvent) {
       const event = decodeFrame(bytes.subarray(start + replyHeaderBytes, end), readWatchEvent);
       if (event.ok) this.#watches.fired(event.value);
       if (!this.#isUnconfirmed) this.#host.defer(this);
     }
+  }
+
+  /** Returns whether the reply is the one to discard. Its request then stays outstanding. */
+  #loseReply(pending: PendingRequest, reply: Field): boolean {
+    if (this.#session === null || this.losesReplyIn === null) return false;
+    const recorder = new WriteRecorder();
+    recordWrite(recorder, {
+      request: { bytes: pending.bytes, at: pending.start },
+      reply,
+      session: this.#session,
+    });
+    const records = recorder.take();
+    for (const write = new WriteCursor(records); write.next(); ) {
+      if (!isWithin(write.path, this.losesReplyIn)) continue;
+      this.#lostReply = records;
+      this.#bytesBeforeLoss = Math.max(0, this.#replies.frameAt);
+      this.#changed();
+      return true;
+    }
+    return false;
   }
 
   #open(frame: Uint8Array): void {
@@ -205,7 +256,14 @@ export class ConnectionObserver {
     }
     const { session } = hello.value;
     const id = String(exactSessionIdOf(session));
-    this.#session = { id, bytes: Uint8Array.from(session.id), at: 0, openedAtMs: this.#host.nowMs() };
+    this.sessionId = id;
+    this.#session = {
+      id,
+      password: Uint8Array.from(session.password),
+      bytes: Uint8Array.from(session.id),
+      at: 0,
+      openedAtMs: this.#host.nowMs(),
+    };
     this.#isUnconfirmed =
       this.#oldest === null && this.#session.openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
     this.#changed();
@@ -226,8 +284,7 @@ export class ConnectionObserver {
       case opcodes.getData:
       case opcodes.getChildren:
       case opcodes.getChildren2:
-        // The watch flag is the last field.
-        if (request.bytes[request.end - 1] !== 0) this.#changeWatches(request);
+        if (setsWatch(request)) this.#changeWatches(request);
         return;
       case opcodes.addWatch:
       case opcodes.removeWatches:
@@ -255,12 +312,15 @@ export class ConnectionObserver {
     this.#host.defer(this);
   }
 
-  #changeWatches({ bytes, start, end }: PendingRequest): void {
+  #changeWatches({ bytes, start, end }: PendingRequest, isMissing = false): void {
     const decoded = decodeRequest(bytes.subarray(start, end));
-    if (decoded.ok) this.#watches.apply(decoded.value.request);
+    if (decoded.ok) this.#watches.apply(decoded.value.request, isMissing);
     this.#host.defer(this);
   }
 }
+
+/** The watch flag is the last field of a read. */
+const setsWatch = ({ bytes, end }: PendingRequest): boolean => bytes[end - 1] !== 0;
 
 /** Null unless the request joins a lock or an election. The result is empty if its data is no short public text. */
 function lockIdentifier({ bytes, start, end }: PendingRequest): string | null {

@@ -1,6 +1,6 @@
 /** Finds the frames in one direction of a connection. It allocates nothing for a frame that lies within one chunk. */
 
-import { createFrameSplitter, type FrameSplitter, int32At } from '../../base/frames.ts';
+import { createFrameSplitter, type FrameSplitter, int32At, TruncatedFrame } from '../../base/frames.ts';
 
 const lengthBytes = 4;
 
@@ -8,6 +8,8 @@ const lengthBytes = 4;
 type OnFrame = (bytes: Uint8Array, start: number, end: number) => void;
 
 export class FrameScanner {
+  /** During `onFrame`, the position of the frame in the chunk. It is negative if an earlier chunk began the frame. */
+  frameAt = 0;
   readonly #onFrame: OnFrame;
   readonly #splitter: FrameSplitter;
 
@@ -25,10 +27,18 @@ export class FrameScanner {
       if (end < start || end > bytes.length) break;
       this.#onFrame(bytes, start, end);
       at = end;
+      this.frameAt = end;
     }
-    if (at === bytes.length) return;
-    const split = this.#splitter.push(bytes.subarray(at));
+    if (at < bytes.length) this.#split(bytes.subarray(at));
+    this.frameAt -= bytes.length;
+  }
+
+  #split(bytes: Uint8Array): void {
+    const split = this.#splitter.push(bytes);
     // The server reports an invalid length, and closes the connection.
-    if (split.ok) for (const frame of split.value) this.#onFrame(frame, 0, frame.length);
+    for (const frame of split.ok ? split.value : []) {
+      this.#onFrame(frame, 0, frame.length);
+      this.frameAt += lengthBytes + (frame instanceof TruncatedFrame ? frame.declaredBytes : frame.length);
+    }
   }
 }

@@ -46,6 +46,7 @@ function connect({ chunkBytes = 1_000, handshakeMs = 0, role = 'application' as 
   let xid = 0;
   return {
     clock,
+    connection,
     traffic,
     reports,
     deliver,
@@ -196,4 +197,31 @@ it('survives any request that the server acknowledges', () => {
       expect(state()?.session).toBe('7');
     }),
   );
+});
+
+it('delivers the replies before a lost one, and never the whole of that one, in chunks of any size', () => {
+  const exchanges = [
+    [lock, missing],
+    [remove, { kind: 'deleted' }],
+    [lock, locked],
+    [remove, { kind: 'deleted' }],
+  ] as const;
+  const replies = exchanges.map(([, response], i) =>
+    encodeReply({ xid: i + 1, zxid: zxid(i + 1), response }),
+  );
+  const stream = Uint8Array.from(replies.flatMap((reply) => [...reply]));
+  const bytesOf = (count: number) => replies.slice(0, count).reduce((sum, { length }) => sum + length, 0);
+  for (let chunkBytes = 1; chunkBytes <= stream.length; chunkBytes += 1) {
+    const { connection, deliver, state } = connect({ chunkBytes });
+    connection.losesReplyIn = '/l';
+    const writer = new ByteWriter();
+    for (const [i, [request]] of exchanges.entries()) appendRequest(writer, { xid: i + 1, request });
+    deliver('fromClient', writer.finish());
+    let delivered = 0;
+    for (let at = 0; at < stream.length; at += chunkBytes)
+      delivered += connection.toClient(stream.subarray(at, at + chunkBytes));
+    expect(delivered).toBeGreaterThanOrEqual(bytesOf(2));
+    expect(delivered).toBeLessThan(bytesOf(3));
+    expect(state()).toMatchObject({ writes: 1, lostReply: expect.any(Uint8Array) });
+  }
 });

@@ -15,6 +15,8 @@ export interface WaitStart {
 export interface ConnectionReport {
   /** The decimal session id. */
   readonly session: string;
+  /** The session's password. Apache ZooKeeper needs it to end the session. The API never returns it. */
+  readonly password: Uint8Array;
   readonly address: string;
   readonly role: ClientRole;
   /** The identifier that the client has stored in the znode of a lock, if everybody may read it. */
@@ -31,6 +33,10 @@ export interface ConnectionReport {
   readonly writes: number;
   /** The number of watched paths, and the first of them. */
   readonly watches: { readonly count: number; readonly paths: readonly string[] };
+  /** The paths whose watches an application has changed since the last report, with their present `watchBits`. */
+  readonly watchChanges: readonly (readonly [path: string, bits: number])[];
+  /** The write whose reply an injected fault has discarded since the last report, in the format of `write-records.ts`. */
+  readonly lostReply: Uint8Array | null;
 }
 
 /** A change of an embedded member's log that steady replication does not cause. The indexes are inclusive. */

@@ -5,34 +5,52 @@ import type { WatchEvent } from '../store/records.ts';
 import type { ClientRequest } from '../store/requests.ts';
 import type { ConnectionReport } from './traffic-report.ts';
 
-const bits = { data: 1, children: 2, persistent: 4, persistentRecursive: 8, any: 15 } as const;
+/** `creation` is an `exists` watch on a missing znode. The protocol treats it as a `data` watch. */
+export const watchBits = {
+  creation: 1,
+  change: 2,
+  data: 3,
+  children: 4,
+  persistent: 8,
+  persistentRecursive: 16,
+  any: 31,
+} as const;
 const firedBits: Readonly<Record<WatchEvent['kind'], number>> = {
-  nodeCreated: bits.data,
-  nodeDataChanged: bits.data,
-  nodeChildrenChanged: bits.children,
-  nodeDeleted: bits.data | bits.children,
+  nodeCreated: watchBits.data,
+  nodeDataChanged: watchBits.data,
+  nodeChildrenChanged: watchBits.children,
+  nodeDeleted: watchBits.data | watchBits.children,
 };
 const pathsMax = 100_000;
 const pathsReportedMax = 20;
 
 export class WatchedPaths {
   readonly #bitsByPath = new Map<string, number>();
+  readonly #changed = new Set<string>();
 
   get summary(): ConnectionReport['watches'] {
     return { count: this.#bitsByPath.size, paths: take(this.#bitsByPath.keys(), pathsReportedMax) };
   }
 
-  /** Applies a request that sets or removes watches. */
-  apply(request: ClientRequest): void {
-    if (request.kind === 'exists' || request.kind === 'getData') this.#add(request.path, bits.data);
-    else if (request.kind === 'getChildren') this.#add(request.path, bits.children);
-    else if (request.kind === 'addWatch') this.#add(request.path, bits[request.mode]);
-    else if (request.kind === 'removeWatches') this.#remove(request.path, bits[request.watcherKind]);
+  takeChanges(): ConnectionReport['watchChanges'] {
+    const changes = [...this.#changed].map((path) => [path, this.#bitsByPath.get(path) ?? 0] as const);
+    if (changes.length > 0) this.#changed.clear();
+    return changes;
+  }
+
+  /** Applies a request that sets or removes watches. `isMissing` means that the server answered NoNode. */
+  apply(request: ClientRequest, isMissing: boolean): void {
+    if (request.kind === 'exists' || request.kind === 'getData')
+      this.#add(request.path, isMissing ? watchBits.creation : watchBits.change);
+    else if (request.kind === 'getChildren') this.#add(request.path, watchBits.children);
+    else if (request.kind === 'addWatch') this.#add(request.path, watchBits[request.mode]);
+    else if (request.kind === 'removeWatches') this.#remove(request.path, watchBits[request.watcherKind]);
     else if (request.kind === 'setWatches') {
-      for (const path of [...request.data, ...request.exist]) this.#add(path, bits.data);
-      for (const path of request.child) this.#add(path, bits.children);
+      for (const path of request.data) this.#add(path, watchBits.change);
+      for (const path of request.exist) this.#add(path, watchBits.creation);
+      for (const path of request.child) this.#add(path, watchBits.children);
       for (const mode of ['persistent', 'persistentRecursive'] as const)
-        for (const path of request[mode]) this.#add(path, bits[mode]);
+        for (const path of request[mode]) this.#add(path, watchBits[mode]);
     }
   }
 
@@ -41,11 +59,14 @@ export class WatchedPaths {
   }
 
   #add(path: string, added: number): void {
-    if (this.#bitsByPath.size < pathsMax)
-      this.#bitsByPath.set(path, (this.#bitsByPath.get(path) ?? 0) | added);
+    if (this.#bitsByPath.size >= pathsMax) return;
+    this.#changed.add(path);
+    this.#bitsByPath.set(path, (this.#bitsByPath.get(path) ?? 0) | added);
   }
 
   #remove(path: string, removed: number): void {
+    if (!this.#bitsByPath.has(path)) return;
+    this.#changed.add(path);
     const left = (this.#bitsByPath.get(path) ?? 0) & ~removed;
     if (left === 0) this.#bitsByPath.delete(path);
     else this.#bitsByPath.set(path, left);

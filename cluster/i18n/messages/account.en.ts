@@ -5,6 +5,7 @@ import { defineMessages } from '../message.ts';
 export const accountMessages = defineMessages('account', {
   application: 'Session {id}',
   workload: 'Workload client {id}',
+  example: 'Experiment client {id}',
   load: 'Load client {id}',
   console: 'Console session {id}',
   andMore: '{list} and {count} more',

@@ -6,6 +6,7 @@ import type { accountErrors, accountMessages } from './account.en.ts';
 export const account: Translation<typeof accountMessages> & ErrorTranslation<typeof accountErrors> = {
   application: '会话 {id}',
   workload: '工作负载客户端 {id}',
+  example: '实验客户端 {id}',
   load: '异常负载客户端 {id}',
   console: '控制台会话 {id}',
   andMore: '{list} 及另外 {count} 个',

@@ -119,6 +119,7 @@ export const faultsMessages = defineMessages('faults', {
   describeThrottleLinks: 'link bandwidth is limited',
   describeBreakConnections: 'peer connections are reset repeatedly or left half-open',
   describeClientLinks: 'some client connections to the targets are cut or delayed',
+  describeClient: 'one client loses its connection, its session or the reply to a write',
   describeSlowDisk: 'every fsync is delayed',
   describeWriteErrors: 'the disk is full or returns write errors',
   describeTearTail: 'a power failure leaves the last log write incomplete',

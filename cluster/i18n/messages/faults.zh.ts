@@ -106,6 +106,7 @@ export const faults: Translation<typeof faultsMessages> & ErrorTranslation<typeo
   describeThrottleLinks: '链路每秒只能传输有限的字节',
   describeBreakConnections: '成员之间的连接反复断开，或保持连接却不传输任何数据',
   describeClientLinks: '部分客户端被切断，或要很久才能到达目标成员',
+  describeClient: '某一个客户端失去连接、会话或某次写入的响应',
   describeSlowDisk: '每次必须落盘的写入都变慢',
   describeWriteErrors: '磁盘已满，或返回错误',
   describeTearTail: '最后一次写入中途断电',

@@ -13,6 +13,7 @@ export const inspectMessages = defineMessages('inspect', {
   kafkaController: 'Kafka broker {id}, controller',
   activeZkfc: 'HDFS {nameservice}, ZKFC of the active NameNode',
   lockHolder: 'Holder of {lock}',
+  queuedBehindItself: 'Queued behind its own znode in {lock}',
   electionLeader: 'Leader of {lock}',
   contender: 'Contender for {lock}',
 });

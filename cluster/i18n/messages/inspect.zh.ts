@@ -14,6 +14,7 @@ export const inspect: Translation<typeof inspectMessages> & ErrorTranslation<typ
   kafkaController: 'Kafka 代理 {id}，控制器',
   activeZkfc: 'HDFS {nameservice}，活动 NameNode 的 ZKFC',
   lockHolder: '{lock} 的持有者',
+  queuedBehindItself: '在 {lock} 中排在自己的 znode 之后',
   electionLeader: '{lock} 的领导者',
   contender: '{lock} 的竞争者',
 

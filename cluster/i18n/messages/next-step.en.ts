@@ -23,6 +23,8 @@ export const nextStepMessages = defineMessages('nextStep', {
   repairLinksWhy: 'Members can vote and replicate only over links that deliver their messages in time.',
   repairClientLinks: 'Repair the client network of {who}',
   repairClientLinksWhy: 'Clients lose their sessions if their requests do not arrive in time.',
+  repairClient: 'Repair the network of {client}',
+  repairClientWhy: 'The fault affects only this client, so no member needs a repair.',
   repairDisk: 'Repair the disk of {who}',
   repairDiskWhy: 'A member may acknowledge a write only after its disk has stored it.',
   repairClock: 'Correct the clock of {who}',

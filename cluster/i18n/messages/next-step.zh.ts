@@ -23,6 +23,8 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   repairLinksWhy: '只有链路能及时传递消息，成员才能投票和复制。',
   repairClientLinks: '修复{who} 的客户端网络',
   repairClientLinksWhy: '如果请求不能及时到达，客户端会失去会话。',
+  repairClient: '修复 {client} 的网络',
+  repairClientWhy: '该故障只影响这个客户端，因此无需修复任何成员。',
   repairDisk: '修复{who} 的磁盘',
   repairDiskWhy: '只有磁盘存储了写入，成员才能确认它。',
   repairClock: '校正{who} 的时钟',

@@ -9,6 +9,7 @@ export const englishTerms: Readonly<Record<string, string>> = {
   unreliableLinks: 'lossy links',
   throttleLinks: 'limited bandwidth',
   breakConnections: 'broken connections',
+  client: 'fault of one client',
   clientLinks: 'client network fault',
   slowDisk: 'slow disk',
   writeErrors: 'full or failing disk',

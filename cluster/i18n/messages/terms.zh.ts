@@ -69,6 +69,7 @@ export const terms = {
   unreliableLinks: '链路不可靠',
   throttleLinks: '链路带宽受限',
   breakConnections: '连接反复断开',
+  client: '单个客户端故障',
   clientLinks: '客户端链路异常',
   slowDisk: '磁盘缓慢',
   writeErrors: '磁盘无法写入',

@@ -34,7 +34,8 @@ export async function breakEnsemble(
   const what = `${JSON.stringify(breakage)} on ${targets}`;
   if (breakage.kind === 'fault') {
     const { fault } = breakage;
-    const target = fault.kind === 'zombie' ? 'all' : targets.join();
+    const target =
+      fault.kind === 'zombie' ? 'all' : fault.kind === 'client' ? breakage.target : targets.join();
     const request = {
       fault,
       target,

@@ -97,6 +97,7 @@ function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
       ...(kind === 'load' && { clients: 4, perSecond: 100, sizeBytes: 10_000 }),
       ...(drawn['how'] === 'deleteTree' && { path: deletableTree.path }),
     });
+    if (kind === 'client') return { kind: 'fault', target: '/witness/lock', fault: parsed };
     // A partition of all members from the others would cut no link.
     const isWhole = target === 'all' && kind === 'partition';
     if (faultRefusal(engine, parsed) === null)

@@ -24,6 +24,11 @@ export const en = {
   'experiment.slowLink.question': 'Does everyone have to wait?',
   'experiment.slowFollower.watch':
     'Watch the slowed follower: a majority commits without it, so only its own clients wait.',
+  'experiment.cutLockHolder': "Cut off a lock's holder",
+  'experiment.cutLockHolder.question': 'Can two clients hold a lock?',
+  'experiment.cutLockHolder.watch':
+    'client-a holds the lock, and client-b waits. Wait about six seconds for the session to expire before you repair.',
+  'experiment.tryLock': "Try it: cut off a lock's holder",
   'experiment.starting': 'Starting light traffic…',
   'experiment.busy': 'The traffic is starting or stopping',
   'experiment.repairFirst': 'Repair the ensemble first',
@@ -48,6 +53,7 @@ export const en = {
   'account.data': 'Data',
   'account.clients': 'Clients',
   'account.losses': 'Lost or deleted data',
+  'account.outstanding': 'Not recovered',
   'account.applications': 'Your clients',
   'account.ownClients': "Muster's clients",
   'account.events': 'Events',
@@ -62,6 +68,7 @@ export const en = {
   'account.undismissed': 'Losses in other failures',
   'account.dataLost': 'Data was lost',
   'account.sessionLost': 'A session was lost',
+  'account.clientNotRecovered': 'A client has not recovered',
   'account.dismiss': 'Dismiss loss',
   'account.others': 'Other failures',
   'account.earlier': 'Earlier failure',

@@ -25,7 +25,11 @@ export function Answers({ failure }: { readonly failure: FailureExplanation }) {
   const rows = [
     ['account.service', state === undefined ? service : joinText([service, state], ' '), false],
     ['account.data', account?.answers.data, hasLostData(failure)],
-    ['account.clients', clients, account?.clients.some(({ end }) => end !== null)],
+    [
+      'account.clients',
+      clients,
+      account?.clients.some(({ end }) => end !== null) || Boolean(account?.outstanding?.length),
+    ],
   ] as const;
   return (
     <div className="flex flex-col gap-1">
@@ -41,6 +45,25 @@ export function Answers({ failure }: { readonly failure: FailureExplanation }) {
         ))}
       </dl>
     </div>
+  );
+}
+
+/** What the applications have not recovered. The advice follows the last item to which it applies. */
+export function Outstanding({ failure }: { readonly failure: FailureExplanation }) {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const items = failure.account?.outstanding ?? [];
+  return (
+    <AccountSection title={t('account.outstanding')}>
+      {items.map(({ text, advice }, index) => (
+        <li key={String(text)}>
+          {localize(text)}{' '}
+          {String(items[index + 1]?.advice) !== String(advice) && (
+            <span className="text-ink-2">{localize(advice)}</span>
+          )}
+        </li>
+      ))}
+    </AccountSection>
   );
 }
 

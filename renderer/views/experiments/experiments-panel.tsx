@@ -1,6 +1,6 @@
-/** The four experiments of the Overview, each of which starts with one click. */
+/** The experiments of the Overview, each of which starts with one click. */
 
-import { HardDrive, type LucideIcon, PowerOff, Skull, Snail, Split } from 'lucide-react';
+import { HardDrive, LockKeyhole, type LucideIcon, PowerOff, Skull, Snail, Split } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -22,6 +22,7 @@ const icons: Readonly<Record<ExperimentName, LucideIcon>> = {
   loseQuorum: PowerOff,
   slowDisk: HardDrive,
   slowLink: Snail,
+  cutLockHolder: LockKeyhole,
 };
 
 export function ExperimentsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -53,7 +54,7 @@ export function ExperimentsPanel({ ensemble }: { readonly ensemble: EnsembleView
   );
   return (
     <Panel title={t('experiment.title')} aside={links} className="shrink-0">
-      <div hidden={isCollapsed} className="grid grid-cols-2 gap-2 px-3 pb-3 @3xl:grid-cols-4">
+      <div hidden={isCollapsed} className="grid grid-cols-2 gap-2 px-3 pb-3 @3xl:grid-cols-5">
         {offeredExperiments(ensemble).map((name) => {
           const Icon = icons[name];
           const obstacle = commonObstacle ?? experimentObstacle(name, ensemble);
@@ -63,7 +64,7 @@ export function ExperimentsPanel({ ensemble }: { readonly ensemble: EnsembleView
               changes
               unavailable={obstacle && t(obstacle)}
               icon={<Icon size="1.125rem" className="shrink-0 text-accent" aria-hidden />}
-              className="h-auto! justify-start! gap-2.5! py-1.5 text-left whitespace-normal!"
+              className="h-auto! justify-start! gap-2! px-2! py-1.5 text-left whitespace-normal!"
               onClick={() => void run(name)}
             >
               <span>

@@ -11,7 +11,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
 import { useAge } from '../use-age.ts';
 import { useFailures } from '../use-failures.ts';
-import { AccountDetails, Answers } from './account-view.tsx';
+import { AccountDetails, Answers, Outstanding } from './account-view.tsx';
 import { DismissButton, Neighbours, OtherFailures, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
@@ -44,6 +44,8 @@ export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
     failures: failures.filter((failure) => failure !== shown).reverse(),
     onShow: (id: number) => setChoice({ id, latest: latest?.id }),
   };
+  // The experiment on locks affects none of the workload's clients, and its answer needs the space.
+  const hasChart = !isBrief && !(experiment?.name === 'cutLockHolder' && shown === latest);
   const aside = shown && (
     <div className="flex min-w-0 items-center gap-1 text-xs">
       {!isBrief && <span className="mr-1 truncate text-ink-3">{ageOf(shown.atMs)}</span>}
@@ -66,7 +68,8 @@ export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
           <p className="text-ink-2">{t(step === null ? 'outcome.empty' : 'outcome.unseen')}</p>
         )}
         {shown !== undefined && <Answers failure={shown} />}
-        <Suspense>{shown !== undefined && !isBrief && <FailureChart failure={shown} />}</Suspense>
+        {shown !== undefined && <Outstanding failure={shown} />}
+        <Suspense>{shown !== undefined && hasChart && <FailureChart failure={shown} />}</Suspense>
         {experiment !== null && shown === latest && <Lesson experiment={experiment} failure={latest} />}
         {shown?.account !== undefined && <AccountDetails account={shown.account} />}
         {shown !== undefined && isBrief && (

@@ -23,13 +23,16 @@ export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
     if (experimentObstacle(name, ensemble.value) !== null) return report({ kind: 'cancelled' });
     const target = experimentTargets(name, ensemble.value).join();
     const { fault } = experiments[name];
-    const injected = await sendCommand('fault.inject', {
-      fault,
-      target,
-      durationMs: null,
-      probability: 1,
-      seed: null,
-    });
+    const injected =
+      fault === null
+        ? await sendCommand('experiment.cutLockHolder', {})
+        : await sendCommand('fault.inject', {
+            fault,
+            target,
+            durationMs: null,
+            probability: 1,
+            seed: null,
+          });
     report(injected.ok ? { kind: 'injected' } : { kind: 'failed', failure: injected.error });
   };
 }

@@ -16,6 +16,13 @@ export function formatMemberList({ t }: Pick<FormatContext, 't'>, members: reado
   return t('faults.members', { count: members.length, names });
 }
 
+export const clientEffects = {
+  disconnect: 'faults.effect.disconnect',
+  cut: 'faults.effect.cutClient',
+  expire: 'faults.effect.expire',
+  loseReply: 'faults.effect.loseReply',
+} as const;
+
 export function describeFaultEffect(
   context: FormatContext,
   fault: Fault,
@@ -40,6 +47,8 @@ export function describeFaultEffect(
       });
     case 'crashAt':
       return t('faults.effect.crashAt', { members, place: choice(fault.point) });
+    case 'client':
+      return t(clientEffects[fault.how]);
     case 'slowDisk':
       return t('faults.effect.slowDisk', { members, time: time(fault.delayMs) });
     case 'writeErrors':

@@ -15,6 +15,7 @@ import { CommandError } from '../command-error.tsx';
 import { type CommandState, useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLightTraffic } from '../use-light-traffic.ts';
+import { ClientFaultForm } from './client-fault-form.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
 import { type FaultDraft, newDraft, parseDraft } from './fault-draft.ts';
 import { faultNames } from './fault-groups.ts';
@@ -42,7 +43,13 @@ export function FaultPicker(props: FormProps) {
   return (
     <div className="flex min-h-0 min-w-0 grow">
       <FaultChooser value={kind} onChoose={(chosen) => props.onChange(newDraft(chosen, common))} />
-      <FaultForm key={kind} {...props} />
+      {kind === 'client' ? (
+        <div className="min-w-0 grow overflow-y-auto px-4 py-3">
+          <ClientFaultForm target={common.target} onInjected={props.onInjected} />
+        </div>
+      ) : (
+        <FaultForm key={kind} {...props} />
+      )}
     </div>
   );
 }

@@ -39,6 +39,7 @@ export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
   throttleLinks: 'faults.name.throttleLinks',
   breakConnections: 'faults.name.breakConnections',
   clientLinks: 'faults.name.clientLinks',
+  client: 'faults.name.client',
   slowDisk: 'faults.name.slowDisk',
   writeErrors: 'faults.name.writeErrors',
   tearTail: 'faults.name.tearTail',

@@ -7,12 +7,14 @@ export function LossLink() {
   const t = useTranslate();
   const losses = useFailures().filter(({ account }) => account?.hasUndismissedLoss);
   if (losses.length === 0) return null;
+  const hasOutstanding = losses.some(({ account }) => account?.outstanding?.length);
+  const clientLabel = hasOutstanding ? 'account.clientNotRecovered' : 'account.sessionLost';
   return (
     <a
       href={routeHash(entryRoutes.overview)}
       className="h-7 shrink-0 rounded-md bg-bad-soft px-2 leading-7 font-medium text-bad"
     >
-      {t(losses.some(hasLostData) ? 'account.dataLost' : 'account.sessionLost')}
+      {t(losses.some(hasLostData) ? 'account.dataLost' : clientLabel)}
     </a>
   );
 }

@@ -1,10 +1,13 @@
 /** The clients beside their member. Each keeps its element, so that it is seen to move to another member. */
+
 import { useEffect } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { useClientFault } from '../faults/use-client-fault.tsx';
 import { useQuery } from '../use-query.ts';
 import { clientPosition, type MemberPositions } from './ring-geometry.ts';
 
@@ -21,6 +24,7 @@ export function RingClients({
 }) {
   const t = useTranslate();
   const localize = useLocalize();
+  const fault = useClientFault();
   const groups = useClients(ensemble).filter(({ member }) =>
     ensemble.members.some(({ id }) => id === member),
   );
@@ -42,14 +46,21 @@ export function RingClients({
         const label = t(isServed ? 'ring.client' : 'ring.clientUnserved', { name: localize(name), member });
         const served = role === 'application' ? 'bg-accent' : 'bg-ink-3';
         return (
-          <span
+          <button
             key={session}
-            role="img"
+            type="button"
+            aria-haspopup="dialog"
+            // The Sessions tab offers the same action with a larger control, and by keyboard.
+            tabIndex={-1}
+            onClick={({ currentTarget }) =>
+              fault.open({ target: hexId(session), name: localize(name) }, currentTarget)
+            }
             aria-label={label}
             title={label}
             style={styleAt(member, slot)}
             className={classNames(
               placed,
+              'z-10 cursor-pointer after:absolute after:-inset-1 hover:outline-2 hover:outline-accent',
               role === 'application' ? 'size-3 rounded-xs' : 'size-2.5 rounded-full',
               isServed ? served : 'border-2 border-bad bg-surface',
             )}
@@ -68,6 +79,7 @@ export function RingClients({
             +{total - shownOf(total)}
           </span>
         ))}
+      {fault.dialog}
     </>
   );
 }

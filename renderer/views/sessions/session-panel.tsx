@@ -9,6 +9,7 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { FailureText } from '../failure-text.tsx';
+import { ClientFaultButton } from '../faults/use-client-fault.tsx';
 import { useCan } from '../use-can.ts';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useFormats } from '../use-formats.ts';
@@ -52,11 +53,16 @@ export function SessionPanel(props: {
         {detail !== null && detail.session !== null && (
           <>
             <SessionDetails session={detail.session} atMs={detail.atMs} />
-            {canExpire && (
-              <Button changes className="self-start" onClick={() => setExpiring(true)}>
-                {t('sessions.expire')}
-              </Button>
-            )}
+            <div className="flex flex-wrap gap-2 empty:hidden">
+              {!detail.session.isOwn && (
+                <ClientFaultButton target={hexId(id)} label={t('faults.client.open')} />
+              )}
+              {canExpire && (
+                <Button changes onClick={() => setExpiring(true)}>
+                  {t('sessions.expire')}
+                </Button>
+              )}
+            </div>
             <Ephemerals detail={detail} total={detail.session.ephemerals} />
             <Watches detail={detail} />
             <ExpireDialog

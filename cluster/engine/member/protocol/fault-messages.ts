@@ -36,6 +36,7 @@ const apply = z.discriminatedUnion('kind', [
 export const memberFaults = z.object({
   links: z.array(link).readonly(),
   clients: z.object({ share: probability, delayMs: milliseconds.nullable() }),
+  sessions: z.array(z.object({ session: z.string(), losesReplyIn: z.string().nullable() })).readonly(),
   disk,
   clock: z.object({ offsetMs: z.number(), rate: z.number().nonnegative(), sinceMs: z.number() }),
   apply,

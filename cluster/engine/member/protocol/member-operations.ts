@@ -30,7 +30,8 @@ export const memberOperation = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('remove'), members: z.array(member).min(1) }),
   z.object({ kind: z.literal('snapshot') }),
   /** Leader only. */
-  z.object({ kind: z.literal('expireSession'), session: decimalId }),
+  /** Only a ZooKeeper server needs the session's password, which is in hexadecimal. */
+  z.object({ kind: z.literal('expireSession'), session: decimalId, password: z.string().optional() }),
   /** Drains clients to other members for `forMs`; 0 accepts them again. */
   z.object({ kind: z.literal('drainClients'), forMs: z.number().int().nonnegative() }),
 ]);

@@ -28,7 +28,7 @@ export const noSession: SessionCredentials = {
   password: new Uint8Array(16),
 };
 
-const ownRoles = ['console', 'workload', 'load'] as const;
+const ownRoles = ['console', 'workload', 'load', 'example'] as const;
 /** Every client that is not one of Muster's own is an `application`. */
 export type ClientRole = (typeof ownRoles)[number] | 'application';
 
@@ -94,4 +94,11 @@ export function sessionIdOf(session: SessionCredentials): SessionId {
 /** The unsigned 64-bit ID. */
 export function exactSessionIdOf(session: SessionCredentials): bigint {
   return session.id.reduce((id, byte) => (id << 8n) | BigInt(byte), 0n);
+}
+
+/** The decimal session ID in a connect request without its length prefix, or null if it asks for a new session. */
+export function resumedSessionId(frame: Uint8Array): string | null {
+  // The ID follows the protocol version, the last zxid and the timeout.
+  const id = exactSessionIdOf({ ...noSession, id: frame.subarray(16, 16 + sessionIdBytes) });
+  return id === 0n ? null : String(id);
 }

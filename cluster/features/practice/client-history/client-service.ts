@@ -5,11 +5,10 @@ import { isEnsembleServing } from '../../../api/findings/findings.ts';
 import { logFilter, logSearchResultsMax } from '../../../api/history/log.ts';
 import type { EndedSession, MemberClients } from '../../../api/history/observed-sessions.ts';
 import type { SessionList } from '../../../api/tree/sessions.ts';
-import type { SessionSource } from '../../../control/supervisor/query-member.ts';
-import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
-import type { StorageReader } from '../../shared/inspect/storage-reader.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
+import { ApplicationRecovery, type RecoveryListener } from './application-recovery.ts';
+import type { ClientSource } from './client-source.ts';
 import { type Interruption, type ObservedSession, SessionHistory } from './session-history.ts';
 import { endText } from './session-text.ts';
 
@@ -19,17 +18,7 @@ const checkPeriodMs = 400;
 const searchPagesMax = 40;
 const namedPerMemberMax = 8;
 
-export interface ClientSource {
-  nowMs(): number;
-  view(): EnsembleView;
-  readonly query: SessionSource['query'];
-  readonly storage: Pick<StorageReader, 'readLog' | 'searchLog' | 'findInLog'>;
-  event(event: NewEvent): void;
-  /** Runs a task in the background, and reports an exception as a defect. */
-  run(task: () => Promise<void>): void;
-}
-
-interface ClientListener {
+interface ClientListener extends RecoveryListener {
   interrupted(interruption: Interruption): void;
   expired(sessions: readonly ObservedSession[]): void;
 }
@@ -39,6 +28,7 @@ export const isListed = ({ role }: ObservedSession): boolean => role !== 'consol
 export class ClientService {
   readonly writes = new AcknowledgedWrites();
   readonly sessions: SessionHistory;
+  readonly recovery: ApplicationRecovery;
   readonly #source: ClientSource;
   readonly #listener: ClientListener;
   #view: EnsembleView | null = null;
@@ -48,9 +38,15 @@ export class ClientService {
   constructor(source: ClientSource, listener: ClientListener) {
     this.#source = source;
     this.#listener = listener;
+    this.recovery = new ApplicationRecovery(source, () => this.sessions, listener);
     this.sessions = new SessionHistory({
+      holdings: this.recovery.missing,
       silentSinceMs: (member) => this.#silentSinceMs(member),
-      interrupted: (interruption) => isListed(interruption.session) && listener.interrupted(interruption),
+      interrupted: (interruption) => {
+        if (interruption.move !== null && interruption.session.role === 'application')
+          this.recovery.markDisturbed();
+        if (isListed(interruption.session)) listener.interrupted(interruption);
+      },
     });
   }
 
@@ -104,6 +100,7 @@ export class ClientService {
   /** Call after each change of the ensemble's view. The leader is asked only while a session is without service. */
   update(view: EnsembleView): void {
     this.#view = view;
+    this.recovery.update(view);
     const { leader, members } = view;
     const nowMs = this.#source.nowMs();
     if (this.#isChecking || nowMs < this.#checkDueMs || leader === null || !isEnsembleServing(view)) return;
@@ -139,7 +136,13 @@ export class ClientService {
       const session = this.sessions.get(id);
       // The leader also knows the znodes whose creation was never acknowledged.
       if (session?.end === null && session.connection.closedAtMs !== null)
-        for (const path of namingPaths) this.sessions.ephemerals.add(id, path);
+        for (const path of namingPaths)
+          this.sessions.ephemerals.add({
+            session: id,
+            path,
+            atMs: this.#source.nowMs(),
+            isAcknowledged: false,
+          });
     }
     const gone = suspects.filter(({ id }) => !existing.has(id));
     const times = await this.#expiryTimes(leader, gone);
@@ -157,6 +160,7 @@ export class ClientService {
 
   #report(expired: readonly ObservedSession[]): void {
     if (expired.length === 0) return;
+    this.recovery.markDisturbed();
     this.#listener.expired(expired);
     // The workload reports the expiry of its own sessions.
     const [first, ...others] = expired.filter(({ role }) => role !== 'workload');

@@ -11,31 +11,62 @@ import { isContender, sessionName } from '../../shared/inspect/session-name.ts';
 const ephemeralsMax = 1_000_000;
 const pathsListedMax = 20;
 
-export class EphemeralOwners {
-  readonly #owners = new Map<string, string>();
-  readonly #bySession = new Map<string, Set<string>>();
+export interface Ephemeral {
+  readonly path: string;
+  readonly session: string;
+  /** When Muster learned of the znode. */
+  readonly atMs: number;
+  /** Its client has received the reply to the create. */
+  readonly isAcknowledged: boolean;
+  /** It has taken the place of a lost znode, so it cannot replace another one. */
+  isSuccessor?: true;
+}
 
-  add(session: string, path: string): void {
+export class EphemeralOwners {
+  readonly #owners = new Map<string, Ephemeral>();
+  readonly #bySession = new Map<string, Set<string>>();
+  readonly #onAdded: (znode: Ephemeral) => void;
+
+  constructor(onAdded: (znode: Ephemeral) => void) {
+    this.#onAdded = onAdded;
+  }
+
+  get all(): Iterable<Ephemeral> {
+    return this.#owners.values();
+  }
+
+  get(path: string): Ephemeral | undefined {
+    return this.#owners.get(path);
+  }
+
+  pathsOf(session: string, countMax = ephemeralsMax): readonly string[] {
+    return take(this.#bySession.get(session) ?? [], countMax);
+  }
+
+  add(znode: Ephemeral): void {
+    const { path, session } = znode;
+    const isKnown = !znode.isAcknowledged && this.#owners.get(path)?.session === session;
+    if (isKnown || this.#owners.size >= ephemeralsMax) return;
     // A previous owner has ended. It keeps the path in its own list until that end is found.
-    if (this.#owners.size >= ephemeralsMax) return;
-    this.#owners.set(path, session);
+    this.#owners.set(path, znode);
     this.#bySession.set(session, (this.#bySession.get(session) ?? new Set<string>()).add(path));
+    this.#onAdded(znode);
   }
 
   delete(path: string): void {
-    this.#bySession.get(this.#owners.get(path) ?? '')?.delete(path);
+    this.#bySession.get(this.#owners.get(path)?.session ?? '')?.delete(path);
     this.#owners.delete(path);
   }
 
   removeAll(session: string): void {
     for (const path of this.#bySession.get(session) ?? [])
-      if (this.#owners.get(path) === session) this.#owners.delete(path);
+      if (this.#owners.get(path)?.session === session) this.#owners.delete(path);
     this.#bySession.delete(session);
   }
 
   /** Names a session after a znode with which it has registered. */
   nameOf(session: string): DisplayText | null {
-    const paths = take(this.#bySession.get(session) ?? [], namingPathsMax);
+    const paths = this.pathsOf(session, namingPathsMax);
     return sessionName(
       paths.filter((path) => !isContender(path)),
       [],
@@ -46,7 +77,7 @@ export class EphemeralOwners {
   losses(): (session: string, watches: SessionLoss['watches']) => SessionLoss {
     let holders: ReadonlySet<string> | undefined;
     return (session, watches) => {
-      const paths = [...(this.#bySession.get(session) ?? [])].sort();
+      const paths = this.pathsOf(session).toSorted();
       // A contender that still watches its predecessor has not learned that it is first.
       const awaited = watches.paths
         .filter((path) => isContender(path) && !paths.includes(path))

@@ -11,7 +11,7 @@ import type {
 import { WriteCursor, writeKinds } from '../../../engine/observation/write-records.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
-import { EphemeralOwners } from './ephemeral-owners.ts';
+import { type Ephemeral, EphemeralOwners } from './ephemeral-owners.ts';
 
 /** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
 export const endedSessionsMax = 1_000;
@@ -25,6 +25,8 @@ export interface ObservedSession {
   connection: ConnectionReport;
   member: number;
   writes: number;
+  /** The paths that the latest connection of an application watches, with their `watchBits`. */
+  readonly watched: Map<string, number>;
   /** The start of the present time without service. */
   unserved: WaitStart | null;
   end: SessionEnd | null;
@@ -40,14 +42,27 @@ export interface Interruption extends WaitStart {
 
 export type IdentifySession = (id: string) => Pick<ObservedSession, 'name' | 'role'>;
 
+/** Receives the changes of what the sessions own and watch. */
+export interface HoldingsListener {
+  created(znode: Ephemeral): void;
+  deleted(path: string): void;
+  /** The session has set a watch on the path, or that watch has fired. */
+  watched(session: ObservedSession, path: string): void;
+  /** The session still has the watches of its previous connection during this call. */
+  reconnected(interruption: Interruption): void;
+  /** The sessions still have their watches during this call. Each comes with the ephemeral znodes that it had. */
+  ended(sessions: ReadonlyMap<ObservedSession, readonly string[]>): void;
+}
+
 interface HistoryOptions {
+  readonly holdings: HoldingsListener;
   /** The time of the last report of a member that has stopped responding, or null. */
   silentSinceMs(member: number): number | null;
   interrupted(interruption: Interruption): void;
 }
 
 export class SessionHistory {
-  readonly ephemerals = new EphemeralOwners();
+  readonly ephemerals = new EphemeralOwners((znode) => this.#options.holdings.created(znode));
   readonly #options: HistoryOptions;
   readonly #live = new Map<string, ObservedSession>();
   readonly #closed = new Map<string, ObservedSession>();
@@ -76,18 +91,27 @@ export class SessionHistory {
   readonly identify: IdentifySession = (id) =>
     this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
 
-  add({ member, connections, writes }: TrafficReport): void {
+  add({ member, atMs, connections, writes }: TrafficReport): void {
     const sessions = connections.map((connection) => this.#update(member, connection));
-    for (const write = new WriteCursor(writes); write.next(); ) {
-      if (write.kind === writeKinds.delete) this.ephemerals.delete(write.path);
-      else if (write.kind === writeKinds.createEphemeral && this.#live.has(write.session))
-        this.ephemerals.add(write.session, write.path);
-    }
+    this.#applyWrites(writes, { atMs, isAcknowledged: true });
+    for (const { lostReply } of connections)
+      if (lostReply !== null) this.#applyWrites(lostReply, { atMs, isAcknowledged: false });
     for (const session of sessions) {
       const { isClosing, closedAtMs, label } = session.connection;
-      if (session.role === 'application')
+      if (session.role === 'application' || session.role === 'example')
         session.name = label ?? this.ephemerals.nameOf(session.id) ?? session.name;
       if (isClosing && closedAtMs !== null) this.end([{ session, kind: 'closed', atMs: closedAtMs }]);
+    }
+  }
+
+  #applyWrites(writes: Uint8Array, origin: Pick<Ephemeral, 'atMs' | 'isAcknowledged'>): void {
+    for (const write = new WriteCursor(writes); write.next(); ) {
+      if (write.kind === writeKinds.delete) {
+        const { path } = write;
+        this.ephemerals.delete(path);
+        this.#options.holdings.deleted(path);
+      } else if (write.kind === writeKinds.createEphemeral && this.#live.has(write.session))
+        this.ephemerals.add({ session: write.session, path: write.path, ...origin });
     }
   }
 
@@ -114,6 +138,7 @@ export class SessionHistory {
         : { kind, atMs, loss: lossOf(session.id, watches) };
       if (!isClosing) session.unserved ??= this.#silenceOf(session.member);
     }
+    const owned = new Map(open.map(({ session }) => [session, this.ephemerals.pathsOf(session.id)]));
     for (const { session } of open) {
       this.#live.delete(session.id);
       this.ephemerals.removeAll(session.id);
@@ -121,6 +146,8 @@ export class SessionHistory {
       kept.set(session.id, session);
       if (kept.size > endedSessionsMax) for (const oldest of take(kept.keys(), 1)) kept.delete(oldest);
     }
+    this.#options.holdings.ended(owned);
+    for (const { session } of open) session.watched.clear();
     return open.flatMap(({ session }) => (session.end?.kind === 'closed' ? [] : session));
   }
 
@@ -143,18 +170,36 @@ export class SessionHistory {
     if (member !== session.member || address !== current.address) {
       const since = session.unserved ??
         this.#silenceOf(session.member) ?? { fromMs: openedAtMs, isUpperBound: false };
-      this.#options.interrupted({
+      const interruption = {
         ...since,
         session,
         toMs: openedAtMs,
         move: { from: session.member, to: member },
-      });
+      };
+      this.#options.interrupted(interruption);
+      this.#options.holdings.reconnected(interruption);
+      session.watched.clear();
     }
+    this.#applyWatches(session, connection.watchChanges);
     if (waited !== null) this.#options.interrupted({ ...waited, session, move: null });
     session.member = member;
-    session.connection = { ...connection, label: connection.label ?? current.label };
+    session.connection = {
+      ...connection,
+      label: connection.label ?? current.label,
+      password: current.password,
+      watchChanges: [],
+      lostReply: null,
+    };
     session.unserved = start;
     return session;
+  }
+
+  #applyWatches(session: ObservedSession, changes: ConnectionReport['watchChanges']): void {
+    for (const [path, bits] of changes) {
+      if (bits === 0) session.watched.delete(path);
+      else session.watched.set(path, bits);
+    }
+    for (const [path] of changes) this.#options.holdings.watched(session, path);
   }
 
   #silenceOf(member: number): WaitStart | null {
@@ -162,10 +207,22 @@ export class SessionHistory {
     return fromMs === null ? null : { fromMs, isUpperBound: true };
   }
 
-  #open(member: number, connection: ConnectionReport): ObservedSession {
+  #open(member: number, report: ConnectionReport): ObservedSession {
+    // The received array is a view of a larger buffer.
+    const connection = { ...report, password: new Uint8Array(report.password) };
     const { session: id, role } = connection;
     const name = messages[role]({ id: hexId(id) });
-    const session = { id, role, name, connection, member, writes: 0, unserved: null, end: null };
+    const session = {
+      id,
+      role,
+      name,
+      connection,
+      member,
+      writes: 0,
+      watched: new Map(),
+      unserved: null,
+      end: null,
+    };
     this.#live.set(id, session);
     return session;
   }

@@ -44,8 +44,15 @@ function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCod
 }
 
 /** Null for a kill or a stop, because the exit of the process is the cause. */
-export function faultCause({ request: { fault }, members, injectedAtMs: atMs }: FaultRecord): Cause | null {
+export function faultCause({
+  request: { fault },
+  members,
+  client,
+  injectedAtMs: atMs,
+}: FaultRecord): Cause | null {
   if (fault.kind === 'kill' || fault.kind === 'stop' || members.length === 0) return null;
+  if (client !== undefined)
+    return { kind: 'fault', atMs, members: [], fault, text: () => faultEffect(fault, client.name) };
   if (fault.kind === 'pause') return { kind: 'pause', atMs, members, text: messages.paused };
   return { kind: 'fault', atMs, members, fault, text: ({ who }) => faultEffect(fault, who) };
 }

@@ -143,7 +143,7 @@ function summarize(rows: readonly Row[]): DisplayText {
     return count === 0 ? [] : [message({ count })];
   };
   const expired = counted(messages.someExpired, ({ end }) => end !== null);
-  const locks = [...new Set(rows.filter(({ session }) => session.role === 'application').flatMap(heldLocks))];
+  const locks = [...new Set(rows.filter(({ session }) => session.role !== 'workload').flatMap(heldLocks))];
   const longest = rows.reduce((a, b) => (b.withoutServiceMs > a.withoutServiceMs ? b : a));
   return joinText(
     [

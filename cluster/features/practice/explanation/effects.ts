@@ -6,7 +6,9 @@ import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { isWithin } from '../../../base/path.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
 import { ClientService, isListed } from '../client-history/client-service.ts';
+import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
 import { deletionWindowMs } from '../health/deletions.ts';
 import { type Cause, processCause } from './causes.ts';
@@ -49,6 +51,10 @@ export class Effects {
     this.clients = new ClientService(source, {
       interrupted: (interruption) => this.#addInterruption(interruption),
       expired: (sessions) => this.#addExpiries(sessions),
+      outstanding: (item) => this.#addOutstanding(item),
+      removed: (item, hasReturned) => {
+        for (const { recovery } of failures.all()) recovery.remove(item, hasReturned);
+      },
     });
     this.#losses = new LossCheck(source, this.clients);
     this.#deletions = new Deletions(source, this.clients);
@@ -71,9 +77,30 @@ export class Effects {
       nowMs: this.#source.nowMs(),
       waiting,
       isChecked,
-      isReadingLogs: this.#serverReads > 0,
+      isIncomplete:
+        this.#serverReads > 0 || (failure === this.#failures.all().at(-1) && this.clients.recovery.mayChange),
       count,
     });
+  }
+
+  /** A dismissed item no longer fails a check. */
+  dismiss(failure: Failure): void {
+    const { missing } = this.clients.recovery;
+    failure.dismiss();
+    missing.discard((item) => failure.recovery.has(item) || this.#failureAt(item.fromMs) === failure);
+    if (missing.all.length === 0) missing.isIncomplete = false;
+  }
+
+  #addOutstanding(item: MissingItem): void {
+    const failure =
+      this.#failureAt(item.fromMs) ??
+      this.#failures.addCause({
+        kind: 'symptom',
+        atMs: item.fromMs,
+        members: [],
+        text: () => clientRecoveryMessages.reconnectionCause,
+      });
+    failure.recovery.add(item);
   }
 
   /** Gives a new failure the effects that were observed before its cause was reported. */
@@ -128,6 +155,7 @@ export class Effects {
   /** Call after each change of the ensemble's view. */
   update(view: EnsembleView): void {
     const open = this.#failures.open();
+    if (open !== null && view.health.level !== 'healthy') this.clients.recovery.markDisturbed();
     this.clients.update(view);
     if (open !== null) open.clients.hadClients ||= this.clients.sessions.live.some(isListed);
     if (this.isRecovering) return;

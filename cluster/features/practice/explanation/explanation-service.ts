@@ -13,6 +13,7 @@ import type { RecordedStep } from '../../../engine/observation/observed-step.ts'
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { termText } from '../../../i18n/message.ts';
 import { accountErrors } from '../../../i18n/messages/account.en.ts';
+import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import { type Cause, describeCauses, faultCause, findingCause, processCause } from './causes.ts';
@@ -86,7 +87,7 @@ export class ExplanationService {
 
   dismiss(id: number): Result<null, ApiError> {
     const failure = this.#failures.find((candidate) => candidate.id === id);
-    failure?.dismiss();
+    if (failure !== undefined) this.#effects.dismiss(failure);
     return failure === undefined ? fail(accountErrors.unknownFailure({ id })) : ok(null);
   }
 
@@ -139,7 +140,7 @@ export class ExplanationService {
   }
 
   addSteps(steps: readonly RecordedStep[]): void {
-    const open = this.#open;
+    const open = this.open;
     if (open === null)
       this.#unassignedSteps = [...this.#unassignedSteps, ...steps].slice(-unassignedStepsMax);
     else for (const step of steps) open.steps.add(step);
@@ -151,17 +152,26 @@ export class ExplanationService {
 
   /** Call when a fault has taken effect, and when it is healed. */
   faultChanged(record: FaultRecord): void {
+    this.clients.recovery.markDisturbed();
     const cause = faultCause(record);
     if (cause === null) return;
     // An injection that has failed is healed without having taken effect. It has only stopped its members.
-    if (this.#unconfirmed.delete(record.id) && record.state === 'healed') this.#open?.retract(cause);
+    if (this.#unconfirmed.delete(record.id) && record.state === 'healed') this.open?.retract(cause);
     if (record.state !== 'healed') {
       if (this.#lastingFaults.has(record.id)) return;
       if (cause.kind === 'fault') this.#lastingFaults.add(record.id);
       this.#addCause(cause);
     } else if (this.#lastingFaults.delete(record.id)) {
       this.#powerCuts.delete(record.id);
-      const sentence = messages.healed({ fault: termText(record.request.fault.kind) });
+      const { fault } = record.request;
+      if (fault.kind === 'client') {
+        for (const { atMs, what } of record.done) this.open?.events.add({ kind: 'data', atMs, text: what });
+        // The other actions end by themselves, which is no repair.
+        if (fault.how !== 'cut' && (fault.how !== 'loseReply' || record.done.length > 0)) return;
+      }
+      const sentence = record.client
+        ? clientRecoveryMessages.healed({ client: record.client.name })
+        : messages.healed({ fault: termText(fault.kind) });
       this.#addRepair({
         kind: 'heal',
         atMs: record.healedAtMs ?? this.#source.nowMs(),
@@ -182,16 +192,16 @@ export class ExplanationService {
     else if (kind === 'memberStarted' && member !== null) {
       const mark = { kind: 'start', atMs, member, sentence: messages.started({ member }) } as const;
       if (injection === undefined) this.#addRepair(mark);
-      else this.#open?.marks.add(mark);
+      else this.open?.marks.add(mark);
     } else if (kind === 'memberResumed' && member !== null)
       this.#addRepair({ kind: 'resume', atMs, member, sentence: messages.continues({ member }) });
     else this.#addSymptom(event);
     if (kind !== 'leaderElected' || member === null) return;
-    const text = this.#open?.outcome.elected(
+    const text = this.open?.outcome.elected(
       { id: member, term: Number(facts['term']) },
       { atMs, engine: this.#source.view().engine },
     );
-    if (text !== undefined) this.#open?.events.add({ kind: 'election', atMs, text });
+    if (text !== undefined) this.open?.events.add({ kind: 'election', atMs, text });
     this.#leader = member;
   }
 
@@ -201,7 +211,7 @@ export class ExplanationService {
     { event, injection }: { readonly event: TimelineEvent; readonly injection: FaultRecord | undefined },
   ): void {
     const { kind, member } = event;
-    const open = this.#open;
+    const open = this.open;
     const { change } = this.#source.view();
     const isRepair =
       kind === 'memberStopped' &&
@@ -221,7 +231,7 @@ export class ExplanationService {
     } else if (injection !== undefined && faultCause(injection)?.kind === 'fault') {
       this.faultChanged(injection);
       this.#unconfirmed.add(injection.id);
-      this.#open?.marks.add(mark);
+      this.open?.marks.add(mark);
     } else this.#addCause(cause);
   }
 
@@ -231,10 +241,10 @@ export class ExplanationService {
     const nowMs = this.#source.nowMs();
     const { level } = view.health;
     this.#hasBeenHealthy ||= level === 'healthy';
-    if (level === 'noQuorum' && this.#open === null && this.#hasBeenHealthy)
+    if (level === 'noQuorum' && this.open === null && this.#hasBeenHealthy)
       this.#addUnexplained({ kind: 'unknown', atMs: nowMs, members: [], text: () => messages.interrupted });
     this.#effects.update(view);
-    const open = this.#open;
+    const open = this.open;
     if (open === null) return;
     open.update(view, nowMs);
     const hasFault = this.#lastingFaults.size > 0 || this.#source.injecting().length > 0;
@@ -243,7 +253,8 @@ export class ExplanationService {
     if (open.wasHarmless) this.#failures.pop();
   }
 
-  get #open(): Failure | null {
+  /** The failure that has not ended yet. */
+  get open(): Failure | null {
     const latest = this.#failures.at(-1);
     return latest?.endedAtMs === null ? latest : null;
   }
@@ -251,7 +262,7 @@ export class ExplanationService {
   #createEffects(): Effects {
     return new Effects(this.#source, {
       all: () => this.#failures,
-      open: () => this.#open,
+      open: () => this.open,
       addCause: (cause) => this.#record(cause),
     });
   }
@@ -294,7 +305,7 @@ export class ExplanationService {
   }
 
   #record(cause: Cause): Failure {
-    const failure = this.#open ?? this.#begin(cause);
+    const failure = this.open ?? this.#begin(cause);
     failure.addCause(cause, this.#source.nowMs());
     failure.update(this.#source.view(), this.#source.nowMs());
     return failure;
@@ -309,7 +320,7 @@ export class ExplanationService {
 
   #addRepair(mark: Mark): void {
     if (mark.kind !== 'heal') this.#pausedAtMs.delete(mark.member);
-    this.#open?.addRepair(mark);
+    this.open?.addRepair(mark);
   }
 
   #begin(cause: Cause): Failure {

@@ -2,7 +2,7 @@
 
 import type { FaultRecord } from '../../../api/faults/faults.ts';
 import type { BackupView } from '../../../api/recovery/backups.ts';
-import type { ClientSource } from '../client-history/client-service.ts';
+import type { ClientSource } from '../client-history/client-source.ts';
 import type { ReadLogs } from './zookeeper-votes.ts';
 
 export interface ExplanationSource extends ClientSource {

@@ -3,13 +3,14 @@
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { FailureAccount, FailureExplanation } from '../../../api/history/explanations.ts';
 import type { RecordedStep } from '../../../engine/observation/observed-step.ts';
-import type { DisplayText } from '../../../i18n/message.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
 import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
 import { type Cause, describeCauses, isObservedCause, namedCauses } from './causes.ts';
 import { ClientImpact } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
+import { RecoveryOutcome } from './recovery-outcome.ts';
 import { describeState, ServiceOutcome } from './service-outcome.ts';
 import { type Note, Synchronizations } from './synchronizations.ts';
 
@@ -23,6 +24,7 @@ export class Failure {
   readonly members = new Set<number>();
   readonly outcome: ServiceOutcome;
   readonly clients = new ClientImpact();
+  readonly recovery = new RecoveryOutcome();
   readonly data = new DataOutcome();
   readonly synchronizations: Synchronizations;
   readonly steps = new BoundedEvents<RecordedStep>();
@@ -36,6 +38,8 @@ export class Failure {
   endedAtMs: number | null = null;
   /** The result of the workload's own check, which covers its whole run. */
   verdict: Note | null = null;
+  /** The answer of an experiment that measures with clients of its own. */
+  experimentAnswer: DisplayText | null = null;
   readonly #causes: Cause[] = [];
   /** The members that a cause or a finding names, or that were down before. */
   readonly #affected: Set<number>;
@@ -74,7 +78,7 @@ export class Failure {
 
   /** A dismissal covers only the losses until then. */
   get hasUndismissedLoss(): boolean {
-    return this.#losses > this.#dismissedLosses;
+    return this.#losses > this.#dismissedLosses || this.recovery.hasOutstanding;
   }
 
   get #losses(): number {
@@ -83,7 +87,8 @@ export class Failure {
 
   /** It is over, and was only a finding that neither the service nor a client noticed, such as a late report. */
   get wasHarmless(): boolean {
-    if (this.endedAtMs === null || this.#causes.some(isObservedCause)) return false;
+    if (this.endedAtMs === null || this.#causes.some(isObservedCause) || this.recovery.hasOutstanding)
+      return false;
     return !this.outcome.wasAffected && !this.clients.hadDisconnects && this.#losses === 0;
   }
 
@@ -107,12 +112,16 @@ export class Failure {
     readonly nowMs: number;
     readonly waiting: readonly ObservedSession[];
     readonly isChecked: boolean;
-    readonly isReadingLogs: boolean;
+    /** Logs are still being read, or clients may still react. */
+    readonly isIncomplete: boolean;
     readonly count: number;
   }): FailureExplanation {
     const { id, atMs, endedAtMs } = this;
     const isOver = endedAtMs !== null;
-    const { answer: clients, ...affected } = this.clients.describe(now);
+    const { answer: impact, ...affected } = this.clients.describe(now);
+    const { outstanding, sentences } = this.recovery.describe(now.count);
+    const clients = joinText([...sentences, impact], ' ');
+    const answer = this.experimentAnswer ?? this.#answer;
     const service = this.outcome.describe(this.#view, this.#causes);
     const data = this.data.answer({ isChecked: isOver || now.isChecked });
     const state = isOver ? null : describeState(this.#view);
@@ -124,7 +133,7 @@ export class Failure {
       ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
       sentences: [describeCauses(this.#causes), service, clients],
       ...(state !== null && { state }),
-      ...(this.#answer !== null && { answer: this.#answer }),
+      ...(answer !== null && { answer }),
       recovery: events.filter(({ kind }) => kind === 'data').map(({ text }) => text),
       marks: events.flatMap(({ kind, atMs }) => (kind === 'data' ? [] : { kind, atMs })),
       isOver,
@@ -134,10 +143,11 @@ export class Failure {
         events,
         data: this.data.changes(now.count),
         ...affected,
+        outstanding,
         hasUndismissedLoss: this.hasUndismissedLoss,
         isChanging:
           !isOver ||
-          now.isReadingLogs ||
+          now.isIncomplete ||
           now.waiting.length > 0 ||
           this.data.deletions.some((it) => it.state === 'unknown'),
       },

@@ -5,6 +5,7 @@ import { unreachable } from '../../../base/assert.ts';
 import { durationText } from '../../../base/duration-text.ts';
 import { sizeText } from '../../../base/size-text.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
+import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
 
 const deletions = {
@@ -36,7 +37,7 @@ const loads = {
   deleteTree: messages.loadDeletion,
 };
 
-/** Lower case and without a period. `who` names the members. */
+/** Lower case and without a period. `who` names the members, or the client. */
 export function faultEffect(fault: Fault, who: DisplayText): DisplayText {
   switch (fault.kind) {
     case 'kill':
@@ -67,6 +68,10 @@ export function faultEffect(fault: Fault, who: DisplayText): DisplayText {
       return fault.how === 'cut'
         ? messages.clientsCut({ who })
         : messages.clientsDelayed({ who, delay: durationText(fault.delayMs) });
+    case 'client':
+      return fault.path === '/'
+        ? clientRecoveryMessages[fault.how]({ client: who })
+        : clientRecoveryMessages.loseReplyIn({ client: who, path: fault.path });
     case 'slowDisk':
       return messages.slowDisk({ who, delay: durationText(fault.delayMs) });
     case 'writeErrors':

@@ -20,6 +20,8 @@ export function explanationHandlers(
           : (await recordings.failures(run)).map(({ diagram, ...rest }) => rest),
       ),
     'explanation.read': async (input) => live?.read(input) ?? fail(accountErrors.withheld()),
+    'explanation.check': async ({ path }) =>
+      live === null ? fail(accountErrors.withheld()) : ok(live.clients.recovery.check(path)),
     'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),

@@ -3,7 +3,7 @@
 import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
 import { clipRanges, epochOf, epochZxids } from '../../../api/history/log-ranges.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
-import type { ClientSource } from '../client-history/client-service.ts';
+import type { ClientSource } from '../client-history/client-source.ts';
 
 type Storage = ClientSource['storage'];
 

@@ -1,7 +1,9 @@
 /** Performs the one-time action of a fault. Ongoing faults need none: they take effect through `MemberFaults`. */
+
 import type { ApiError } from '../../../api/errors.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { ok, type Result } from '../../../base/result.ts';
+import { actOnClient } from './client-actions.ts';
 import type { FaultContext } from './fault-context.ts';
 import type { FaultHandle } from './fault-handle.ts';
 import { injectFileFault } from './file-faults.ts';
@@ -35,6 +37,8 @@ export async function applyFault(
       return startRemovedMembers(context, handle);
     case 'load':
       return context.loads.start(handle, { load: fault, servers: connectStringOf(context, handle) });
+    case 'client':
+      return actOnClient(context, handle, fault);
     case 'starve':
     case 'crashAt':
     case 'partition':

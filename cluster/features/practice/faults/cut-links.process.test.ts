@@ -32,14 +32,14 @@ it('cuts exactly the requested directions and keeps unchanged cuts in place', as
 it('previews the same targets that injection selects with the same seed', async () => {
   const supervisor = await ensembles.startHealthy();
   const request = faultRequest.parse({ fault: { kind: 'partition' }, target: 'random', seed: 'a' });
-  const plan = supervisor.faults.plan(request);
+  const plan = await supervisor.faults.plan(request);
   expect(plan).toMatchObject({ refusal: null, links: expect.arrayContaining([expect.anything()]) });
   expect(supervisor.faults.list()).toEqual([]);
   expect(await supervisor.faults.inject(request)).toMatchObject({
     ok: true,
     value: { members: plan.members },
   });
-  const rejected = supervisor.faults.plan({ ...request, target: '9' });
+  const rejected = await supervisor.faults.plan({ ...request, target: '9' });
   expect(inEnglish(rejected)).toMatchObject({ members: [], refusal: { what: 'There is no member 9.' } });
 });
 

@@ -8,6 +8,7 @@ import type { JobOutput } from '../../../control/jobs/jobs.ts';
 import type { ChangeEnvironment } from '../../../control/supervisor/environment.ts';
 import type { Member } from '../../../control/supervisor/member.ts';
 import type { DrillOptions } from '../../../control/supervisor/supervisor-options.ts';
+import type { SessionHistory } from '../client-history/session-history.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import type { FaultHandle } from './fault-handle.ts';
 import type { ListWrites } from './file-edits.ts';
@@ -47,4 +48,5 @@ export interface FaultContext extends ChangeEnvironment {
   readonly drill: DrillOptions | null;
   readonly removedMembers: RemovedMemberProcesses;
   readonly loads: LoadFaults;
+  sessions(): SessionHistory;
 }

@@ -64,7 +64,7 @@ export type FaultEntry = z.infer<typeof faultEntry>;
 
 export function activeFaultOf({ record, peers, mended }: FaultEntry): ActiveFault {
   const { request, members, injectedAtMs: sinceMs } = record;
-  return { fault: request.fault, members, peers, sinceMs, mended };
+  return { fault: request.fault, members, peers, sinceMs, mended, session: record.client?.session };
 }
 
 export function metadataOf({ record }: Pick<FaultEntry, 'record'>) {

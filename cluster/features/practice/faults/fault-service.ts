@@ -19,9 +19,13 @@ import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
 import { invalidInput } from '../../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { affectedLinks } from '../../../engine/fault-injection/affected-links.ts';
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { clientRecoveryErrors } from '../../../i18n/messages/client-recovery.en.ts';
 import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
 import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
+import { endLostReply } from './client-actions.ts';
+import { findClient, namesClient } from './client-target.ts';
 import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
 import type { EngineFaults, FaultContext } from './fault-context.ts';
 import type { FaultEntry } from './fault-entry.ts';
@@ -30,7 +34,7 @@ import { FaultLifecycle } from './fault-lifecycle.ts';
 import { clearLeftovers } from './leftovers.ts';
 import { LoadFaults, stopLoad } from './load-faults.ts';
 import { sidesToIsolate } from './partition.ts';
-import { planFault } from './plan-fault.ts';
+import { type PlanInput, planFault } from './plan-fault.ts';
 import { raftFaults } from './raft-faults.ts';
 import { type RemovedMemberOptions, RemovedMemberProcesses } from './removed-member-processes.ts';
 import { repairSite } from './repair-site.ts';
@@ -84,7 +88,16 @@ export class FaultService {
       },
     });
     this.schedule = new ScheduledFaults(this, this.#backgroundTasks);
-    options.onChange(() => this.#lifecycle.reconcile());
+    options.onChange(() => this.#reconcile([]));
+  }
+
+  addTraffic({ connections }: TrafficReport): void {
+    if (connections.some(({ lostReply }) => lostReply !== null)) this.#reconcile(connections);
+  }
+
+  #reconcile(connections: TrafficReport['connections']): void {
+    for (const handle of this.#lifecycle.openFaults) endLostReply(this.#context, handle, connections);
+    this.#lifecycle.reconcile();
   }
 
   /** Undoes the faults left by a killed supervisor. Call before starting any member. */
@@ -116,14 +129,37 @@ export class FaultService {
     return this.#lifecycle.injecting.map(({ entry }) => entry.record);
   }
 
-  plan(request: FaultRequest): FaultPlan {
-    return previewFault(this.#context, request);
+  /** Dry run of a fault: selects the same members and links as an injection with the same seed. */
+  async plan(request: FaultRequest): Promise<FaultPlan> {
+    const client = namesClient(request) ? await findClient(this.#context, request) : ok(undefined);
+    const planned = client.ok ? this.#plan({ request, client: client.value, id: 'f0' }) : client;
+    if (!planned.ok) return { request, members: [], links: [], refusal: planned.error };
+    const { record, peers } = planned.value;
+    const { members } = record;
+    const links = affectedLinks(record.request.fault, {
+      all: this.#context.memberProcesses.ids,
+      members,
+      peers,
+    });
+    return { request: record.request, members, links: [...links], refusal: null };
+  }
+
+  /** A session has one fault at a time, except that it can be expired during another. */
+  #plan(input: Omit<PlanInput, 'nowMs'>): Result<FaultEntry, ApiError> {
+    const { client, request } = input;
+    const other = client && this.open.find(({ record }) => record.client?.session === client.session);
+    if (client && other && request.fault.kind === 'client' && request.fault.how !== 'expire')
+      return fail(clientRecoveryErrors.alreadyTargeted({ id: other.record.id, client: client.name }));
+    return planFault(this.#context, { ...input, nowMs: Date.now() });
   }
 
   /** Resolves once the fault is in effect. A failed injection is rolled back. */
   async inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>> {
+    // A fault of members is recorded synchronously, so that a `heal` that follows at once includes it.
+    const client = namesClient(request) ? await findClient(this.#context, request) : ok(undefined);
+    if (!client.ok) return client;
     if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
-    const planned = planFault(this.#context, { request, id: this.#journal.nextId(), nowMs: Date.now() });
+    const planned = this.#plan({ request, client: client.value, id: this.#journal.nextId() });
     return planned.ok ? this.#lifecycle.inject(planned.value) : planned;
   }
 
@@ -240,14 +276,4 @@ export class FaultService {
   #emitUnlessDrill(event: NewEvent): void {
     if (this.#context.drill === null) this.#event(event);
   }
-}
-
-/** Dry run of a fault: selects the same members and links as an injection with the same seed. */
-function previewFault(context: FaultContext, request: FaultRequest): FaultPlan {
-  const planned = planFault(context, { request, id: 'f0', nowMs: Date.now() });
-  if (!planned.ok) return { request, members: [], links: [], refusal: planned.error };
-  const { record, peers } = planned.value;
-  const { members } = record;
-  const links = affectedLinks(record.request.fault, { all: context.memberProcesses.ids, members, peers });
-  return { request: record.request, members, links: [...links], refusal: null };
 }

@@ -10,7 +10,7 @@ export function faultHandlers(faults: FaultService) {
     heal: () => faults.healAll(),
     'fault.list': async () => ok([...faults.list()]),
     'fault.inject': (request) => faults.inject(request),
-    'fault.plan': async (request) => ok(faults.plan(request)),
+    'fault.plan': async (request) => ok(await faults.plan(request)),
     'fault.cutLinks': ({ links }) => faults.cutLinks(links),
     'fault.heal': ({ id }) => faults.heal(id),
     'site.repair': (request) => faults.repair(request),

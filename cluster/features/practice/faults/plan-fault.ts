@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { standardFaultKind } from '../../../api/aliases.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { faultRefusal } from '../../../api/faults/fault-support.ts';
-import type { FaultRequest, FaultTarget } from '../../../api/faults/faults.ts';
+import type { FaultRecord, FaultRequest, FaultTarget } from '../../../api/faults/faults.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { invalidInput } from '../../../control/supervisor/failures.ts';
@@ -19,6 +19,8 @@ import { archivedMembers, noArchive } from './removed-member-processes.ts';
 
 export interface PlanInput {
   readonly request: FaultRequest;
+  /** The session that `findClient` has found. Its fault applies on every member, or on none. */
+  readonly client: FaultRecord['client'];
   readonly id: string;
   readonly nowMs: number;
 }
@@ -26,7 +28,7 @@ export interface PlanInput {
 /** Returns the journal entry to persist before injection. */
 export function planFault(
   context: FaultContext,
-  { request, id, nowMs }: PlanInput,
+  { request, client, id, nowMs }: PlanInput,
 ): Result<FaultEntry, ApiError> {
   const { fault, target } = request;
   const metadata = faultCatalogue[fault.kind];
@@ -46,18 +48,20 @@ export function planFault(
   const random = createSeededRandom(seed);
   const candidates = candidatesFor(context, fault.kind);
   if (candidates.members.length === 0) return fail(noArchive([]));
-  const members = resolveTarget(target, candidates, random.fork('target'));
+  const members = resolveTarget(client === undefined ? target : 'all', candidates, random.fork('target'));
   if (!members.ok)
     return fail(fault.kind === 'zombie' ? noArchive(candidates.members) : invalidInput(members.error));
   const peers = peersOf(fault, candidates, random.fork('peers'));
   if (!peers.ok) return fail(invalidInput(peers.error));
   const chance = random.fork('chance');
-  const affected = members.value.filter(() => chance.chance(request.probability));
+  const affectsAll = client && chance.chance(request.probability);
+  const affected = members.value.filter(() => affectsAll ?? chance.chance(request.probability));
   const entry: FaultEntry = {
     record: {
       id,
       request: { ...request, seed },
       members: affected,
+      ...(client && { client }),
       state: 'active',
       injectedAtMs: nowMs,
       endsAtMs: expiryOf(request, nowMs),

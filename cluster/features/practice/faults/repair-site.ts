@@ -17,17 +17,17 @@ import type { FaultHandle } from './fault-handle.ts';
 import { stopLoad } from './load-faults.ts';
 import { startMember, undoStep } from './undo.ts';
 
-/** Each component's display name and its `MemberFaults` field, if it has one. */
+/** Each component's display name and its `MemberFaults` fields. */
 const components: Readonly<
-  Record<SiteRepair['what'], { readonly name: DisplayText; readonly part: keyof MemberFaults | null }>
+  Record<SiteRepair['what'], { readonly name: DisplayText; readonly parts: readonly (keyof MemberFaults)[] }>
 > = {
-  links: { name: termText('links'), part: 'links' },
-  clientLinks: { name: faultsMessages.clientLinks, part: 'clients' },
-  disk: { name: termText('disk'), part: 'disk' },
-  clock: { name: termText('clock'), part: 'clock' },
-  configuration: { name: termText('configuration'), part: null },
-  load: { name: termText('load'), part: null },
-  strays: { name: faultsMessages.strayProcess, part: null },
+  links: { name: termText('links'), parts: ['links'] },
+  clientLinks: { name: faultsMessages.clientLinks, parts: ['clients', 'sessions'] },
+  disk: { name: termText('disk'), parts: ['disk'] },
+  clock: { name: termText('clock'), parts: ['clock'] },
+  configuration: { name: termText('configuration'), parts: [] },
+  load: { name: termText('load'), parts: [] },
+  strays: { name: faultsMessages.strayProcess, parts: [] },
 };
 
 interface Repair {
@@ -53,9 +53,9 @@ export async function repairSite(
   ]);
   if (member !== null && !all.has(member)) return fail(supervisorErrors.unknownMember({ member }));
   const ids = member === null ? [...all] : [member];
-  const { name, part } = components[what];
+  const { name, parts } = components[what];
   const faultState = (id: number): string =>
-    part === null ? '' : JSON.stringify(memberProcesses.faultsOf(id)[part]);
+    JSON.stringify(parts.map((part) => memberProcesses.faultsOf(id)[part]));
   const before = new Map(ids.map((id) => [id, faultState(id)]));
   const corrected = new Set<number>();
   for (const handle of matching) {

@@ -12,9 +12,11 @@ const timeoutMs = 5_000;
 /** Committing the expiry takes one round trip and an fsync. */
 const pollIntervalMs = 20;
 
+/** Only Apache ZooKeeper needs the session's `password`, in hexadecimal. */
 export async function expireSession(
   environment: InspectionEnvironment,
   session: string,
+  password?: string,
 ): Promise<Result<{ readonly ephemerals: number; readonly tookMs: number }, ApiError>> {
   const { leader } = environment.view();
   const member = leader === null ? null : environment.memberProcesses.get(leader);
@@ -25,7 +27,7 @@ export async function expireSession(
   const existing = before.value.result.session;
   if (existing === null) return fail(noSession(session));
   const startedMs = performance.now();
-  const response = await requestMemberOperation(member, { kind: 'expireSession', session });
+  const response = await requestMemberOperation(member, { kind: 'expireSession', session, password });
   if (!response.ok) return response;
   if (response.value !== null) return fail(refusedByMember({ asked: leader, about: leader }, response.value));
   for (;;) {

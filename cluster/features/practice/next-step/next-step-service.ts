@@ -230,5 +230,7 @@ function componentOf(entry: FaultEntry, ensemble: EnsembleView): Component | nul
     return pending.length === 0 ? null : { what, members: [...new Set(pending.map(({ member }) => member))] };
   const ids = ensemble.members.map(({ id }) => id);
   const members = affectedMembers(entry).filter((id) => ids.includes(id));
-  return members.length > 0 && isInEffect(activeFaultOf(entry), ids) ? { what, members } : null;
+  return members.length > 0 && isInEffect(activeFaultOf(entry), ids)
+    ? { what, members, client: entry.record.client?.name }
+    : null;
 }

@@ -22,6 +22,8 @@ export interface EnsembleSituation {
 
 export interface Component {
   readonly what: Exclude<SiteRepair['what'], 'configuration'>;
+  /** The name of the client, if the fault affects only one. */
+  readonly client?: DisplayText | undefined;
   readonly members: readonly number[];
 }
 

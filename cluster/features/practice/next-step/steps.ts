@@ -69,13 +69,13 @@ const componentTexts = {
   strays: [messages.repairStrays, messages.repairStraysWhy],
 } as const satisfies Record<Component['what'], unknown>;
 
-export function repair({ what, members }: Component): NextStep {
+export function repair({ what, members, client }: Component): NextStep {
   const member = members.length === 1 ? (members[0] ?? null) : null;
   const [title, why] = componentTexts[what];
   return step('repair', {
     member,
-    title: title({ who: nameMembers(members) }),
-    why,
+    title: client === undefined ? title({ who: nameMembers(members) }) : messages.repairClient({ client }),
+    why: client === undefined ? why : messages.repairClientWhy,
     calls: [call('site.repair', { what, member }, { kind: 'repair', what, member })],
   });
 }

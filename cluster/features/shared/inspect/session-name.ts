@@ -65,6 +65,11 @@ export function sessionName(
   // The znodes of a lock are short-lived, and their names are usually random.
   const registration = paths.find((path) => !isContender(path));
   if (registration !== undefined) return lastSegments(registration.replace(/(?<=[^/])[-_]\d{10}$/, ''));
+  const writers = paths
+    .filter((path) => contenderKind(parentPath(path), nameOf(path)) === 'writer')
+    .map(parentPath);
+  const repeated = writers.find((lock, index) => writers.indexOf(lock) < index);
+  if (repeated !== undefined) return messages.queuedBehindItself({ lock: lastSegments(repeated) });
   const holder = paths.map((path) => holders.get(path)).find(Boolean);
   if (holder !== undefined) return holder;
   const login = identities.find(({ scheme, id }) => scheme !== 'ip' && id !== '');

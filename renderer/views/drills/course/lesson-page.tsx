@@ -3,13 +3,15 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { CommandInput } from '../../../../cluster/api/commands.ts';
 import { type LessonName, lessons, lessonsBefore } from '../../../../cluster/drills/course/lessons.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
-import { routeHash } from '../../../store/route.ts';
-import { selectPreferences } from '../../../store/selectors.ts';
+import { entryRoutes, routeHash } from '../../../store/route.ts';
+import { selectIsPractice, selectPreferences } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { CommandError } from '../../command-error.tsx';
+import { useRunExperiment } from '../../experiments/use-run-experiment.ts';
 import { FailureText } from '../../failure-text.tsx';
 import { ServerShellCommands } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
@@ -78,6 +80,7 @@ export function LessonPage({
             <NextStepButton autoFocus step={{ kind: 'lesson', lesson: following, isDone: false }} />
           )}
           {following === undefined && drill === undefined && <StartDrill drill={lessons[name].drill} />}
+          {name === 'sessions' && <LockExperiment />}
           {name === 'election' && (
             <a
               href={routeHash({ screen: 'lab', lesson: name })}
@@ -89,6 +92,25 @@ export function LessonPage({
         </div>
       )}
     </Page>
+  );
+}
+
+/** Runs the experiment on locks, whose result the Overview shows. */
+function LockExperiment() {
+  const t = useTranslate();
+  const run = useRunExperiment();
+  const { navigate } = useOperations();
+  if (!useSelect(selectIsPractice)) return null;
+  return (
+    <Button
+      changes
+      onClick={() => {
+        void run('cutLockHolder');
+        navigate(entryRoutes.overview);
+      }}
+    >
+      {t('experiment.tryLock')}
+    </Button>
   );
 }
 

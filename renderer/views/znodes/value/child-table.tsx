@@ -20,6 +20,7 @@ import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Hint } from '../../../ui/hint.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
+import { ClientFaultButton } from '../../faults/use-client-fault.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { SessionLabel, useSessionsById } from '../../sessions/session-label.tsx';
 import { useAge } from '../../use-age.ts';
@@ -63,16 +64,19 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
   if (total === 0) return null;
   return (
     <div className="flex min-h-40 grow basis-0 flex-col border-t border-line">
-      <p className="px-3 pt-2 text-sm font-semibold">
-        {t('children.count', { count: total })}
-        {recipe !== null && (
-          <Hint text={t('children.recipeHelp')} className="ml-3 rounded font-normal text-ink-2">
-            {recipe.kind === 'lock'
-              ? t('children.lock', { holders: recipe.holders, waiting: recipe.waiting })
-              : t('children.election', { waiting: recipe.waiting })}
-          </Hint>
-        )}
-      </p>
+      <div className="flex flex-wrap items-center justify-between gap-2 px-3 pt-2">
+        <p className="text-sm font-semibold">
+          {t('children.count', { count: total })}
+          {recipe !== null && (
+            <Hint text={t('children.recipeHelp')} className="ml-3 rounded font-normal text-ink-2">
+              {recipe.kind === 'lock'
+                ? t('children.lock', { holders: recipe.holders, waiting: recipe.waiting })
+                : t('children.election', { waiting: recipe.waiting })}
+            </Hint>
+          )}
+        </p>
+        {recipe?.holders === 1 && <ClientFaultButton target={path} label={t('faults.client.openHolder')} />}
+      </div>
       <DataTable
         label={t('stat.children')}
         columns={columns}

@@ -7,12 +7,14 @@ import {
   healthyLink,
   noMemberFaults,
 } from '../../../../engine/fault-injection/member-faults.ts';
+import { FaultySessions } from '../../../../engine/fault-injection/session-faults.ts';
 import { TcpPath } from '../../../../engine/fault-injection/tcp-path.ts';
 import type { TrafficObserver } from '../../../../engine/observation/traffic-observer.ts';
 import type { ConnectionRoute } from './proxy-connection.ts';
 
 export class ClientLinks {
   readonly traffic: TrafficObserver;
+  readonly sessions = new FaultySessions();
   readonly #dependencies: LinkDependencies;
   /** The path of each client connection, oldest first. It serves both directions. */
   readonly #paths = new Set<TcpPath>();
@@ -38,7 +40,7 @@ export class ClientLinks {
       forward: path,
       back: path,
       inspect,
-      traffic: this.traffic,
+      filter: (address, disconnect) => this.sessions.filter(this.traffic.observe(address), disconnect),
       onClose: () => this.#paths.delete(path),
     };
   }

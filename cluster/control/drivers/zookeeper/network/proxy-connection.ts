@@ -1,9 +1,8 @@
 /** One connection through a proxy: the accepted socket, the socket to the server, and a stream in each direction. */
 
 import { connect, type Socket } from 'node:net';
+import type { SessionFilter } from '../../../../engine/fault-injection/session-faults.ts';
 import { type TcpPath, TcpStream, windowBytes } from '../../../../engine/fault-injection/tcp-path.ts';
-import type { ConnectionObserver } from '../../../../engine/observation/connection-observer.ts';
-import type { TrafficObserver } from '../../../../engine/observation/traffic-observer.ts';
 
 export const loopback = '127.0.0.1';
 
@@ -16,8 +15,8 @@ export interface ConnectionRoute {
   readonly back: TcpPath;
   /** Receives each chunk that the connecting side sends, and returns the bytes to forward. */
   readonly inspect?: (chunk: Buffer) => Buffer;
-  /** Observes the packets as the connecting side sends and receives them. */
-  readonly traffic?: TrafficObserver;
+  /** Observes the packets as the connecting side sends and receives them, and applies its session's faults. */
+  readonly filter?: (address: string, disconnect: () => void) => SessionFilter;
   readonly onClose?: () => void;
 }
 
@@ -28,7 +27,7 @@ export class ProxyConnection {
   readonly #route: ConnectionRoute;
   readonly #onClose: () => void;
   readonly #streams: TcpStream[] = [];
-  readonly #observer: ConnectionObserver | undefined;
+  readonly #filter: SessionFilter | undefined;
   #target: Socket | null = null;
   #retryTimer: NodeJS.Timeout | undefined;
   /** What the source sent before the server accepted the connection; null afterwards. */
@@ -39,13 +38,13 @@ export class ProxyConnection {
     this.#source = source;
     this.#route = route;
     this.#onClose = onClose;
-    const observer = route.traffic?.observe(`${source.remoteAddress}:${source.remotePort}`);
-    this.#observer = observer;
-    if (observer !== undefined)
+    const filter = route.filter?.(`${source.remoteAddress}:${source.remotePort}`, () => this.reset());
+    this.#filter = filter;
+    if (filter !== undefined)
       source
-        .on('data', (chunk) => observer.fromClient(chunk))
-        .once('end', () => observer.closed())
-        .once('close', () => observer.closed());
+        .on('data', (chunk) => filter.fromClient(chunk))
+        .once('end', () => filter.closed())
+        .once('close', () => filter.closed());
     this.#watch(source).on('data', this.#keepEarly);
     // The TCP handshake needs both directions.
     this.#signal(route.forward, () =>
@@ -110,17 +109,18 @@ export class ProxyConnection {
     readonly inspect: (chunk: Buffer) => Buffer;
   }): void {
     const { from, to, path, early, inspect } = direction;
-    const observer = to === this.#source ? this.#observer : undefined;
+    const filter = to === this.#source ? this.#filter : undefined;
     let isStreamFull = false;
     const updateFlow = () => void (isStreamFull || to.writableNeedDrain ? from.pause() : from.resume());
     const stream = new TcpStream(path, {
       data: (bytes) => {
-        if (to.writable && !to.write(bytes)) from.pause();
-        observer?.toClient(bytes);
+        if (this.#filter?.isBlocked) return;
+        const delivered = filter?.toClient(bytes) ?? bytes;
+        if (to.writable && !to.write(delivered)) from.pause();
       },
       // A side that only finished sending may still expect a response.
       end: () => {
-        observer?.closed();
+        filter?.closed();
         if (from.destroyed) to.destroySoon();
         else to.end();
       },

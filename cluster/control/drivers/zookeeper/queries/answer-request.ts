@@ -1,4 +1,5 @@
 /** Answers the supervisor's requests to a running ZooKeeper server. Logs and znode types are read from its files. */
+
 import type { ApiError } from '../../../../api/errors.ts';
 import type { ZnodeAcl } from '../../../../api/tree/znode.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
@@ -12,6 +13,7 @@ import { maskAcl } from '../../../../engine/store/acl.ts';
 import { zookeeperDataMessages } from '../../../../i18n/messages/zookeeper-data.en.ts';
 import type { EnsembleStore } from '../../../supervisor/ensemble-store.ts';
 import type { ServerDirectory } from '../server-directory.ts';
+import { closeSession } from './close-session.ts';
 import { localWordSource, queryFailed, queryTimeoutMs, type ServerAddress } from './read-word.ts';
 import { describeClients, describeSessions, describeWatches } from './sessions.ts';
 
@@ -27,6 +29,15 @@ type Request = Extract<SupervisorMessage, { readonly kind: 'readLog' | 'query' |
 /** Other requests need capabilities that this engine lacks. Callers treat `done` as an unexpected response. */
 export async function answerRequest(message: Request, server: QueriedServer): Promise<MemberMessage> {
   const { request } = message;
+  if (message.kind === 'operate' && message.operation.kind === 'expireSession') {
+    const closed = await closeSession(
+      { id: server.directory.id, port: server.clientPort },
+      message.operation,
+    );
+    return closed.ok
+      ? { kind: 'operated', request, outcome: { kind: 'accepted' } }
+      : { kind: 'queryResult', request, result: { kind: 'failed', error: closed.error } };
+  }
   if (message.kind !== 'query') return { kind: 'done', request };
   const answer = await answerQuery(message.query, server);
   return {

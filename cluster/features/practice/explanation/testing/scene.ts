@@ -34,6 +34,9 @@ export class Scene {
   suspendedPid = 0;
   injecting: readonly FaultRecord[] = [];
   logLines: readonly (readonly [member: number, text: string])[] = [];
+  activeFaults: readonly FaultRecord[] = [];
+  /** The znodes on the leader, with the session that owns each, or 0. */
+  readonly znodes = new Map<string, number>();
   readonly #expiries = new Map<string, number>();
   readonly #tasks: Promise<void>[] = [];
   readonly service = new ExplanationService({
@@ -42,12 +45,20 @@ export class Scene {
     view: () => this.view,
     event: (event) => this.emitted.push(event),
     run: (task) => this.#tasks.push(task()),
+    isDrill: false,
+    activeFaults: () => this.activeFaults,
+    exist: async (paths) => ok(paths.map((path) => this.znodes.has(path))),
     hasEarlierData: () => false,
     backups: async () => [],
     hasPastZnode: async () => true,
     query: async (_member, query) => {
       const ids = (query as { only?: string[] }).only ?? [];
-      const sessions = ids.filter((id) => !this.#expiries.has(id)).map((id) => ({ id, namingPaths: [] }));
+      const sessions = ids
+        .filter((id) => !this.#expiries.has(id))
+        .map((id) => ({
+          id,
+          namingPaths: [...this.znodes.keys()].filter((path) => String(this.znodes.get(path)) === id),
+        }));
       return ok({ member: 1, result: { leads: true, applied: 1_000_000, sessions } as never });
     },
     storage: {
@@ -142,8 +153,22 @@ export class Scene {
   }
 
   client(session: number, member: number, state: Partial<ConnectionReport> = {}): this {
-    const idle = { waiting: null, waited: null, writes: 0, watches: { count: 0, paths: [] } };
-    const open = { address: 'client', label: null, openedAtMs: 0, closedAtMs: null, isClosing: false };
+    const idle = {
+      waiting: null,
+      waited: null,
+      writes: 0,
+      watches: { count: 0, paths: [] },
+      watchChanges: [],
+      lostReply: null,
+    };
+    const open = {
+      address: 'client',
+      password: new Uint8Array(),
+      label: null,
+      openedAtMs: 0,
+      closedAtMs: null,
+      isClosing: false,
+    };
     return this.traffic({
       member,
       connections: [{ session: String(session), role: 'application', ...open, ...idle, ...state }],
@@ -156,6 +181,8 @@ export class Scene {
   ): this {
     const recorder = new WriteRecorder();
     for (const { session, counter, path, kind = 'change' } of writes) {
+      if (kind === 'delete') this.znodes.delete(path);
+      else this.znodes.set(path, kind === 'createEphemeral' ? session : 0);
       const bytes = encodePacket((writer) => {
         writer.writeInt64(2 * epochZxids + counter);
         writer.writeInt64(session);
@@ -172,6 +199,7 @@ export class Scene {
 
   expire(sessions: readonly number[]): Promise<void> {
     for (const session of sessions) this.#expiries.set(String(session), this.nowMs);
+    for (const [path, owner] of this.znodes) if (sessions.includes(owner)) this.znodes.delete(path);
     return this.settle();
   }
 

@@ -1,0 +1,81 @@
+/**
+ * Applies the faults that target one session, on an embedded member and in the proxy of a ZooKeeper server. An
+ * affected connection stays open and delivers nothing. It is closed when the fault ends, because it has lost bytes.
+ */
+
+import type { SessionFault } from './member-faults.ts';
+
+/** The part of a `ConnectionObserver` that the faults need. */
+interface PacketReader {
+  readonly sessionId: string | null;
+  losesReplyIn: string | null;
+  fromClient(bytes: Uint8Array): void;
+  toClient(bytes: Uint8Array): number;
+  closed(): void;
+}
+
+export class FaultySessions {
+  readonly #connections = new Set<SessionFilter>();
+  #faults: readonly SessionFault[] = [];
+
+  /** `disconnect` closes both sides of the connection. */
+  filter(reader: PacketReader, disconnect: () => void): SessionFilter {
+    const connection = new SessionFilter(reader, {
+      disconnect,
+      faults: () => this.#faults,
+      onClosed: () => void this.#connections.delete(connection),
+    });
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  setFaults(faults: readonly SessionFault[]): void {
+    this.#faults = faults;
+    for (const connection of this.#connections) connection.update();
+  }
+}
+
+interface FilterHost {
+  faults(): readonly SessionFault[];
+  disconnect(): void;
+  onClosed(): void;
+}
+
+export class SessionFilter {
+  /** Nothing more may be forwarded to the server. */
+  isBlocked = false;
+  readonly #reader: PacketReader;
+  readonly #host: FilterHost;
+
+  constructor(reader: PacketReader, host: FilterHost) {
+    this.#reader = reader;
+    this.#host = host;
+  }
+
+  fromClient(bytes: Uint8Array): void {
+    const isHandshake = this.#reader.sessionId === null;
+    this.#reader.fromClient(bytes);
+    if (isHandshake) this.update();
+  }
+
+  /** Returns the bytes that the client receives. */
+  toClient(bytes: Uint8Array): Uint8Array {
+    const count = this.isBlocked ? 0 : this.#reader.toClient(bytes);
+    if (count === bytes.length) return bytes;
+    // The connection stays open until the fault has ended on every member, or the retry would lose its reply too.
+    this.isBlocked = true;
+    return bytes.subarray(0, count);
+  }
+
+  closed(): void {
+    this.#host.onClosed();
+    this.#reader.closed();
+  }
+
+  update(): void {
+    const faults = this.#host.faults().filter(({ session }) => session === this.#reader.sessionId);
+    this.#reader.losesReplyIn = faults[0]?.losesReplyIn ?? null;
+    if (faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
+    else if (this.isBlocked && faults.length === 0) this.#host.disconnect();
+  }
+}

@@ -1,0 +1,175 @@
+/** Gives the applications time to react to a failure, and then says what they have not recovered. */
+
+import { standardFaultKind } from '../../../api/aliases.ts';
+import type { CommandOutput } from '../../../api/commands.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { Outcome } from '../../../api/errors.ts';
+import type { FaultRecord } from '../../../api/faults/faults.ts';
+import { isEnsembleServing } from '../../../api/findings/findings.ts';
+import { sessionsListedMax } from '../../../api/tree/sessions.ts';
+import { durationText } from '../../../base/duration-text.ts';
+import { sequenceOf } from '../../../base/lock-recipes.ts';
+import { isWithin } from '../../../base/path.ts';
+import { ok } from '../../../base/result.ts';
+import { take } from '../../../base/take.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import { clientRecoveryMessages as messages } from '../../../i18n/messages/client-recovery.en.ts';
+import type { ClientSource } from './client-source.ts';
+import { type MissingItem, MissingItems, missingItemsMax } from './missing-items.ts';
+import type { SessionHistory } from './session-history.ts';
+import { shortList } from './session-text.ts';
+
+/** Apache's client waits up to two seconds before it reconnects. */
+const reactionMs = 3_000;
+/** A client may repeat a create whose reply it has lost after a longer pause. */
+const retryMs = 8_000;
+const updatePeriodMs = 400;
+const itemsAtOnceMax = 1_000;
+
+export interface RecoveryListener {
+  outstanding(item: MissingItem): void;
+  removed(item: MissingItem, hasReturned: boolean): void;
+}
+
+export class ApplicationRecovery {
+  readonly missing: MissingItems;
+  readonly #source: ClientSource;
+  readonly #sessions: () => SessionHistory;
+  readonly #listener: RecoveryListener;
+  #disturbedAtMs = 0;
+  #updateDueMs = 0;
+  /** Why the last read from the leader has failed. The next update repeats it. */
+  #readProblem: DisplayText | null = null;
+
+  constructor(source: ClientSource, sessions: () => SessionHistory, listener: RecoveryListener) {
+    this.#source = source;
+    this.#sessions = sessions;
+    this.#listener = listener;
+    this.missing = new MissingItems({ nowMs: source.nowMs, sessions, removed: listener.removed });
+  }
+
+  /** Call when something happens to which the clients may react. */
+  markDisturbed(): void {
+    this.#disturbedAtMs = this.#source.nowMs();
+  }
+
+  /** A client may still react to what has happened. */
+  get mayChange(): boolean {
+    return this.#source.nowMs() - this.#disturbedAtMs < retryMs || this.missing.all.length > 0;
+  }
+
+  /** Call after each change of the ensemble's view. */
+  update(view: EnsembleView): void {
+    const nowMs = this.#source.nowMs();
+    if (nowMs < this.#updateDueMs || this.#source.isDrill) return;
+    this.#updateDueMs = nowMs + updatePeriodMs;
+    const isServing = isEnsembleServing(view);
+    const pending = this.missing.all.filter(({ isOutstanding }) => !isOutstanding);
+    const faults = pending.length === 0 ? [] : this.#source.activeFaults();
+    for (const item of pending)
+      if (!isServing || faults.some((fault) => blocksClient(fault, item))) item.waitedFromMs = nowMs;
+    if (!isServing || pending.length + this.missing.unread.size === 0) return;
+    this.missing.discardWatched();
+    this.#updateDueMs = Number.POSITIVE_INFINITY;
+    this.#source.run(async () => {
+      try {
+        const confirmed = await this.#confirm();
+        this.#readProblem = confirmed.ok ? null : confirmed.error.what;
+      } finally {
+        this.#updateDueMs = this.#source.nowMs() + updatePeriodMs;
+      }
+    });
+  }
+
+  check(path: string): CommandOutput<'explanation.check'> {
+    const { health, engine } = this.#source.view();
+    const { live, ephemerals } = this.#sessions();
+    const applications = live.filter(({ role }) => role === 'application');
+    const items = this.missing.all.filter(({ description }) => isWithin(description.path, path));
+    const disconnected = applications.filter(
+      ({ id, connection, watched }) =>
+        connection.closedAtMs !== null &&
+        [...ephemerals.pathsOf(id), ...watched.keys()].some((it) => isWithin(it, path)),
+    );
+    const obstacles: DisplayText[] = [
+      ...(health.level === 'healthy' ? [] : [messages.notHealthy]),
+      ...this.#source.activeFaults().map(activeFaultText),
+      ...(disconnected.length === 0
+        ? []
+        : [messages.disconnected({ clients: shortList(disconnected.map(({ name }) => name)) })]),
+      ...(this.missing.isIncomplete ? [messages.tooManyItems({ count: missingItemsMax })] : []),
+    ];
+    if (this.#readProblem !== null && items.length + this.missing.unread.size > 0)
+      obstacles.push(messages.unverified({ problem: this.#readProblem }));
+    const mayRetry = [...ephemerals.all].some(
+      (it) => !it.isAcknowledged && sequenceOf(it.path) !== null && isWithin(it.path, path),
+    );
+    const neededMs = mayRetry ? retryMs : reactionMs;
+    const isEarly = this.#source.nowMs() - this.#disturbedAtMs < neededMs;
+    if (isEarly && obstacles.length === 0 && !items.some(({ isOutstanding }) => isOutstanding))
+      obstacles.push(messages.reacting({ duration: durationText(neededMs) }));
+    return {
+      isRecovered: obstacles.length + items.length === 0,
+      obstacles,
+      outstanding: items.slice(0, itemsAtOnceMax).map(({ description }) => description),
+      scope: [
+        messages.observed({ count: applications.length }),
+        ...(engine === 'zookeeper' ? [messages.unobserved] : []),
+      ],
+    };
+  }
+
+  /** Compares the items whose time is over with the leader's tree, which also has the writes that Muster has not seen. */
+  async #confirm(): Outcome<null> {
+    const untilMs = this.#source.nowMs() - reactionMs;
+    const due = this.missing.all
+      .filter((item) => !item.isOutstanding && item.waitedFromMs <= untilMs)
+      .slice(0, itemsAtOnceMax);
+    for (const { description } of due)
+      if (description.kind === 'ownLock') this.missing.unread.add(description.session);
+    const sessions = take(this.missing.unread, sessionsListedMax);
+    for (const id of sessions) this.missing.unread.delete(id);
+    const read = sessions.length === 0 ? ok(null) : await this.#readSessions(sessions);
+    if (!read.ok) for (const id of sessions) this.missing.unread.add(id);
+    if (!read.ok || due.length === 0) return read;
+    const exist = await this.#source.exist(due.map(({ description }) => description.path));
+    if (!exist.ok) return exist;
+    const obsolete = new Set(due.filter(({ requiresZnode }, index) => requiresZnode === !exist.value[index]));
+    this.missing.discard((item) => obsolete.has(item));
+    const left = new Set(this.missing.all);
+    for (const item of due.filter((it) => left.has(it))) {
+      item.isOutstanding = true;
+      this.#listener.outstanding(item);
+    }
+    return ok(null);
+  }
+
+  async #readSessions(only: string[]): Outcome<null> {
+    const listed = await this.#source.query(null, {
+      kind: 'listSessions',
+      after: null,
+      count: only.length,
+      only,
+    });
+    if (!listed.ok) return listed;
+    for (const { id, ephemerals, namingPaths } of listed.value.result.sessions) {
+      const shown =
+        ephemerals > namingPaths.length
+          ? await this.#source.query(null, { kind: 'showSession', id, namesMax: sessionsListedMax })
+          : null;
+      if (shown?.ok === false) return shown;
+      this.missing.read(id, shown?.value.result.ephemerals ?? namingPaths);
+    }
+    return ok(null);
+  }
+}
+
+function blocksClient({ request, client }: FaultRecord, { description }: MissingItem): boolean {
+  return request.fault.kind === 'clientLinks' || client?.session === description.session;
+}
+
+function activeFaultText({ id, request: { fault }, client }: FaultRecord): DisplayText {
+  return fault.kind === 'client' && fault.how === 'loseReply'
+    ? messages.noWriteYet({ id, client: client?.name, path: fault.path })
+    : messages.faultActive({ id, fault: standardFaultKind(fault.kind) });
+}

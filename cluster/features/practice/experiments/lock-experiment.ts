@@ -1,0 +1,150 @@
+/** Cuts off the holder of a lock, and adds what that client and its successor experience to the account. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
+import type { Outcome } from '../../../api/errors.ts';
+import { type FaultRecord, faultRequest } from '../../../api/faults/faults.ts';
+import { durationText } from '../../../base/duration-text.ts';
+import { fail, ok } from '../../../base/result.ts';
+import { encodeUtf8 } from '../../../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../../../client/client.ts';
+import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
+import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import {
+  clientRecoveryErrors as errors,
+  clientRecoveryMessages as messages,
+} from '../../../i18n/messages/client-recovery.en.ts';
+import type { ExplanationService } from '../explanation/explanation-service.ts';
+import type { FaultService } from '../faults/fault-service.ts';
+
+const lockPath = '/muster-lock';
+const names = { holder: 'client-a', waiter: 'client-b' };
+const sessionTimeoutMs = 6_000;
+const requestTimeoutMs = 3_000;
+const pollMs = 100;
+
+interface Source {
+  readonly faults: FaultService;
+  readonly explanations: ExplanationService;
+  readonly backgroundTasks: BackgroundTasks;
+  readonly drill: object | null;
+  view(): EnsembleView;
+}
+
+interface Run {
+  readonly holder: ZkClient;
+  readonly waiter: ZkClient;
+  /** The wall-clock times at which the clients have noticed each event. */
+  readonly times: { stopped?: number; acquired?: number; told?: number; reconnected?: number };
+  isCancelled: boolean;
+}
+
+export class LockExperiment {
+  readonly #source: Source;
+  #run: Run | null = null;
+  #finished: Promise<unknown> = Promise.resolve();
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  /** Resolves when the holder is cut off. The clients stay until that fault is repaired. */
+  async start(): Outcome<null> {
+    if (this.#source.drill !== null) return fail(errors.inDrill());
+    if (this.#run !== null) return fail(errors.experimentRunning());
+    const connect = () =>
+      createZkClient({
+        servers: this.#source.view().connect,
+        role: 'example',
+        sessionTimeoutMs,
+        requestTimeoutMs,
+      });
+    const run: Run = { holder: connect(), waiter: connect(), times: {}, isCancelled: false };
+    this.#run = run;
+    const injecting = this.#cutOffHolder(run);
+    this.#finished = this.#source.backgroundTasks.run(async () => {
+      try {
+        const injected = await injecting;
+        if (injected.ok) await this.#follow(run, injected.value);
+      } finally {
+        await Promise.all([run.holder.close(), run.waiter.close()]);
+        this.#run = null;
+      }
+    });
+    const injected = await injecting;
+    return injected.ok ? ok(null) : injected;
+  }
+
+  async close(): Promise<void> {
+    if (this.#run !== null) this.#run.isCancelled = true;
+    await this.#finished;
+  }
+
+  async #cutOffHolder({ holder, waiter, times }: Run): Outcome<FaultRecord> {
+    const failed = (problem: DisplayText) => fail(errors.experimentFailed({ path: lockPath, problem }));
+    const join = (client: ZkClient, name: string) =>
+      client.create({ path: `${lockPath}/lock-`, data: encodeUtf8(name), mode: 'ephemeralSequential' });
+    // The ensemble deletes a container after its last child.
+    const parent = await holder.create({ path: lockPath, mode: 'container' });
+    if (!parent.ok && parent.error.code !== 'nodeExists') return failed(parent.error.what);
+    const held = await join(holder, names.holder);
+    if (!held.ok) return failed(held.error.what);
+    const queued = await join(waiter, names.waiter);
+    if (!queued.ok) return failed(queued.error.what);
+    const watched = await waiter.getData(held.value, ({ kind }) => {
+      if (kind === 'nodeDeleted') times.acquired ??= Date.now();
+    });
+    if (!watched.ok) return failed(watched.error.what);
+    // A busy member reports its clients with a delay, and the fault takes the holder's name from that report.
+    const isReported = () =>
+      this.#source.explanations.clients.sessions.get(String(holder.exactSessionId))?.name === names.holder;
+    for (let waitedMs = 0; !isReported() && waitedMs < requestTimeoutMs; waitedMs += pollMs)
+      await sleep(pollMs);
+    holder.onState(({ kind }) => {
+      if (kind === 'disconnected') times.stopped ??= Date.now();
+      else if (kind === 'expired') times.told ??= Date.now();
+      else if (kind === 'connected') times.reconnected ??= Date.now();
+    });
+    return this.#source.faults.inject(
+      faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: held.value }),
+    );
+  }
+
+  async #follow(run: Run, { injectedAtMs }: FaultRecord): Promise<void> {
+    const { times } = run;
+    const failure = this.#source.explanations.open;
+    const unreported = new Map([
+      ['stopped', messages.holderStopped(names)],
+      ['acquired', messages.handedOver(names)],
+      ['told', messages.holderTold(names)],
+    ] as const);
+    while (failure !== null && !run.isCancelled) {
+      for (const [event, text] of unreported) {
+        const atMs = times[event];
+        if (atMs !== undefined && unreported.delete(event)) failure.events.add({ kind: 'data', atMs, text });
+      }
+      failure.experimentAnswer = answerOf(times, injectedAtMs);
+      // After a recovery that has lost writes, no member accepts the holder.
+      const isOverdue = failure.endedAtMs !== null && Date.now() - failure.endedAtMs > sessionTimeoutMs;
+      if (isOverdue || times.told !== undefined || times.reconnected !== undefined) return;
+      await sleep(pollMs);
+    }
+  }
+}
+
+function answerOf(
+  { stopped, acquired, told, reconnected }: Run['times'],
+  cutAtMs: number,
+): DisplayText | null {
+  if (acquired === undefined) return reconnected === undefined ? null : messages.lockKept(names);
+  const values = { ...names, acquired: durationText(acquired - cutAtMs) };
+  const handover =
+    stopped === undefined || stopped > acquired
+      ? messages.lockOverlap(values)
+      : messages.lockAnswer({ ...values, stopped: durationText(stopped - cutAtMs) });
+  const notice =
+    told === undefined
+      ? messages.notToldYet(names)
+      : messages.toldLate({ ...names, duration: durationText(Math.max(0, told - acquired)) });
+  return joinText([handover, notice], ' ');
+}

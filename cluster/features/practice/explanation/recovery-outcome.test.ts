@@ -1,0 +1,132 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type FaultRecord, faultRequest } from '../../../api/faults/faults.ts';
+import { watchBits } from '../../../engine/observation/watched-paths.ts';
+import { Scene } from './testing/scene.ts';
+
+const create = (scene: Scene, session: number, path: string) =>
+  scene.wait(1).write([{ session, counter: 1, kind: 'createEphemeral', path }]);
+const connect = (scene: Scene, session: number, watched: Record<string, keyof typeof watchBits> = {}) =>
+  scene.client(session, 1, {
+    watchChanges: Object.entries(watched).map(([path, kind]) => [path, watchBits[kind]]),
+  });
+const reconnect = (scene: Scene) => scene.wait(1).client(1, 2, { openedAtMs: scene.nowMs });
+const check = (scene: Scene, path = '/') => scene.service.clients.recovery.check(path);
+
+/** Lets the time for a reaction pass, including the reads from the leader. */
+async function outstanding(scene: Scene): Promise<readonly string[]> {
+  await scene.settle();
+  await scene.settle();
+  const items = scene.service.list().flatMap(({ account }) => account?.outstanding ?? []);
+  expect(check(scene).isRecovered).toBe(items.length === 0 && scene.activeFaults.length === 0);
+  return items.map(({ kind, path }) => `${kind} ${path}`);
+}
+
+async function expire(scene: Scene, ...sessions: number[]): Promise<readonly string[]> {
+  for (const session of sessions) scene.wait(1).client(session, 1, { closedAtMs: scene.nowMs });
+  expect(check(scene).isRecovered).toBe(false);
+  await scene.expire(sessions);
+  return outstanding(scene);
+}
+
+describe('a lost ephemeral znode', () => {
+  it('is outstanding once for each instance that has not registered again, however instances are named', async () => {
+    const namings = [
+      (instance: number) => `worker-${instance}`,
+      (instance: number) => `10.0.0.1:808${instance}`,
+      (_: number, session: number) => `node${String(session).padStart(10, '0')}`,
+      (_: number, session: number) => `_c_${10_000_000 + session}-ab12-4cde-8f00-123456789abc-node`,
+      (instance: number, session: number) => `w${instance}-0x1000a${session}`,
+    ];
+    const fates = fc.array(fc.constantFrom('stays', 'returns', 'fails'), { maxLength: 5 });
+    await fc.assert(
+      fc.asyncProperty(fc.constantFrom(...namings), fates, async (name, drawn) => {
+        const scene = new Scene();
+        const all = ['returns', ...drawn];
+        const register = (instance: number, session: number) =>
+          create(connect(scene, session), session, `/services/${name(instance, session)}`);
+        for (const i of all.keys()) register(i, i + 1);
+        const expired = all.flatMap((fate, i) => (fate === 'stays' ? [] : i + 1));
+        expect(await expire(scene, ...expired)).toHaveLength(expired.length);
+        create(connect(scene, 99), 99, '/services/worker-99');
+        for (const [i, fate] of all.entries()) if (fate === 'returns') register(i, i + 11);
+        expect(await outstanding(scene)).toHaveLength(all.filter((fate) => fate === 'fails').length);
+      }),
+      { seed: 1, numRuns: 40 },
+    );
+  });
+
+  it.each([
+    ['a lock that stays free', ['/l/lock-0000000001'], 0],
+    ['a lock of an unknown recipe that passes on', ['/l/m0000000001', '/l/m0000000002'], 0],
+    ['a semaphore', ['/s/leases/lease-0000000001'], 0],
+    ['an election with another candidate', ['/e/latch-0000000001', '/e/latch-0000000002'], 0],
+    ['an election without candidates', ['/e/latch-0000000001'], 1],
+  ])('is judged in %s', async (_, paths, count) => {
+    const scene = new Scene();
+    for (const [i, path] of paths.entries()) create(connect(scene, i + 1), i + 1, path);
+    expect(await expire(connect(scene, 2, { [paths[0] ?? '']: 'change' }), 1)).toHaveLength(count);
+  });
+
+  it('is not held against a client that is cut off, another subtree or a dismissed failure', async () => {
+    const scene = create(connect(new Scene(), 1), 1, '/a/b');
+    const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '/a/b' });
+    scene.activeFaults = [{ id: 'f1', request, client: { session: '1' } } as FaultRecord];
+    expect(await expire(scene, 1)).toEqual([]);
+    scene.activeFaults = [];
+    expect(await outstanding(scene)).toEqual(['ephemeral /a/b']);
+    expect([check(scene, '/a').isRecovered, check(scene, '/ab').isRecovered]).toEqual([false, true]);
+    scene.service.dismiss(1);
+    expect(await outstanding(scene)).toEqual([]);
+  });
+});
+
+describe('a lost watch', () => {
+  it('is outstanding unless its path has a watcher, or the awaited event has happened', async () => {
+    const scene = new Scene();
+    for (const path of ['/alone', '/shared', '/tree/leaf', '/created']) scene.znodes.set(path, 0);
+    connect(scene, 1, {
+      '/alone': 'children',
+      '/shared': 'change',
+      '/tree/leaf': 'change',
+      '/created': 'creation',
+      '/deleted': 'change',
+      '/absent': 'creation',
+    });
+    connect(scene, 2, { '/shared': 'change', '/tree': 'persistentRecursive' });
+    expect(await expire(scene, 1)).toEqual(['watch /alone', 'watch /absent']);
+    expect(await outstanding(connect(scene, 3, { '/alone': 'children' }))).toEqual(['watch /absent']);
+    expect(String(scene.account?.answers.clients)).toMatch(/^Not recovered: \/absent. Recovered: \/alone./);
+  });
+
+  it('is outstanding if a reconnection does not restore it, until the client closes its session', async () => {
+    const scene = reconnect(connect(new Scene(), 1, { '/config': 'creation' }));
+    const openedAtMs = scene.nowMs;
+    expect(await outstanding(scene)).toEqual(['watch /config']);
+    expect(
+      await outstanding(scene.client(1, 2, { openedAtMs, closedAtMs: scene.nowMs, isClosing: true })),
+    ).toEqual([]);
+  });
+});
+
+describe('a session with two sequential znodes', () => {
+  it.each([
+    ['lock-', 'lost reconnect create', true],
+    ['lock-', 'create reconnect create', true],
+    ['lock-', 'create create reconnect', false],
+    ['lock-', 'reconnect create create', false],
+    ['lock-', 'lost reconnect', false],
+    ['read-', 'lost reconnect create', false],
+    ['job-', 'lost reconnect create', true],
+    ['job-', 'create reconnect create', false],
+  ])('named %s, after "%s", waits for itself: %s', async (name, steps, isFlagged) => {
+    const scene = connect(new Scene(), 1);
+    for (const [i, step] of steps.split(' ').entries()) {
+      const path = `/q/${name}000000000${i}`;
+      if (step === 'reconnect') reconnect(scene);
+      else if (step === 'create') create(scene, 1, path);
+      else scene.znodes.set(path, 1);
+    }
+    expect(await outstanding(scene)).toEqual(isFlagged ? ['ownLock /q'] : []);
+  });
+});

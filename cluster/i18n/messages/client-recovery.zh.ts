@@ -1,0 +1,85 @@
+/** Chinese translation of client-recovery.en.ts. */
+import type { ErrorTranslation } from '../define-errors.ts';
+import type { Translation } from '../template.ts';
+import type { clientRecoveryErrors, clientRecoveryMessages } from './client-recovery.en.ts';
+
+export const clientRecovery: Translation<typeof clientRecoveryMessages> &
+  ErrorTranslation<typeof clientRecoveryErrors> = {
+  disconnect: '{client} 的连接被断开',
+  cut: '{client} 与所有成员的连接被切断',
+  expire: '{client} 的会话被强制过期',
+  loseReply: '{client} 下一次写入的响应将被丢弃',
+  loseReplyIn: '{client} 在 {path} 中下一次写入的响应将被丢弃',
+  replyLost: '对 {path} 的写入已应用。{client} 没有收到响应，而是失去了连接。',
+  healed: '{client} 的网络已修复。',
+  noReplyLost: '会话在出现匹配的写入之前已结束，因此没有丢失响应。',
+  reconnectionCause: '所有成员均健康时，有客户端重新连接',
+
+  ephemeral: '临时 znode {path} 已随会话 {session} 丢失，且没有后继者。',
+  ephemeralAdvice: '通常是客户端只在启动时创建它；请在每个新会话中重新创建。',
+  watch: '路径 {path} 失去了会话 {session} 的监视，且至今没有监视者。',
+  watchAdvice: '通常是客户端以为监视在会话结束后仍然有效；请在每个新会话中重新读取该路径并设置监视。',
+  reconnectedWatchAdvice:
+    '某些客户端库（如 kazoo）会在连接断开时丢弃监视；请在每次重连后重新读取该路径并设置监视。',
+  ownLock:
+    '会话 {session} 在 {path} 中排在自己的 znode 之后：它在重连前创建了 {first}，之后又创建了 {second}。',
+  duplicate:
+    '会话 {session} 在 {path} 中创建 {first} 时没有收到响应，随后又创建了 {second}。如果该路径是锁，该会话就排在了自己的 znode 之后。',
+  ownLockAdvice:
+    '通常是客户端在 ConnectionLoss 之后重复执行创建；请在名称中加入唯一标识，并在重试前先在子节点中查找它。',
+  notRecovered: '尚未恢复：{paths}。',
+  returned: '已恢复：{paths}。',
+
+  notHealthy: '集群不健康。`muster doctor` 会给出原因和下一步。',
+  faultActive: '故障 {id}（{fault}）仍然有效。`muster fault heal {id}` 可将其结束。',
+  noWriteYet: '故障 {id} 仍在等待 {client} 在 {path} 中的写入。`muster fault heal {id}` 可将其结束。',
+  disconnected: '这些客户端既未重连，会话也尚未过期：{clients}。',
+  reacting: '客户端还没有获得 {duration} 的反应时间。请使用更长的超时。',
+  unverified: 'Muster 无法读取客户端的 znode：{problem}',
+  tooManyItems:
+    '丢失的 znode 和监视超过 {count} 个，Muster 只跟踪这么多。`muster explain --all --dismiss` 可将其清除。',
+  observed: 'Muster 正在观察 {count} 个应用会话。',
+  unobserved: '在 Apache ZooKeeper 上，它无法观察使用 TLS 或服务器自身端口的客户端。',
+
+  holderStopped: '{holder} 发现连接已丢失，于是停止使用锁。',
+  handedOver: '{holder} 的会话过期，其 znode 被删除，{waiter} 获得了锁。',
+  holderTold: '{holder} 重新连上成员，此时才被告知会话已过期。',
+  lockAnswer:
+    '只有旧持有者等待通知时才会。{holder} 在 {stopped} 后自行停止。{acquired} 后它的会话过期，{waiter} 获得了锁。',
+  lockOverlap: '会。{waiter} 在 {acquired} 后获得了锁，而 {holder} 尚未察觉。此时只有防护令牌能保护资源。',
+  notToldYet: '在修复网络之前，没有成员能通知 {holder}。',
+  toldLate: '{holder} 在 {duration} 之后才得到通知，若它一直等待，两者就会同时使用锁这么久。',
+  lockKept: '这次不会：{holder} 在会话过期前重新连接，保住了锁。',
+
+  needsClient: {
+    what: '故障 `client` 的目标是客户端，而“{target}”指的是成员。',
+    todo: '请给出会话 ID（如 0x100000004）、临时 znode 或锁。',
+  },
+  needsMembers: {
+    what: '该故障的目标是成员，而“{target}”指的是客户端。',
+    todo: '请给出成员编号或选择器（如 leader），或改用故障 `client`。',
+  },
+  unusedPath: { what: '设置 `path` 只适用于丢失响应。', todo: '请去掉它，或使用 mode=loseReply。' },
+  unknownSession: { what: '会话 {target} 不存在或已结束。', todo: '请用 `muster session list` 列出客户端。' },
+  noOwner: {
+    what: '没有会话拥有 {target}：它既不是临时 znode，也不是有持有者的锁。',
+    todo: '请用 `muster session list` 列出客户端。',
+  },
+  severalHolders: { what: '有多个会话持有锁 {target}：{sessions}。', todo: '请指定其中一个会话。' },
+  notObserved: {
+    what: 'Muster 无法读取会话 {target} 的数据包。其客户端自 Muster 启动以来未曾连接，或者通过 TLS 或服务器自身端口连接 Apache ZooKeeper。',
+    todo: '请让客户端不经 TLS 连接到 `muster status` 输出的连接字符串。',
+  },
+  ownSession: { what: '会话 {target} 属于控制台。', todo: '请选择其他客户端的会话。' },
+  notConnected: { what: '{client} 没有可断开的连接。', todo: '请等待它重新连接。' },
+  alreadyTargeted: {
+    what: '故障 {id} 已作用于 {client}。',
+    todo: '请先用 `muster fault heal {id}` 结束它。',
+  },
+  inDrill: { what: '演练中没有针对单个客户端的故障。', todo: '请使用练习集群。' },
+  experimentRunning: { what: '锁实验仍在进行。', todo: '请修复其故障，几秒后重试。' },
+  experimentFailed: {
+    what: '实验客户端无法排队获取锁 {path}：{problem}',
+    todo: '请检查集群是否健康，以及是否允许任何客户端创建该路径。',
+  },
+};

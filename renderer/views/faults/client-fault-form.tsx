@@ -1,0 +1,93 @@
+/** Injects one of the four faults that target a single client. */
+
+import { Zap } from 'lucide-react';
+import { useState } from 'react';
+import { type FaultOf, isClientTarget } from '../../../cluster/api/faults/faults.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Field, TextInput } from '../../ui/field.tsx';
+import { CommandError } from '../command-error.tsx';
+import { useCommand } from '../use-command.ts';
+import { clientEffects } from './fault-description.ts';
+
+const actions = [
+  ['disconnect', 'faults.choice.disconnect'],
+  ['cut', 'faults.client.cut'],
+  ['expire', 'faults.choice.expire'],
+  ['loseReply', 'faults.choice.loseReply'],
+] as const;
+
+export function ClientFaultForm(props: { readonly target: string; readonly onInjected: () => void }) {
+  const t = useTranslate();
+  const { state, send } = useCommand('fault.inject');
+  const [target, setTarget] = useState(isClientTarget(props.target) ? props.target : '');
+  const [how, setHow] = useState<FaultOf<'client'>['how']>('disconnect');
+  const [path, setPath] = useState('');
+  return (
+    <form
+      aria-label={t('faults.name.client')}
+      className="flex flex-col gap-2"
+      onSubmit={async (event) => {
+        event.preventDefault();
+        const fault = { kind: 'client', how, path: (how === 'loseReply' && path) || '/' } as const;
+        const injected = await send({ fault, target, durationMs: null, probability: 1, seed: null });
+        if (injected.ok) props.onInjected();
+      }}
+    >
+      <Field
+        label={t('faults.client.target')}
+        control={(ids) => (
+          <TextInput
+            {...ids}
+            className="font-mono"
+            placeholder="/locks/orders"
+            value={target}
+            onChange={(event) => setTarget(event.target.value)}
+          />
+        )}
+      />
+      <fieldset aria-label={t('faults.field.how')} className="flex flex-col gap-2">
+        {actions.map(([action, label]) => (
+          <label key={action} className="flex items-start gap-2">
+            <input
+              type="radio"
+              name="how"
+              className="mt-1 accent-accent"
+              checked={action === how}
+              onChange={() => setHow(action)}
+            />
+            <span>
+              <span className="block font-medium first-letter:uppercase">{t(label)}</span>{' '}
+              <span className="block text-xs text-ink-2">{t(clientEffects[action])}</span>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      {how === 'loseReply' && (
+        <Field
+          label={t('faults.client.path')}
+          control={(ids) => (
+            <TextInput
+              {...ids}
+              className="font-mono"
+              placeholder="/"
+              value={path}
+              onChange={(event) => setPath(event.target.value)}
+            />
+          )}
+        />
+      )}
+      <CommandError state={state} />
+      <Button
+        changes
+        type="submit"
+        tone="danger"
+        className="self-end"
+        disabled={!isClientTarget(target) || state.kind === 'running'}
+        icon={<Zap size="0.875rem" aria-hidden />}
+      >
+        {t(state.kind === 'running' ? 'faults.injecting' : 'faults.inject')}
+      </Button>
+    </form>
+  );
+}

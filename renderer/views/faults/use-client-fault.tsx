@@ -1,0 +1,67 @@
+/** The dialog that injects a fault into one client, and then shows the account on the Overview. */
+
+import { lazy, useRef, useState } from 'react';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes } from '../../store/route.ts';
+import { selectIsPractice } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Dialog, DialogBoundary } from '../../ui/dialog.tsx';
+import { useOperations } from '../operations-context.tsx';
+
+const ClientFaultForm = lazy(async () => ({
+  default: (await import('./client-fault-form.tsx')).ClientFaultForm,
+}));
+
+interface Client {
+  /** A session id or a path. */
+  readonly target: string;
+  readonly name?: string;
+}
+
+export function useClientFault() {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const opener = useRef<HTMLElement | null>(null);
+  const [client, setClient] = useState<Client | null>(null);
+  const close = () => setClient(null);
+  const open = (chosen: Client, button: HTMLElement) => {
+    opener.current = button;
+    setClient(chosen);
+  };
+  const dialog = client !== null && (
+    <DialogBoundary onClose={close}>
+      <Dialog
+        title={t('faults.name.client')}
+        closeLabel={t('common.close')}
+        open
+        returnTo={opener}
+        onClose={close}
+      >
+        {client.name !== undefined && <p className="mb-2 font-medium wrap-anywhere">{client.name}</p>}
+        <ClientFaultForm
+          target={client.target}
+          onInjected={() => {
+            close();
+            navigate(entryRoutes.overview);
+          }}
+        />
+      </Dialog>
+    </DialogBoundary>
+  );
+  return { open, dialog };
+}
+
+/** Only the practice ensemble has this button. */
+export function ClientFaultButton({ target, label }: { readonly target: string; readonly label: string }) {
+  const { open, dialog } = useClientFault();
+  if (!useSelect(selectIsPractice)) return null;
+  return (
+    <>
+      <Button changes onClick={({ currentTarget }) => open({ target }, currentTarget)}>
+        {label}
+      </Button>
+      {dialog}
+    </>
+  );
+}
