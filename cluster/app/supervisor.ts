@@ -30,7 +30,6 @@ import { queryMember } from '../control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../control/supervisor/timeline.ts';
 import { machineMonotonicMs } from '../engine/member/protocol/member-messages.ts';
-import type { TrafficReport } from '../engine/observation/traffic-report.ts';
 import { Autopilot } from '../features/practice/autopilot/autopilot.ts';
 import { BackupService } from '../features/practice/backups/backup-service.ts';
 import { LockExperiment } from '../features/practice/experiments/lock-experiment.ts';
@@ -222,7 +221,7 @@ export class Supervisor {
     });
   }
 
-  #addTraffic(report: TrafficReport): void {
+  #addTraffic(report: Parameters<FaultService['addTraffic']>[0]): void {
     this.explanations.addTraffic(report);
     this.faults.addTraffic(report);
   }

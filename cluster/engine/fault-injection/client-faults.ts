@@ -6,7 +6,6 @@
 
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { Clock } from '../ports/clock.ts';
-import { resumedSessionId } from '../store/wire/connect-client.ts';
 import { DelayQueue } from './delay-queue.ts';
 import { type ClientFaults, noMemberFaults } from './member-faults.ts';
 
@@ -14,6 +13,9 @@ export type Accept = (link: ClientLink) => ClientHandler;
 
 /** Emulates the TCP window: reading pauses once this many bytes are buffered. */
 const windowBytes = 256 * 1024;
+
+/** In a connect request, the session id follows the length, protocol version, last zxid and timeout. */
+const sessionIdOffset = 20;
 
 /**
  * Whether an active fault applies to a new connection, given its first bytes and the numbers of connections
@@ -25,7 +27,8 @@ export function affectsNewConnection(
   handshake: Uint8Array,
   { affected, wanted }: { readonly affected: number; readonly wanted: number },
 ): boolean {
-  return resumedSessionId(handshake.subarray(4)) !== null || affected <= wanted;
+  const resumesSession = handshake.subarray(sessionIdOffset, sessionIdOffset + 8).some((byte) => byte !== 0);
+  return resumesSession || affected <= wanted;
 }
 
 export class FaultyClients {

@@ -6,6 +6,7 @@ import { fail, ok, type Result } from '../../../../base/result.ts';
 import { parseStatus } from '../../../../base/server-status.ts';
 import { encodeUtf8 } from '../../../../base/utf8.ts';
 import { createZkClient } from '../../../../client/client.ts';
+import { closeSession } from '../../../../client/close-session.ts';
 import type { MemberMessage, SupervisorMessage } from '../../../../engine/member/protocol/member-messages.ts';
 import type { MemberQuery, MemberQueryResult } from '../../../../engine/member/protocol/member-queries.ts';
 import { ownerCredential } from '../../../../engine/member/protocol/owner-key.ts';
@@ -13,7 +14,6 @@ import { maskAcl } from '../../../../engine/store/acl.ts';
 import { zookeeperDataMessages } from '../../../../i18n/messages/zookeeper-data.en.ts';
 import type { EnsembleStore } from '../../../supervisor/ensemble-store.ts';
 import type { ServerDirectory } from '../server-directory.ts';
-import { closeSession } from './close-session.ts';
 import { localWordSource, queryFailed, queryTimeoutMs, type ServerAddress } from './read-word.ts';
 import { describeClients, describeSessions, describeWatches } from './sessions.ts';
 
@@ -30,13 +30,14 @@ type Request = Extract<SupervisorMessage, { readonly kind: 'readLog' | 'query' |
 export async function answerRequest(message: Request, server: QueriedServer): Promise<MemberMessage> {
   const { request } = message;
   if (message.kind === 'operate' && message.operation.kind === 'expireSession') {
-    const closed = await closeSession(
-      { id: server.directory.id, port: server.clientPort },
-      message.operation,
-    );
+    const closed = await closeSession({ host: '127.0.0.1', port: server.clientPort }, message.operation);
     return closed.ok
       ? { kind: 'operated', request, outcome: { kind: 'accepted' } }
-      : { kind: 'queryResult', request, result: { kind: 'failed', error: closed.error } };
+      : {
+          kind: 'queryResult',
+          request,
+          result: { kind: 'failed', error: queryFailed(server.directory.id, closed.error.message) },
+        };
   }
   if (message.kind !== 'query') return { kind: 'done', request };
   const answer = await answerQuery(message.query, server);

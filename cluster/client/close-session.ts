@@ -3,20 +3,22 @@
  * and closes it. The server logs the same transaction as for an expiry, and tells the client that it has expired.
  */
 
-import type { Outcome } from '../../../../api/errors.ts';
-import { zxid } from '../../../../base/ids.ts';
-import { fail, ok } from '../../../../base/result.ts';
-import { openServerConnection } from '../../../../client/server-connection.ts';
-import { encodeConnectRequest } from '../../../../engine/store/wire/connect-client.ts';
-import { opcodes } from '../../../../engine/store/wire/opcodes.ts';
-import { encodePacket } from '../../../../engine/store/wire/packet.ts';
-import { queryFailed, queryTimeoutMs, type ServerAddress } from './read-word.ts';
+import type { ServerAddress } from '../base/connect-string.ts';
+import { zxid } from '../base/ids.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { encodeConnectRequest } from '../engine/store/wire/connect-client.ts';
+import { opcodes } from '../engine/store/wire/opcodes.ts';
+import { encodePacket } from '../engine/store/wire/packet.ts';
+import type { ConnectionFailure } from './connection-failure.ts';
+import { openServerConnection } from './server-connection.ts';
+
+const timeoutMs = 3_000;
 
 /** Resolves once the request is sent. The caller must check that the session has ended. */
 export function closeSession(
-  { id, port }: ServerAddress,
+  server: ServerAddress,
   { session, password = '' }: { readonly session: string; readonly password?: string | undefined },
-): Outcome<null> {
+): Promise<Result<null, ConnectionFailure>> {
   const credentials = { id: Buffer.alloc(8), password: Buffer.from(password, 'hex') };
   credentials.id.writeBigUInt64BE(BigInt(session));
   const request = encodePacket((writer) => {
@@ -25,19 +27,19 @@ export function closeSession(
   });
   return new Promise((resolve) => {
     const connection = openServerConnection({
-      server: { host: '127.0.0.1', port },
+      server,
       security: { tls: null, tunnel: null, probe: null, login: null },
-      hello: encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs: queryTimeoutMs, session: credentials }),
-      connectTimeoutMs: queryTimeoutMs,
+      hello: encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs, session: credentials }),
+      connectTimeoutMs: timeoutMs,
       events: {
         opened() {
           connection.send(request);
-          setTimeout(() => connection.close(), queryTimeoutMs).unref();
+          setTimeout(() => connection.close(), timeoutMs).unref();
           resolve(ok(null));
         },
         received: () => connection.close(),
         drained: () => undefined,
-        lost: ({ message }) => resolve(fail(queryFailed(id, message))),
+        lost: (failure) => resolve(fail(failure)),
       },
     });
   });
