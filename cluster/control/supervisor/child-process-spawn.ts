@@ -31,7 +31,11 @@ function spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result
     serialization: 'advanced',
     stdio: ['ignore', output, output, 'ipc'],
     execArgv: [...childNodeOptions],
-    env: { ...mallocEnvironment, ...process.env },
+    env: {
+      ...mallocEnvironment,
+      ...process.env,
+      ...(request.skipsExtraCertificates && { NODE_EXTRA_CA_CERTS: undefined }),
+    },
   });
   closeSync(output);
   child.on('message', (message) => listener.message(restoreMessages(message)));

@@ -13,7 +13,12 @@ export function embeddedLauncher({
     requestTimeoutMs: 2_000,
     launch: ({ id, folders }, listener) =>
       spawn.spawn(
-        { modulePath: memberModule, args: [`--member=${id}`], outputFile: folders.outputFile },
+        {
+          modulePath: memberModule,
+          args: [`--member=${id}`],
+          outputFile: folders.outputFile,
+          skipsExtraCertificates: true,
+        },
         listener,
       ),
   };

@@ -11,6 +11,8 @@ export interface SpawnRequest {
   readonly args: readonly string[];
   /** Standard output and error are appended here. */
   readonly outputFile: string;
+  /** The process opens no TLS connection, so Node need not parse the extra certificate authorities at its start. */
+  readonly skipsExtraCertificates?: true;
 }
 
 /** Signals that the supervisor sends. SIGSTOP and SIGCONT exist on POSIX systems only. */
