@@ -52,6 +52,7 @@ class MemberProgram {
   #trace: Trace | null = null;
   #configuration: MemberConfiguration | null = null;
   #context: FaultContext | null = null;
+  #traffic: TrafficObserver | null = null;
   #running: RunningMember | null = null;
   #proceed: (() => void) | null = null;
   #reportSlot = 0;
@@ -154,6 +155,7 @@ class MemberProgram {
       nowMs: Date.now,
       send: (report) => void this.#parent.send({ kind: 'traffic', report }),
     });
+    this.#traffic = traffic;
     const running = await runMember(this.#configuration, {
       incarnation,
       context: this.#context,
@@ -268,6 +270,7 @@ class MemberProgram {
 
   #report(isIdle = false): void {
     if (this.#running === null || this.#isExiting) return;
+    this.#traffic?.flushLogChanges();
     const report = this.#running.report();
     this.#isLeader = report.role === 'leader';
     void this.#parent.send({ kind: 'report', report, isIdle });

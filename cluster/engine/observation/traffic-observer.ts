@@ -56,7 +56,6 @@ export class TrafficObserver implements ObserverHost {
     }
     this.#tickedAtMs = nowMs;
     this.#tickDueMs = nowMs + nextWithinMs;
-    if (this.#logChanges.length > 0) this.flush();
     if (Math.abs(nowMs - this.#periodStartMs) < batchMs) return;
     this.#periodStartMs = nowMs;
     this.#isBatching = this.#changes > promptChangesMax;
@@ -99,6 +98,11 @@ export class TrafficObserver implements ObserverHost {
     else this.#logChanges.push(change);
     this.reportSoon();
   };
+
+  /** Call before a status report, so that a member is not seen to have caught up before its entries are counted. */
+  flushLogChanges(): void {
+    if (this.#logChanges.length > 0) this.flush();
+  }
 
   flush(): void {
     const atMs = this.nowMs();
