@@ -19,11 +19,8 @@ it.skipIf(!findKazoo().ok).each([
   onTestFinished(() => rmSync(bin, { recursive: true }));
   const program = [process.execPath, join(repositoryRoot, 'dist/node/muster.js')].map(shellQuote).join(' ');
   writeFileSync(join(bin, 'muster'), `#!/bin/sh\nexec ${program} "$@"\n`, { mode: 0o755 });
-  const example = [
-    kazooCommand('contenders', '').command,
-    join(repositoryRoot, 'docs/examples/worker.py'),
-    ...options,
-  ];
+  writeFileSync(join(bin, 'worker.py'), /```python\n([^`]+)/.exec(guide)?.[1] ?? '');
+  const example = [kazooCommand('contenders', '').command, join(bin, 'worker.py'), ...options];
   const env = { ...process.env, PATH: bin + delimiter + process.env['PATH'] };
   const result = await new Promise((resolve) =>
     execFile('sh', ['-c', script, 'recovery-test.sh', ...example], { env }, (error, stdout, stderr) =>
