@@ -76,6 +76,37 @@ for (const engine of engineNames) {
     expect(await (await connect(instance)).getChildren('/app')).toMatchObject({ value: [] });
   });
 
+  test(`counts the entries that an isolated leader discards on ${engine}`, options, async () => {
+    const instance = await home.up('--engine', engine);
+    const { members, leader } = await readEnsemble(instance);
+    const member = leader ?? 0;
+    const client = createZkClient({
+      servers: `127.0.0.1:${members.find(({ id }) => id === member)?.clientPort}`,
+    });
+    onTestFinished(() => client.close());
+    await client.create({ path: '/app' });
+    await sendCommand(
+      instance,
+      'fault.inject',
+      faultRequest.parse({ fault: { kind: 'partition' }, target: `${member}` }),
+    );
+    await Promise.all([1, 2, 3, 4, 5].map((i) => client.create({ path: `/app/${i}` })));
+    await expect.poll(explain, patiently).toMatch(/was elected/);
+    const entries = async () =>
+      (await sendCommand(instance, 'log.read', { member, from: null, count: 100 })).entries.map(
+        ({ index, path, timeMs }) => `${index} ${path} ${timeMs}`,
+      );
+    const before = await entries();
+    await sendCommand(instance, 'heal', {});
+    const accounts = () => sendCommand(instance, 'explanation.list', { run: null });
+    await expect.poll(async () => (await accounts()).at(-1)?.account?.isChanging, patiently).toBe(false);
+    const after = await entries();
+    const discarded = (await accounts())
+      .at(-1)
+      ?.account?.data.find((it) => it.kind === 'discarded' && it.member === member);
+    expect(discarded?.count ?? 0).toBe(before.filter((entry) => !after.includes(entry)).length);
+  });
+
   test(
     `counts missed entries and deleted znodes, and prints a working restore on ${engine}`,
     options,
