@@ -16,7 +16,8 @@ it('allows a read-only client only these commands', () => {
     connection.list connection.open connection.passphrases connection.protect connection.save
     connection.try connection.tryHosts copies.close copies.save copies.select
     drill.campaigns drill.check drill.document drill.files drill.history drill.list drill.read
-    drill.report drill.show drill.source ensemble.read explanation.list explanation.read explanation.show
+    drill.report drill.show drill.source ensemble.read
+    explanation.check explanation.list explanation.read explanation.show
     fault.list fault.plan faultSchedule.read
     identity.add identity.forget identity.read incident.answerRehearsal incident.checkKey incident.collect
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list

@@ -33,8 +33,8 @@ import {
 } from './workload/workload.ts';
 
 describe('faults', () => {
-  it('has one kind for each of the 25 primitives', () => {
-    expect(fault.options).toHaveLength(25);
+  it('has one kind for each of the 26 primitives', () => {
+    expect(fault.options).toHaveLength(26);
   });
 
   it('applies defaults to a request', () => {

@@ -8,9 +8,9 @@ const refusal = (engine: EngineName, settings: object) =>
 const kinds = fault.options.map(({ shape }) => shape.kind.value);
 
 describe('fault support', () => {
-  it('accepts the defaults of all kinds on Raft and of 16 on ZooKeeper', () => {
+  it('accepts the defaults of all kinds on Raft and of 17 on ZooKeeper', () => {
     const count = (engine: EngineName) => kinds.filter((kind) => refusal(engine, { kind }) === null).length;
-    expect([count('raft'), count('zookeeper')]).toEqual([25, 16]);
+    expect([count('raft'), count('zookeeper')]).toEqual([26, 17]);
   });
 
   it('refuses and omits the settings that an engine lacks', () => {

@@ -11,7 +11,7 @@ import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import {
-  clientRecoveryErrors as errors,
+  clientRecoveryErrors,
   clientRecoveryMessages as messages,
 } from '../../../i18n/messages/client-recovery.en.ts';
 import type { ExplanationService } from '../explanation/explanation-service.ts';
@@ -50,8 +50,8 @@ export class LockExperiment {
 
   /** Resolves when the holder is cut off. The clients stay until that fault is repaired. */
   async start(): Outcome<null> {
-    if (this.#source.drill !== null) return fail(errors.inDrill());
-    if (this.#run !== null) return fail(errors.experimentRunning());
+    if (this.#source.drill !== null) return fail(clientRecoveryErrors.inDrill());
+    if (this.#run !== null) return fail(clientRecoveryErrors.experimentRunning());
     const connect = () =>
       createZkClient({
         servers: this.#source.view().connect,
@@ -81,7 +81,8 @@ export class LockExperiment {
   }
 
   async #cutOffHolder({ holder, waiter, times }: Run): Outcome<FaultRecord> {
-    const failed = (problem: DisplayText) => fail(errors.experimentFailed({ path: lockPath, problem }));
+    const failed = (problem: DisplayText) =>
+      fail(clientRecoveryErrors.experimentFailed({ path: lockPath, problem }));
     const join = (client: ZkClient, name: string) =>
       client.create({ path: `${lockPath}/lock-`, data: encodeUtf8(name), mode: 'ephemeralSequential' });
     // The ensemble deletes a container after its last child.

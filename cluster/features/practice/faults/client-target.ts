@@ -8,7 +8,7 @@ import { lockQueue, sequenceOf } from '../../../base/lock-recipes.ts';
 import { nameOf, parentPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { queryMember } from '../../../control/supervisor/query-member.ts';
-import { clientRecoveryErrors as errors } from '../../../i18n/messages/client-recovery.en.ts';
+import { clientRecoveryErrors } from '../../../i18n/messages/client-recovery.en.ts';
 import type { FaultContext } from './fault-context.ts';
 
 export const namesClient = ({ fault, target }: FaultRequest): boolean =>
@@ -18,21 +18,21 @@ export async function findClient(
   context: FaultContext,
   { fault, target }: FaultRequest,
 ): Outcome<FaultRecord['client']> {
-  if (fault.kind !== 'client') return fail(errors.needsMembers({ target }));
-  if (context.drill !== null) return fail(errors.inDrill());
-  if (!isClientTarget(target)) return fail(errors.needsClient({ target }));
-  if (fault.how !== 'loseReply' && fault.path !== '/') return fail(errors.unusedPath());
+  if (fault.kind !== 'client') return fail(clientRecoveryErrors.needsMembers({ target }));
+  if (context.drill !== null) return fail(clientRecoveryErrors.inDrill());
+  if (!isClientTarget(target)) return fail(clientRecoveryErrors.needsClient({ target }));
+  if (fault.how !== 'loseReply' && fault.path !== '/') return fail(clientRecoveryErrors.unusedPath());
   const id = target.startsWith('/') ? await findOwner(context, target) : ok(String(BigInt(target)));
   if (!id.ok) return id;
   const shown = await queryMember(context, null, { kind: 'showSession', id: id.value, namesMax: 1 });
   if (!shown.ok) return shown;
   const named = { target: hexId(id.value) };
-  if (shown.value.result.session === null) return fail(errors.unknownSession(named));
+  if (shown.value.result.session === null) return fail(clientRecoveryErrors.unknownSession(named));
   const session = context.sessions().get(id.value);
-  if (session === undefined) return fail(errors.notObserved(named));
-  if (session.role === 'console') return fail(errors.ownSession(named));
+  if (session === undefined) return fail(clientRecoveryErrors.notObserved(named));
+  if (session.role === 'console') return fail(clientRecoveryErrors.ownSession(named));
   if (fault.how === 'disconnect' && session.connection.closedAtMs !== null)
-    return fail(errors.notConnected({ client: session.name }));
+    return fail(clientRecoveryErrors.notConnected({ client: session.name }));
   return ok({ session: session.id, name: session.name, ephemerals: shown.value.result.session.ephemerals });
 }
 
@@ -54,8 +54,8 @@ async function findOwner(context: FaultContext, target: string): Outcome<string>
   const names = queue?.contenders.slice(0, queue.holders) ?? sequential.slice(0, 1);
   const holders = [...new Set(names.flatMap((name) => children.get(name) ?? []))];
   if (holders.length > 1)
-    return fail(errors.severalHolders({ target, sessions: holders.map(hexId).join(', ') }));
-  return holders[0] === undefined ? fail(errors.noOwner({ target })) : ok(holders[0]);
+    return fail(clientRecoveryErrors.severalHolders({ target, sessions: holders.map(hexId).join(', ') }));
+  return holders[0] === undefined ? fail(clientRecoveryErrors.noOwner({ target })) : ok(holders[0]);
 }
 
 /** Maps each ephemeral znode to its session. The list has few znodes of each session, so the observed ones complete it. */
