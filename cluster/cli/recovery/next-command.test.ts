@@ -4,16 +4,26 @@ import { nextStep } from './next-command.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 
 const choices = [{ kind: 'import', id: 'b2', text: 'Import.' }] as const;
+/** The shells of Windows treat an unquoted comma as a separator. */
+const list = (text: string) => (process.platform === 'win32' ? `"${text}"` : text);
 
 it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
   [{ outcome: 'verified' }, {}, undefined],
   [{ outcome: 'blocked', next: null }, {}, undefined],
   [{ outcome: 'waiting' }, { new: true, yes: true }, 'Then run: --yes'],
-  [{ outcome: 'planned' }, { dryRun: true, without: [2, 3] }, 'To carry out this plan, run: --without 2,3'],
+  [
+    { outcome: 'planned' },
+    { dryRun: true, without: [2, 3] },
+    `To carry out this plan, run: --without ${list('2,3')}`,
+  ],
   [{ outcome: 'blocked' }, { dryRun: true, yes: true }, 'Then run: --yes --dry-run'],
   [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
   [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
-  [{ outcome: 'blocked', confirm: 'b2' }, { confirm: 'a1' }, 'To accept this, run: --confirm a1,b2'],
+  [
+    { outcome: 'blocked', confirm: 'b2' },
+    { confirm: 'a1' },
+    `To accept this, run: --confirm ${list('a1,b2')}`,
+  ],
   [
     { outcome: 'blocked', confirm: 'b2', next: { avoidsLoss: true } },
     {},
