@@ -49,21 +49,26 @@ it.each([
   expect(hosts.length).toBeLessThan(2);
 });
 
+// On Windows, the login always uses Java's own Kerberos.
 it.each([
   ['noTicket', 'noTicket', 'No Kerberos credentials available (default cache: KCM:)'],
   ['ticketExpired', 'error', 'Ticket expired (32)'],
   ['unknownService', 'error', 'Server zookeeper/zk1@A not found in Kerberos database (7)'],
   ['kerberos', 'noTicket', 'Improper format of Kerberos configuration file'],
-])("reports %s if the system's library answers %s: %s", async (expected, ...response) => {
-  vi.stubEnv('KRB5CCNAME', 'KCM:');
-  expect(
-    outcomeOf(
-      await loginWith(() => response, {}, true)
-        .begin()
-        .start(),
-    ),
-  ).toBe(expected);
-});
+])(
+  "reports %s if the system's library answers %s: %s",
+  { tags: ['posix'] },
+  async (expected, ...response) => {
+    vi.stubEnv('KRB5CCNAME', 'KCM:');
+    expect(
+      outcomeOf(
+        await loginWith(() => response, {}, true)
+          .begin()
+          .start(),
+      ),
+    ).toBe(expected);
+  },
+);
 
 it('does not accept a server that has not proved its identity', async () => {
   const exchange = loginWith(() => ['token', 'ticket', 'zookeeper/zk1'], { keytab: '/k' }).begin();
