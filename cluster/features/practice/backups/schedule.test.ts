@@ -111,6 +111,8 @@ it('reports a failure and retries with backoff', async () => {
 });
 
 it('keeps the schedule and does not overwrite unreadable metadata', async () => {
+  // Without a recent backup, the schedule would start one that can outlast the test.
+  await take();
   schedule.change({ everyMs: 3_600_000, kept: 7 });
   const metadataFile = join(backupStore.folder, 'notes.json');
   writeFileSync(metadataFile, 'unreadable');
