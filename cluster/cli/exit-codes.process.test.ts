@@ -70,7 +70,10 @@ it('gives 4 in every command if no server accepts a connection', {
     'backup restore': [file, '--path', '/app'],
     'workload start': ['--path', '/a'],
   };
+  // These commands have the option only to refuse it, which is a usage error.
+  const localOnly = ['explain', 'session expire', 'fault inject'];
   const lines = commands
+    .filter(({ name }) => !localOnly.includes(name))
     .filter(({ name, command }) => has(command, '--connection') && !withoutSession.includes(name))
     .flatMap(({ name, command }) => {
       const required = command.registeredArguments.filter((argument) => argument.required);

@@ -26,11 +26,12 @@ import {
 } from '../testing/zookeeper-faults.ts';
 
 describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
-  beforeAll(async () => {
+  async function startWithZnodes(): Promise<void> {
     await startEnsemble();
     const client = await connect(1);
     for (const path of ['/scratch', '/kept']) unwrap(await client.create({ path }));
-  });
+  }
+  beforeAll(startWithZnodes);
   afterAll(() => ensembles.cleanUp());
 
   // After every fault, all servers serve the data again.
@@ -283,6 +284,9 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
   });
 
   it('undoes file and configuration faults that a killed supervisor left', async () => {
+    // The earlier tests can leave damaged files, and a reopened ensemble does not start a server that has one.
+    await supervisor.close();
+    await startWithZnodes();
     const id = await stopFollower();
     const before = hashFiles(id);
     await inject(id, { kind: 'flipBits' });
