@@ -22,7 +22,7 @@ export const adviceMessages = defineMessages('advice', {
   stopRemovedMember:
     'Stop the process that uses the archived directory, and point its clients at the current members.',
   reduceLoad: 'Throttle or stop the busiest clients. Restarting members adds load.',
-  checkClients: 'Check the client network and session timeouts. The members are healthy.',
+  checkClients: 'Check that the clients are running, and then their network and their session timeouts.',
   restoreZnodes: 'If this was unintended, find the first deletion in the log and restore the missing znodes.',
   addVoter: 'Add a voter to tolerate one more failure.',
   start: 'Start the member.',

@@ -17,7 +17,7 @@ export const advice: Translation<typeof adviceMessages> = {
   startOrRemove: '在其他成员所知的地址启动它，或在多数成员正常时将其移除。',
   stopRemovedMember: '结束在已归档目录上运行的进程，并让其客户端连接到现有成员。',
   reduceLoad: '限制或停止最繁忙的客户端。重启成员只会增加负担。',
-  checkClients: '检查客户端的网络链路和会话超时设置。成员本身正常。',
+  checkClients: '先确认客户端仍在运行，再检查其网络链路和会话超时设置。',
   restoreZnodes: '若非有意删除，请在日志中找到首次删除的位置，再从备份恢复缺失的数据。',
   addVoter: '再添加一个投票成员，即可多容忍一个故障。',
   start: '启动该成员。',

@@ -242,6 +242,30 @@ describe('client rules', () => {
     expect(runHealthRule(sessionExpiryRule, 2_000, membersAt([72, 5]))).toEqual([]);
     expect(runHealthRule(sessionExpiryRule, 40_000, membersAt([73, 7]))).toEqual([]);
   });
+
+  it.each([
+    { connections: 0, expired: 6, atMs: 10_000, reported: [] },
+    { connections: 0, expired: 10, atMs: 10_000, reported: [{ expired: 4 }] },
+    { connections: 6, expired: 6, atMs: 10_000, reported: [{ expired: 6 }] },
+    { connections: 0, expired: 6, atMs: 60_000, reported: [{ expired: 6 }] },
+  ])(
+    'expect only the unconnected of six restored sessions to expire: $connections connected, $expired expired at $atMs ms',
+    ({ connections, expired, atMs, reported }) => {
+      const membersAt = (afterMs: number) => {
+        if (afterMs < 1_000) return [crashedWith()];
+        if (afterMs < 2_000) return [reports({ role: 'leader', serving: false, sessions: 0 })];
+        return [
+          reports({
+            role: 'leader',
+            sessions: 6,
+            connections,
+            sessionsExpired: afterMs < atMs ? 0 : expired,
+          }),
+        ];
+      };
+      expect(runHealthRule(sessionExpiryRule, atMs + 1_000, membersAt)).toMatchObject(reported);
+    },
+  );
 });
 
 describe('removed member rule', () => {
