@@ -1,6 +1,6 @@
 /** The account of a failure on real ensembles, compared with what the test's own clients did. */
 
-import { rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
@@ -142,5 +142,31 @@ it.skipIf(isZooKeeperMissing)(
     expect((await readEnsemble(instance)).members.filter(({ process }) => 'pid' in process)).toEqual([]);
     await forceRecovery(instance);
     expect(await explain()).toContain('Writes that Muster has no record of may be lost');
+  },
+);
+
+it.skipIf(isZooKeeperMissing)(
+  'reopens ZooKeeper servers that were killed while they wrote a snapshot',
+  async () => {
+    const flags = ['--engine', 'zookeeper', '--data', join(home.folder, 'data')];
+    const first = await home.up(...flags);
+    const { follower } = await writeWithoutFollower(first);
+    const { members } = await readEnsemble(first);
+    first.child.kill('SIGTERM');
+    await first.ended;
+    for (const { id, dataFolder } of members) {
+      const folder = join(dataFolder, 'version-2');
+      const complete = readdirSync(folder).find((name) => name.startsWith('snapshot.')) ?? '';
+      const logged = readdirSync(folder).find((name) => name.startsWith('log.')) ?? '';
+      // The follower was receiving a snapshot that is ahead of its log.
+      const zxid = Number.parseInt(logged.slice('log.'.length), 16) + (id === follower ? 10 : 1);
+      writeFileSync(
+        join(folder, `snapshot.${zxid.toString(16)}`),
+        readFileSync(join(folder, complete)).subarray(0, 100),
+      );
+    }
+    const second = await home.up(...flags);
+    await waitForHealth(second, 'healthy');
+    expect(await (await connect(second)).getChildren('/app')).toMatchObject({ value: { length: 12 } });
   },
 );

@@ -5,7 +5,13 @@ import { ok } from '../../../base/result.ts';
 import { type InspectionSource, inspectDirectories } from './inspection.ts';
 
 const readable = { kind: 'readable', last: { term: 2, index: 9 }, state: {}, fenced: null };
-const server = { kind: 'server', lastZxid: '9', damage: [] };
+const server = { kind: 'server', lastZxid: '9', snapshots: [], damage: [] };
+const withDamagedSnapshot = (zxid: string, start: object = {}) => ({
+  ...server,
+  snapshots: [{ file: 'snapshot.x', zxid }],
+  damage: [{ file: 'snapshot.x' }],
+  start: { refusedBy: 'none', zxid: '9', isConsistent: true, ...start },
+});
 const absent = { kind: 'absent' };
 
 interface Surveyed {
@@ -58,6 +64,21 @@ describe('a data directory', () => {
   ])('that is %s on %s is judged by its content', async (_, engine, sample, state) => {
     expect((await inspect(engine, [sample])).directories.get(1)?.state).toBe(state);
   });
+
+  it.each([
+    ['the logs replace', withDamagedSnapshot('9'), 'usable'],
+    ['is ahead of the logs', withDamagedSnapshot('10'), 'outdated'],
+    ['prevents the start', withDamagedSnapshot('9', { refusedBy: 'all' }), 'unusable'],
+    ['leaves a gap', withDamagedSnapshot('9', { isConsistent: false }), 'unusable'],
+    ['ends the replay early', withDamagedSnapshot('5', { zxid: '4' }), 'unusable'],
+    [
+      'is not the only damage',
+      { ...withDamagedSnapshot('9'), damage: [{ file: 'snapshot.x' }, { file: 'log.1' }] },
+      'unusable',
+    ],
+  ])('with a damaged snapshot that %s is judged by what ZooKeeper loads', async (_, directory, state) => {
+    expect((await inspect('zookeeper', [{ directory }])).directories.get(1)?.state).toBe(state);
+  });
 });
 
 describe('the last resort', () => {
@@ -66,6 +87,7 @@ describe('the last resort', () => {
     ['one member has data', 'raft', [readable, absent, absent], null, 'recover'],
     ['no member has data', 'raft', [absent, absent, absent], null, 'reset'],
     ['a majority can start', 'zookeeper', [server, server, absent], [1, 2], undefined],
+    ['a majority skips a snapshot', 'zookeeper', [server, withDamagedSnapshot('9'), absent], null, undefined],
     ['a majority would need an empty server', 'zookeeper', [server, absent, absent], [1, 2], 'recover'],
     ['no member has data', 'zookeeper', [absent, absent, absent], null, 'reset'],
   ])('if %s on %s', async (_, engine, directories, majority, kind) => {

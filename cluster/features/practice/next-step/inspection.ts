@@ -6,7 +6,7 @@ import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import { isEnsembleServing } from '../../../api/findings/findings.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
-import type { RecoverySurvey, SurveyedMember } from '../../../api/recovery/recovery.ts';
+import type { RecoverySurvey, ServerDirectory, SurveyedMember } from '../../../api/recovery/recovery.ts';
 import { startAgain } from '../../../api/recovery/start-again.ts';
 import { hexId } from '../../../base/ids.ts';
 import { majorityOf } from '../../../base/majority.ts';
@@ -41,7 +41,7 @@ export async function inspectDirectories(
     ({ member, standing }) => standing === 'voter' && directories.get(member)?.state === 'usable',
   );
   const isZooKeeper = ensemble.engine === 'zookeeper';
-  const hasQuorum = majority !== null && (!isZooKeeper || usable.length >= majorityOf(ensemble.health.total));
+  const hasQuorum = isZooKeeper ? usable.length >= majorityOf(ensemble.health.total) : majority !== null;
   if (hasQuorum || isEnsembleServing(ensemble)) return ok({ directories, hasQuorum, lastResort: null });
   const recovery = await (isZooKeeper ? planServerRecovery : planForcedRecovery)(source, survey.value);
   return ok({ directories, hasQuorum, lastResort: recovery ?? (await planRebuild(source)) });
@@ -92,7 +92,8 @@ function judgeDirectory(source: InspectionSource, surveyed: SurveyedMember): Dir
     (isEmpty ? null : directoryProblem(surveyed)) ??
     (dataErrors.has(error?.code ?? null) ? messages.directoryRejected({ member }) : null);
   if (problem !== null) return { state: 'unusable', problem, position, folders };
-  const isOutdated = directory.kind === 'server' && directory.isOutdated === true;
+  const isOutdated =
+    directory.kind === 'server' && (directory.isOutdated === true || endsBeforeSnapshot(directory));
   return { state: isEmpty ? 'empty' : isOutdated ? 'outdated' : 'usable', problem, position, folders };
 }
 
@@ -107,13 +108,24 @@ function directoryProblem({ member, directory, olderCopy, standing }: SurveyedMe
     case 'foreign':
       return messages.directoryUnusable({ member });
     case 'server':
-      return directory.damage.some(({ file }) => file !== 'myid')
-        ? messages.directoryDamaged({ member })
-        : null;
+      return loadsAllTransactions(directory) ? null : messages.directoryDamaged({ member });
     case 'readable':
       if (directory.state === null) return messages.directoryDamaged({ member });
       return olderCopy || directory.fenced !== null ? messages.directoryUnusable({ member }) : null;
   }
+}
+
+/** A kill can leave an incomplete snapshot. ZooKeeper skips it, and replays its logs from an earlier one. */
+function loadsAllTransactions({ damage, snapshots, start, lastZxid }: ServerDirectory): boolean {
+  const loadsWholeTree = start?.refusedBy === 'none' && start.isConsistent && start.zxid === lastZxid;
+  return damage.every(
+    ({ file }) => file === 'myid' || (loadsWholeTree && snapshots.some((snapshot) => snapshot.file === file)),
+  );
+}
+
+/** A damaged snapshot from a leader may have held transactions that no other file of the server has. */
+function endsBeforeSnapshot({ snapshots, lastZxid }: ServerDirectory): boolean {
+  return snapshots.some(({ zxid }) => Number(zxid) > Number(lastZxid));
 }
 
 /** Null if no member can be the survivor. */
