@@ -43,7 +43,8 @@ it.skipIf(isZooKeeperMissing)(
     await collectOutage(page, servers.configurations);
     await runPhases(page, ['Stop']);
     await currentPhase(page).getByRole('heading', { name: 'Start' }).waitFor(slowStep);
-    expect(await notifications()).toEqual([expect.stringMatching(/quorum/i)]);
+    // All servers are stopped while the log is damaged, so a poll can see either state first.
+    expect(await notifications()).toEqual([expect.stringMatching(/quorum|No server is reachable/i)]);
     await quit();
     ({ app, page, native } = await launchApp(home, '--members', '1'));
     await resumeRepair(page, /server 2.*server 3/);
