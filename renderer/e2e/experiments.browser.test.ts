@@ -14,7 +14,11 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   let page: Page;
   beforeAll(async () => {
     live = await LiveConsole.open(['--engine', process.env['TEST_ENGINE'] ?? 'raft']);
-    page = await live.page('#/overview', { viewport: { width: 1280, height: 720 }, showsDetails: false });
+    page = await live.page('#/overview', {
+      viewport: { width: 1280, height: 720 },
+      showsDetails: false,
+      reducedMotion: 'no-preference',
+    });
   });
   afterAll(() => live?.close());
 

@@ -15,6 +15,8 @@ const run = promisify(execFile);
 /** Long enough for a heavily loaded machine. */
 const actionTimeoutMs = 60_000;
 const desktopViewport = { width: 1440, height: 900 } as const;
+/** Without a GPU, animations can double Chromium's CPU time. The benchmarks keep them, because users see them. */
+const reducedMotion = process.env['MUSTER_BENCH_MINUTES'] === undefined ? 'reduce' : 'no-preference';
 
 interface PageOptions extends BrowserContextOptions {
   /** Shows the offer of the first start. */
@@ -74,6 +76,7 @@ export class LiveConsole {
     const context = await (await this.launchBrowser()).newContext({
       viewport: desktopViewport,
       locale: 'en-US',
+      reducedMotion,
       ...options,
     });
     this.setPreferences({ tourSeen: !firstTime, showsDetails });
