@@ -21,7 +21,7 @@ import { patienceMs } from './rules.ts';
 import { serverFolder } from './testing/server-folder.ts';
 
 const readable = { kind: 'readable', last: { term: 2, index: 9 }, state: {}, fenced: null };
-const intact = { kind: 'server', lastZxid: '9', damage: [] };
+const intact = { kind: 'server', lastZxid: '9', snapshots: [], damage: [] };
 const absent = { kind: 'absent' };
 const notServing: SampleMember = { report: { serving: false } };
 
