@@ -67,6 +67,11 @@ it.each([
 });
 
 it('logs that a follower lost acknowledged entries', async () => {
+  // The follower loses only the writes of two seconds, so the clients must have resumed after the previous fault.
+  const committed = () => Math.max(...supervisor.view().members.map(({ report }) => report?.commit ?? 0));
+  await stableLeader();
+  const before = committed();
+  await expect.poll(committed).toBeGreaterThan(before + 30);
   const leader = await stableLeader();
   const since = Date.now();
   const id = await inject({ kind: 'lieAboutSync' }, leader === 1 ? '2' : '1');
