@@ -43,7 +43,7 @@ it.skipIf(isZooKeeperMissing)(
     await collectOutage(page, servers.configurations);
     await runPhases(page, ['Stop']);
     await currentPhase(page).getByRole('heading', { name: 'Start' }).waitFor(slowStep);
-    // All servers are stopped while the log is damaged, so a poll can see either state first.
+    // The set-up stops all servers before it restarts one, so the first notification can report either state.
     expect(await notifications()).toEqual([expect.stringMatching(/quorum|No server is reachable/i)]);
     await quit();
     ({ app, page, native } = await launchApp(home, '--members', '1'));

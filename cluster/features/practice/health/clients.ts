@@ -41,7 +41,7 @@ export const overloadRule = statelessRule(({ reporting, leader }) =>
 const expiryWindowMs = 30_000;
 const expiredMin = 3;
 const expiredShareMin = 0.2;
-/** The default maximum session timeout, and a margin for the report. */
+/** A restored session expires within the default maximum session timeout of 40 s. The rest allows for its report. */
 const restoredExpiryMs = 45_000;
 
 /**

@@ -115,7 +115,7 @@ function directoryProblem({ member, directory, olderCopy, standing }: SurveyedMe
   }
 }
 
-/** A kill can leave an incomplete snapshot. ZooKeeper skips it, and replays its logs from an earlier one. */
+/** A killed server can leave an incomplete snapshot. ZooKeeper then loads an earlier one and replays the logs. */
 function loadsAllTransactions({ damage, snapshots, start, lastZxid }: ServerDirectory): boolean {
   const loadsWholeTree = start?.refusedBy === 'none' && start.isConsistent && start.zxid === lastZxid;
   return damage.every(
