@@ -1,8 +1,9 @@
 // One Vitest project per kind of test, selected by file suffix (CONTRIBUTING.md). Groups run sequentially so
 // that tests with real processes do not compete with the others for CPU.
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { compiledModulesPlugin } from './build/compile-modules.js';
 import { findElectron, hostContext } from './build/electron-binary.js';
 import { mutationPool } from './build/mutation-pool.ts';
 import { mutationPlugin } from './build/seeded-bugs/mutation.js';
@@ -27,12 +28,13 @@ const exactImports: Plugin = {
     importer !== undefined && /^\.\.?\/.*\.tsx?$/.test(source) ? posix.join(importer, '..', source) : null,
 };
 const plugins = [
+  seededEdits === undefined ? compiledModulesPlugin() : mutationPlugin(JSON.parse(seededEdits)),
   exactImports,
-  ...(seededEdits === undefined ? [] : [mutationPlugin(JSON.parse(seededEdits))]),
 ];
 
-const seedTests = 'build/seed-tests.ts';
-const quickSetup = [seedTests, 'build/skip-quick-tests.ts'];
+/** The measurement comes first, so that it includes the other hooks. */
+const setup = ['build/measure-file.ts', 'build/seed-tests.ts'];
+const quickSetup = [...setup, 'build/skip-quick-tests.ts'];
 process.env['TEST_TAGGED_FILES'] = filesWithSlowPart('tagged', process.env).join(' ');
 const globalSetup = ['build/build-once.ts'];
 // .cache contains source copies for the seeded bugs, including their tests.
@@ -93,13 +95,28 @@ const withProcesses = {
   tags,
   expect: expectOptions,
   globalSetup,
-  setupFiles: [seedTests],
+  setupFiles: setup,
   env,
   // These timeouts detect hung tests. They leave a wide margin for slow machines.
   testTimeout: 240_000,
   hookTimeout: 120_000,
 };
+const preload = `--require ${JSON.stringify(join(import.meta.dirname, 'build/optimize-later.cjs'))}`;
+/** The packaged app refuses NODE_OPTIONS, and the benchmarks must measure the programs as users run them. */
+const shortProcesses =
+  process.version.startsWith('v20.') && excludedElectronTests.length > 0 && process.platform === 'linux'
+    ? { ...env, NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${preload}` }
+    : env;
 const slow = { ...withProcesses, testTimeout: 360_000, hookTimeout: 240_000 };
+/** React logs its warnings only in a development build, which is slower. These tests reach every screen with it. */
+const warningTests = ['renderer/e2e/{random-walk,screens}.browser.test.ts'];
+const inBrowser = {
+  ...slow,
+  setupFiles: [...setup, 'renderer/testing/browser-setup.ts'],
+  // Electron windows share the display's keyboard focus.
+  maxWorkers: excludedElectronTests.length > 0 ? workers.browser : 1,
+  sequence: { groupOrder: 3 },
+};
 /** Only `npm run bench-console` sets this variable. */
 const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**/*.bench.test.ts'];
 /** These damage the servers of the target, so they run only if one is named. */
@@ -172,6 +189,7 @@ const configuration = defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...withProcesses,
           name: 'smoke',
@@ -183,9 +201,11 @@ const configuration = defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...withProcesses,
           name: 'process',
+          env: shortProcesses,
           maxWorkers: workers.process,
           include: ['**/*.process.test.ts'],
           exclude: [...ignored, ...smoke],
@@ -193,9 +213,11 @@ const configuration = defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...slow,
           name: 'interop',
+          env: shortProcesses,
           maxWorkers: workers.process,
           include: ['**/*.interop.test.ts'],
           exclude: ignored,
@@ -203,30 +225,37 @@ const configuration = defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...slow,
           name: 'paxos',
-          env: { ...slow.env, TEST_ENGINE: 'paxos' },
+          env: { ...shortProcesses, TEST_ENGINE: 'paxos' },
           maxWorkers: workers.process,
           include: ['cluster/verify/e2e/interop/{java-client,zkcli,kazoo}.interop.test.ts'],
           sequence: { groupOrder: 2 },
         },
       },
       {
+        plugins,
         test: {
-          ...slow,
-          name: 'browser',
-          // React logs its warnings only in a development build.
-          env: { ...slow.env, TEST_BUILD: process.env['TEST_BUILD'] ?? 'development' },
-          setupFiles: [seedTests, 'renderer/testing/browser-setup.ts'],
-          // Electron windows share the display's keyboard focus.
-          maxWorkers: excludedElectronTests.length > 0 ? workers.browser : 1,
-          include: ['**/*.browser.test.ts'],
-          exclude: [...ignored, ...excludedElectronTests],
-          sequence: { groupOrder: 3 },
+          ...inBrowser,
+          name: 'warnings',
+          env: { ...shortProcesses, TEST_BUILD: 'development' },
+          include: warningTests,
         },
       },
       {
+        plugins,
+        test: {
+          ...inBrowser,
+          name: 'browser',
+          env: { ...shortProcesses, TEST_BUILD: process.env['TEST_BUILD'] ?? 'production' },
+          include: ['**/*.browser.test.ts'],
+          exclude: [...ignored, ...excludedElectronTests, ...warningTests],
+        },
+      },
+      {
+        plugins,
         test: {
           ...slow,
           name: 'bench',
@@ -237,6 +266,7 @@ const configuration = defineConfig({
         },
       },
       {
+        plugins,
         test: {
           ...slow,
           name: 'deployment',

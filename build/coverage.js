@@ -77,7 +77,9 @@ runTests([
   `--coverage.reportsDirectory=${folder}`,
   ...positionals,
 ]);
-if (values.browser) runTests(['--project=browser', ...positionals], { TEST_PAGE_COVERAGE: pageCoverageFile });
+// Only the development build has source maps.
+const pageCoverage = { TEST_PAGE_COVERAGE: pageCoverageFile, TEST_BUILD: 'development' };
+if (values.browser) runTests(['--project=browser', '--project=warnings', ...positionals], pageCoverage);
 const rendered = componentsInChromium();
 const missing = uncoveredComponents().filter((component) => !rendered.has(component));
 console.log(`\n${missing.length} components are not rendered by these tests:`);

@@ -7,6 +7,8 @@ export const entries = [
   'electron/preload/preload.ts',
   'vitest.config.ts',
   'build/build-once.ts',
+  'build/adapt-module.js',
+  'build/measure-file.ts',
   'build/seed-tests.ts',
   'build/skip-quick-tests.ts',
   'renderer/views/testing/dom-setup.ts',

@@ -9,8 +9,6 @@
  * @typedef {object} TestFile
  * @property {string} name
  * @property {string} status
- * @property {number} [startTime]
- * @property {number} [endTime]
  * @property {string} [message] why the file did not load
  * @property {readonly { readonly status: string, readonly fullName: string, readonly tags?: readonly string[], readonly meta?: { readonly isQuick?: boolean } }[]} assertionResults
  *
@@ -80,15 +78,4 @@ export function summarizeReport(report, { omittedTags }) {
 export function formatSummary({ passed, failed, skipped }) {
   const line = `${passed} passed, ${failed} failed`;
   return skipped > 0 ? `${line}, ${skipped} skipped` : line;
-}
-
-/** From the start of a file's first test to the end of its last. @param {Report} report @param {number} count */
-export function slowestFiles(report, count) {
-  return report.testResults
-    .map(({ name, startTime = 0, endTime = 0 }) => ({
-      file: name,
-      seconds: Math.round((endTime - startTime) / 1000),
-    }))
-    .sort((a, b) => b.seconds - a.seconds)
-    .slice(0, count);
 }

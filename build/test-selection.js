@@ -2,12 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { isBelow, testFile } from './layers.js';
+import { sourceFile } from './layers.js';
 import { repositoryRoot } from './make.js';
-import { groups, testsOf } from './mutation-groups.js';
-import { guardBugs } from './seeded-bugs/bugs.js';
 
-/** `npm test` loads these only after a change in their folder, or in code that they protect. Most take 1.5 s or more. */
+/** `npm test` loads these only after a change in a module that they import. Most take 1.5 s or more. */
 const slowFiles = [
   'build/canary.test.ts',
   'build/tidy.test.ts',
@@ -149,28 +147,20 @@ export function changedFiles(cwd = repositoryRoot) {
   return [...new Set(files.filter(Boolean))];
 }
 
-/** The tests that the seeded bugs and the mutation groups name for a file. They can be in any folder. @param {string} file */
-function protectingTests(file) {
-  const bugs = guardBugs.filter(({ edits }) => edits.some((edit) => edit.file === file));
-  const own = Object.values(groups).filter(({ folders }) => folders.some((folder) => isBelow(file, folder)));
-  // Tests with the tag `slow` count for neither, so only the files that `npm test` does not load are missing.
-  return [...bugs.flatMap(({ tests }) => tests), ...(testFile.test(file) ? [] : own.flatMap(testsOf))].filter(
-    isListed,
-  );
-}
-
 /**
- * The unit and DOM test files that are beside the changed files or protect them, and of which `npm test` leaves out
- * some or all tests.
+ * The modules whose importers must be tested after a change. Vitest follows only imports of modules, so a script or
+ * a data file stands for the modules in its folder, or in the nearest folder above it that has any.
  * @param {readonly string[]} changed
  */
-export function omittedTestsFor(changed) {
-  const beside = [...new Set(changed.map(posix.dirname))]
-    .filter((folder) => existsSync(join(repositoryRoot, folder)))
-    .flatMap((folder) => readdirSync(join(repositoryRoot, folder)).map((name) => posix.join(folder, name)));
-  return [...new Set([...beside, ...changed.flatMap(protectingTests)])]
-    .filter(
-      (file) => /\.test\.tsx?$/.test(file) && !/\.(?:process|interop|browser|bench|deployment)\./.test(file),
-    )
-    .filter((file) => isListed(file) || readFileSync(join(repositoryRoot, file), 'utf8').includes("'slow'"));
+export function changedModules(changed) {
+  /** @param {string} folder @returns {string[]} */
+  const modulesNear = (folder) => {
+    if (folder === '.') return [];
+    const names = existsSync(join(repositoryRoot, folder)) ? readdirSync(join(repositoryRoot, folder)) : [];
+    const modules = names.filter((name) => sourceFile.test(name)).map((name) => `${folder}/${name}`);
+    return modules.length > 0 ? modules : modulesNear(posix.dirname(folder));
+  };
+  return [
+    ...new Set(changed.flatMap((file) => (sourceFile.test(file) ? file : modulesNear(posix.dirname(file))))),
+  ];
 }

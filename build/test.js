@@ -1,14 +1,18 @@
-// `npm test`: the quick tests, and the other unit tests that concern the changed files. `--slow` runs the slow tests
-// instead, and `--all` runs both with the tests tagged `exhaustive`. A file filter selects among all tests:
-// `npm test -- cluster/engine/raft`. Other arguments go to Vitest. With CI=true or --ci a skipped test fails the run.
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+// `npm test`: the quick tests, and the other unit tests that import a changed file. `--slow` runs the slow tests
+// instead, `--stage=NAME` those of one stage of CI, and `--all` runs all with the tests tagged `exhaustive`. A file
+// filter selects among all tests: `npm test -- cluster/engine/raft`. Other arguments go to Vitest. With CI=true or
+// --ci a skipped test fails the run.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { parseCLI } from 'vitest/node';
+import { compileModules } from './compile-modules.js';
 import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { bin, runNode } from './run-node.js';
-import { formatSummary, mergeReports, slowestFiles, summarizeReport } from './test-report.js';
-import { changedFiles, omittedTestsFor } from './test-selection.js';
+import { formatSummary, mergeReports, summarizeReport } from './test-report.js';
+import { changedFiles, changedModules, omittedFiles } from './test-selection.js';
+import { selectStage, stageNames } from './test-stages.js';
+import { formatFileTimes } from './test-times.js';
 
 const testsTimeoutMs = 180 * 60_000;
 /** Why a run leaves out the tests with a tag. @type {Readonly<Record<string, string>>} */
@@ -25,25 +29,22 @@ const unsupportedTags = [
 ];
 /** The two groups run in parallel, because loading the console uses only one core. */
 const quickProjects = [['unit'], ['dom', 'smoke']];
-/** Vitest's main process transforms every module, which leaves much short-lived garbage. */
+/** Vitest's main process transforms every test file, which leaves much short-lived garbage. */
 const v8Options = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /** @typedef {import('./test-report.js').Report} Report */
 
-/** @param {readonly string[]} args @param {NodeJS.ProcessEnv} env @param {string} name @returns {Promise<Report>} */
+/** @param {readonly string[]} args beginning with Vitest's command @param {NodeJS.ProcessEnv} env @param {string} name @returns {Promise<Report>} */
 async function runVitest(args, env, name) {
   const reportFile = join(repositoryRoot, `.cache/${name}-report.json`);
   mkdirSync(dirname(reportFile), { recursive: true });
   rmSync(reportFile, { force: true });
   const reporter = ['--reporter=json', `--outputFile.json=${reportFile}`];
-  const { code, text } = await runNode(
-    [...v8Options, bin('vitest/vitest.mjs'), 'run', ...reporter, ...args],
-    {
-      timeoutMs: testsTimeoutMs,
-      output: 'inherit',
-      env,
-    },
-  );
+  const { code, text } = await runNode([...v8Options, bin('vitest/vitest.mjs'), ...args, ...reporter], {
+    timeoutMs: testsTimeoutMs,
+    output: 'inherit',
+    env,
+  });
   if (!existsSync(reportFile)) {
     console.log(`FAILED  Vitest exited without a report${text}`);
     return { numPassedTests: 0, numFailedTests: 1, testResults: [] };
@@ -55,13 +56,16 @@ async function runVitest(args, env, name) {
   return isExplained ? report : { ...report, numFailedTests: 1 };
 }
 
+/** @param {readonly string[]} omittedTags */
+const tagFilters = (omittedTags) => omittedTags.map((tag) => `--tagsFilter=!${tag}`);
+
 /**
  * Runs the tests tagged `alone` after the others, one file at a time.
  * @param {{ name?: string, options: readonly string[], filters: readonly string[], omittedTags: readonly string[], env: NodeJS.ProcessEnv }} run
  * @returns {Promise<Report>}
  */
 async function runTests({ name = 'test', options, filters, omittedTags, env }) {
-  const args = [...options, ...omittedTags.map((tag) => `--tagsFilter=!${tag}`)];
+  const args = ['run', ...options, ...tagFilters(omittedTags)];
   // The second run selects by file, and would ignore a filter by name.
   if (filters.some((filter) => /^(-t|--testNamePattern)/.test(filter)))
     return runVitest([...args, ...filters], env, name);
@@ -100,21 +104,15 @@ function printSkipped(skipped) {
   }
 }
 
-/** Keeps the transformed modules for the next run. @param {readonly string[]} projects */
-function quickOptions(projects) {
-  const cache = join(repositoryRoot, 'node_modules/.cache', `vitest-${projects[0]}`);
-  return [
-    '--reporter=minimal',
-    '--experimental.fsModuleCache',
-    `--experimental.fsModuleCachePath=${cache}`,
-    ...projects.map((name) => `--project=${name}`),
-  ];
-}
+/** @param {readonly string[]} projects */
+const quickOptions = (projects) => ['--reporter=minimal', ...projects.map((name) => `--project=${name}`)];
 
 /** With further options, one process runs all projects, so that an output file is written once. @param {readonly string[]} filters @param {readonly string[]} omittedTags */
 async function runQuickTests(filters, omittedTags) {
   const env = { TEST_SAMPLE: 'true', TEST_SLOW: 'false' };
   const groups = filters.length === 0 ? quickProjects : [quickProjects.flat()];
+  // Otherwise each group would compile them.
+  await compileModules();
   const reports = await Promise.all(
     groups.map((projects) =>
       runTests({ name: projects.join('-'), options: quickOptions(projects), filters, omittedTags, env }),
@@ -123,58 +121,83 @@ async function runQuickTests(filters, omittedTags) {
   return reports.reduce(mergeReports);
 }
 
-/** Runs the omitted tests of the changed files. In CI, the slow run follows and has them. @param {readonly string[]} filters */
-async function runTestsOfChanges(filters) {
-  const files = omittedTestsFor(changedFiles());
-  if (files.length === 0) return null;
-  console.log(
-    `Running further unit tests for the changed files, in ${[...new Set(files.map(dirname))].join(', ')}.`,
-  );
-  return runTests({
-    options: quickOptions(['unit', 'dom']),
-    filters: [...filters, ...files],
-    omittedTags: [...unsupportedTags, 'exhaustive'],
-    env: { TEST_SAMPLE: 'true', TEST_SLOW: 'true' },
-  });
+/** Runs the omitted unit tests that import a changed file. In CI, the slow run has them. @param {readonly string[]} options */
+async function runTestsOfChanges(options) {
+  const modules = changedModules(changedFiles());
+  if (modules.length === 0) return null;
+  console.log('Running the further unit tests that import a changed file. `--ci` leaves them out.');
+  const selection = [...quickOptions(['unit', 'dom']), ...tagFilters([...unsupportedTags, 'exhaustive'])];
+  const args = ['related', ...modules, '--run', '--passWithNoTests', ...selection, ...options];
+  return runVitest(args, { TEST_SAMPLE: 'true', TEST_SLOW: 'true' }, 'changes');
+}
+
+/** Runs the slow tests of a stage. A file that no project of Vitest selects fails. @param {string} name @param {Parameters<typeof runTests>[0]} run */
+async function runStage(name, run) {
+  const stage = selectStage(name);
+  if (stage === null) {
+    console.error(`There is no stage "${name}". Use --stage=NAME with one of ${stageNames.join(', ')}.`);
+    process.exit(2);
+  }
+  const { projects } = stage;
+  // `npm test` runs the whole of these files.
+  const quickFiles = omittedFiles(run.env);
+  const files = stage.files.filter((file) => !quickFiles.includes(file));
+  const options = [...run.options, ...projects.map((project) => `--project=${project}`)];
+  const report = await runTests({ ...run, options, filters: [...run.filters, ...files] });
+  const loaded = report.testResults.map((file) => relative(repositoryRoot, file.name).replaceAll('\\', '/'));
+  const missing = run.filters.length === 0 ? files.filter((file) => !loaded.includes(file)) : [];
+  for (const file of missing) console.log(`FAILED  ${file} was not run`);
+  return { ...report, numFailedTests: report.numFailedTests + missing.length };
+}
+
+/** Returns a function that prints the times of the files. `.ci/run` collects those of all stages itself. */
+function measureFiles() {
+  if (process.env['TEST_TIMES_FILE'] !== undefined) return () => undefined;
+  const file = join(repositoryRoot, '.cache/test-times.jsonl');
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, '');
+  process.env['TEST_TIMES_FILE'] = file;
+  return () => void process.stdout.write(formatFileTimes(readFileSync(file, 'utf8')));
 }
 
 async function main() {
   const args = process.argv.slice(2);
   const strict = args.includes('--ci') || process.env['CI'] === 'true';
-  const filters = args.filter((arg) => !['--ci', '--all', '--slow'].includes(arg));
+  const stage = args.find((arg) => arg.startsWith('--stage'))?.replace(/^--stage=?/, '');
+  const filters = args.filter((arg) => !/^--(?:ci$|all$|slow$|stage)/.test(arg));
   const fileFilters = parseCLI(['vitest', 'run', ...filters]).filter;
-  const isSlow = args.includes('--slow');
-  const isQuick = !isSlow && !args.includes('--all') && fileFilters.length === 0;
+  const isAll = args.includes('--all');
+  const isSlow = args.includes('--slow') || (stage !== undefined && !isAll);
+  const isQuick = !isSlow && !isAll && fileFilters.length === 0;
   const omittedTags = [
     ...unsupportedTags,
     ...(isQuick || isSlow ? ['exhaustive'] : []),
     ...(isQuick ? ['slow'] : []),
   ];
   const kind = isSlow ? 'the slow tests' : 'all tests, including the exhaustive ones,';
+  const matching = fileFilters.length === 0 ? 'all files' : `the files that match ${fileFilters.join(', ')}`;
   console.log(
     isQuick
       ? 'Running the quick tests. Only failures and the summary are printed.'
-      : `Running ${kind} of ${fileFilters.length === 0 ? 'all files' : `the files that match ${fileFilters.join(', ')}`}.`,
+      : `Running ${kind} of ${stage === undefined ? matching : `the stage ${stage}`}.`,
   );
+  const printTimes = strict || isSlow ? measureFiles() : null;
   const env = { TEST_SAMPLE: 'false', TEST_SLOW: String(isSlow) };
-  const first = isQuick
-    ? await runQuickTests(filters, omittedTags)
-    : await runTests({ options: ['--reporter=default'], filters, omittedTags, env });
+  const run = { options: ['--reporter=default'], filters, omittedTags, env };
+  const runSelected = () => (stage === undefined ? runTests(run) : runStage(stage, run));
+  const first = isQuick ? await runQuickTests(filters, omittedTags) : await runSelected();
   const changed = isQuick && !strict ? await runTestsOfChanges(filters) : null;
   const report = changed === null ? first : mergeReports(first, changed);
   const tests = summarizeReport(report, { omittedTags });
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
-  if (strict || isSlow) {
-    console.log('The slowest files:');
-    for (const { file, seconds } of slowestFiles(report, isQuick ? 5 : 25))
-      console.log(`${String(seconds).padStart(6)} s  ${relative(repositoryRoot, file)}`);
-  }
+  printTimes?.();
   printSkipped(tests.skipped);
   const electron = findElectron(hostContext(repositoryRoot));
   for (const [tag, count] of Object.entries(tests.omitted)) console.log(`NOT RUN ${count} ${omissions[tag]}`);
   if (isQuick)
     console.log('`npm run check` checks the source, and `npm test -- --slow` runs the other test files.');
-  else if (electron.kind === 'missing') console.log(`NOT RUN the Electron tests: ${electron.why}`);
+  else if (electron.kind === 'missing' && (stage ?? 'electron') === 'electron')
+    console.log(`NOT RUN the Electron tests: ${electron.why}`);
   if (strict && skipped > 0) console.log(`FAILED  ${skipped} tests were skipped, which is not allowed in CI`);
   const failed = tests.failed + (strict && skipped > 0 ? 1 : 0);
   console.log(formatSummary({ passed: tests.passed, failed, skipped }));

@@ -15,7 +15,7 @@ defaults:
 
 jobs:
   all-tests:
-    name: npm run test:all
+    name: .ci/run --all
     runs-on: ubuntu-24.04
     # The tests use Debian's packages. The init process removes the orphans of killed processes.
     container:

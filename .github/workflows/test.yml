@@ -48,7 +48,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
+        os: [macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -57,15 +57,13 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: npm run check
-      - run: .ci/run --shellcheck
-        if: runner.os == 'Linux'
 
   slow-node:
     name: Slow tests that need only Node (${{ matrix.os }})
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
+        os: [macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -75,31 +73,43 @@ jobs:
       - uses: ./.github/actions/setup
       - run: npm test -- --slow --project=unit --project=dom --project=smoke
 
-  slow:
-    name: Slow tests (${{ matrix.project }}, ${{ matrix.shard }})
+  stages:
+    name: List the stages of .ci/run
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The job `desktop` runs the stage `electron`, because Electron's sandbox refuses the root user of a container.
+      - id: list
+        run: |
+          names="$(.ci/run --list | jq -Rnc '[inputs] - ["electron"]')"
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
+  stage:
+    name: .ci/run ${{ matrix.stage }}
+    needs: stages
     strategy:
       fail-fast: false
       matrix:
-        project: [process, interop, browser]
-        shard: [1/2, 2/2]
-        include:
-          # Apache's clients and kazoo on the Paxos engine.
-          - project: paxos
-            shard: 1/1
+        stage: ${{ fromJSON(needs.stages.outputs.names) }}
     runs-on: ubuntu-24.04
     # The tests use Debian's packages. The init process removes the orphans of killed processes.
     container:
       image: node:24-bookworm
       # The repair plans run on hosts in private namespaces.
       options: --privileged --init --shm-size=2g
-    timeout-minutes: 45
+    timeout-minutes: 30
+    env:
+      STAGE: ${{ matrix.stage }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: .ci/run --packages
-      - run: npm ci
-      - run: npm test -- --slow --project=${{ matrix.project }} --shard=${{ matrix.shard }}
+      - run: .ci/run "$STAGE"
 
   desktop:
     name: Desktop app (${{ matrix.os }})
@@ -127,7 +137,7 @@ jobs:
         if: runner.os == 'macOS'
         run: brew install zookeeper
       - name: Test the window, npm start and the packaged app
-        run: npm test -- --slow --project=process --project=interop --project=browser electron/
+        run: npm test -- --stage=electron
       - name: Package the app
         if: ${{ !cancelled() }}
         run: npm run dist -- dir || { cat release/*.log; exit 1; }
