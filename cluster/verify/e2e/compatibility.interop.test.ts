@@ -10,22 +10,24 @@ import { unpackHome } from './testing/released-home.ts';
 import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
 
 describe.skipIf(isZooKeeperMissing)('the ZooKeeper engine', () => {
-  it.each([
-    ['5648160c', '2026-12-26T122900.990Z-10000000c.gz'],
-    ['1cc8c8a0', '2026-12-27T215613.988Z-10000000c.gz'],
-    ['995096af', '2026-12-30T010558.572Z-100000005.gz'],
-    ['55281a1b', '2026-12-31T024302.337Z-10000000a.gz'],
-    ['943dcd8e', '2027-01-01T032631.464Z-100000005.gz'],
-  ] as const)('opens the data folder and the backup of version %s', async (release, backup) => {
-    const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
-    onTestFinished(() => home.cleanUp());
-    unpackHome(release, home.folder);
-    await expectStoredTree(home, await home.up('--engine', 'zookeeper'));
-    await expectRestorableBackup(home, backup);
-    const read = (name: string) =>
-      readFileSync(join(home.folder, 'data-zookeeper/members/3/conf', name), 'utf8');
-    expect(read('hosts')).toContain('127.0.0.1 zk-1.prod.test');
-    // Version 1cc8c8a0 was killed while a fault limited this heap to 64 MiB. Its fault journal has the undo.
-    expect(read('java.env')).toContain('-Xmx512m');
-  });
+  // CI has the versions that changed this folder's format, and the newest.
+  for (const [release, backup, tags] of [
+    ['5648160c', '2026-12-26T122900.990Z-10000000c.gz', []],
+    ['1cc8c8a0', '2026-12-27T215613.988Z-10000000c.gz', []],
+    ['995096af', '2026-12-30T010558.572Z-100000005.gz', ['exhaustive']],
+    ['55281a1b', '2026-12-31T024302.337Z-10000000a.gz', ['exhaustive']],
+    ['943dcd8e', '2027-01-01T032631.464Z-100000005.gz', []],
+  ] as const)
+    it(`opens the data folder and the backup of version ${release}`, { tags: [...tags] }, async () => {
+      const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+      onTestFinished(() => home.cleanUp());
+      unpackHome(release, home.folder);
+      await expectStoredTree(home, await home.up('--engine', 'zookeeper'));
+      await expectRestorableBackup(home, backup);
+      const read = (name: string) =>
+        readFileSync(join(home.folder, 'data-zookeeper/members/3/conf', name), 'utf8');
+      expect(read('hosts')).toContain('127.0.0.1 zk-1.prod.test');
+      // Version 1cc8c8a0 was killed while a fault limited this heap to 64 MiB. Its fault journal has the undo.
+      expect(read('java.env')).toContain('-Xmx512m');
+    });
 });

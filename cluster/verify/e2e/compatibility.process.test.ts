@@ -104,89 +104,97 @@ const homes = {
 };
 const instances = {} as Record<Release, StartedInstance>;
 
-beforeAll(async () => {
-  await Promise.all(
-    releases.map(async ({ release }) => {
-      unpackHome(release, homes[release].folder);
-      instances[release] = await homes[release].up();
-    }),
-  );
-});
-afterAll(() => Promise.all(Object.values(homes).map((home) => home.cleanUp())));
+const suites: { readonly release: Release; readonly define: () => void }[] = [];
+
+/** Adds tests to those of each row's release. Only that release's ensemble runs during them. */
+function forReleases<Row extends { readonly release: Release }>(
+  rows: readonly Row[],
+  define: (row: Row) => void,
+): void {
+  for (const row of rows) suites.push({ release: row.release, define: () => define(row) });
+}
+
+const forRelease = (release: Release, define: () => void) => forReleases([{ release }], define);
 
 // These tests run first, because a restored backup would conceal znodes that the data folder has lost.
-describe.each([
-  { release: '5648160c', paxosBackup: '2026-12-26T122907.347Z-c0000000d.gz', drills: 37 },
-  { release: '1cc8c8a0', paxosBackup: '2026-12-27T215524.256Z-170000000d.gz', drills: 43 },
-  { release: '995096af', paxosBackup: '2026-12-30T010546.230Z-d00000006.gz', drills: 47 },
-  { release: '55281a1b', paxosBackup: '2026-12-31T024243.007Z-d00000007.gz', drills: 50 },
-  { release: '943dcd8e', paxosBackup: '2027-01-01T032624.298Z-d00000006.gz', drills: 52 },
-] as const)('version $release', ({ release, paxosBackup, drills }) => {
-  const home = homes[release];
-  const { folder } = home;
-  const instance = () => instances[release];
+forReleases(
+  [
+    { release: '5648160c', paxosBackup: '2026-12-26T122907.347Z-c0000000d.gz', drills: 37 },
+    { release: '1cc8c8a0', paxosBackup: '2026-12-27T215524.256Z-170000000d.gz', drills: 43 },
+    { release: '995096af', paxosBackup: '2026-12-30T010546.230Z-d00000006.gz', drills: 47 },
+    { release: '55281a1b', paxosBackup: '2026-12-31T024243.007Z-d00000007.gz', drills: 50 },
+    { release: '943dcd8e', paxosBackup: '2027-01-01T032624.298Z-d00000006.gz', drills: 52 },
+  ] as const,
+  ({ release, paxosBackup, drills }) => {
+    const home = homes[release];
+    const { folder } = home;
+    const instance = () => instances[release];
 
-  it('keeps the ACL and the sequence number in the Raft data folder', async () => {
-    await expectStoredTree(home, instance());
-  });
-
-  it('opens the Paxos data folder and its backup', async () => {
-    const paxos = createHome();
-    onTestFinished(() => paxos.cleanUp());
-    unpackHome(release, paxos.folder);
-    await expectStoredTree(paxos, await paxos.up('--engine', 'paxos'));
-    await expectRestorableBackup(paxos, paxosBackup);
-  });
-
-  it('accepts every built-in drill file', async () => {
-    const files = readdirSync(join(folder, 'catalogue')).map((name) => join(folder, 'catalogue', name));
-    expect(files).toHaveLength(drills);
-    expect(await home.json('drill', 'validate', ...files)).toMatchObject({ ok: true, files });
-  });
-
-  it('opens the campaign', async () => {
-    const client = await openConsole(instance());
-    expect(await client.command('drill.campaigns', {})).toMatchObject({
-      value: [{ title: 'Basics', engine: 'raft', drills: [{ drill: 'D01' }, { drill: 'D02' }] }],
+    it('keeps the ACL and the sequence number in the Raft data folder', async () => {
+      await expectStoredTree(home, instance());
     });
-  });
 
-  it('serves the console and the stored preferences', async () => {
-    const { settings, favourites, recent } = readJson(folder, 'preferences.json');
-    const { url, token } = consoleAddress(instance());
-    const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
-    expect(await (await fetch(url, request)).text()).toContain('<html');
-    const response = await fetch(`${url}preferences`, request);
-    expect(await response.json()).toMatchObject({ settings, favourites, recent });
-  });
+    it('opens the Paxos data folder and its backup', async () => {
+      const paxos = createHome();
+      onTestFinished(() => paxos.cleanUp());
+      unpackHome(release, paxos.folder);
+      await expectStoredTree(paxos, await paxos.up('--engine', 'paxos'));
+      await expectRestorableBackup(paxos, paxosBackup);
+    });
 
-  it('keeps every route of the admin port', async () => {
-    const origin = `http://127.0.0.1:${instance().ready.members[0]?.adminPort}`;
-    const missing: string[] = [];
-    for (const path of readList(folder, 'admin-routes.txt')) {
-      const response = await fetch(`${origin}${path}`, { signal: AbortSignal.timeout(20_000) });
-      // Like ZooKeeper's AdminServer, a member answers an unknown command with status 200.
-      if ((await response.text()).includes('Unknown command') || response.status === 404) missing.push(path);
-    }
-    expect(missing).toEqual([]);
-  });
+    it('accepts every built-in drill file', async () => {
+      const files = readdirSync(join(folder, 'catalogue')).map((name) => join(folder, 'catalogue', name));
+      expect(files).toHaveLength(drills);
+      expect(await home.json('drill', 'validate', ...files)).toMatchObject({ ok: true, files });
+    });
 
-  it('keeps every flag of the programs that npm scripts run', () => {
-    expect(readList(folder, 'flags.txt').filter((flag) => !currentFlags.includes(flag))).toEqual([]);
-  });
-});
+    it('opens the campaign', async () => {
+      const client = await openConsole(instance());
+      expect(await client.command('drill.campaigns', {})).toMatchObject({
+        value: [{ title: 'Basics', engine: 'raft', drills: [{ drill: 'D01' }, { drill: 'D02' }] }],
+      });
+    });
 
-it('checks the history of a game day of version 5648160c', async () => {
-  const home = homes['5648160c'];
-  const gameDay = join(home.folder, 'game-days/muster-20261226T122940-a890af2e');
-  const { code, stdout } = await home.run([
-    'check',
-    join(gameDay, 'workload/history.jsonl'),
-    '--model',
-    'znode',
-  ]);
-  expect(String(stdout)).toContain('47 operations on 21 objects');
-  expect(code).toBe(0);
+    it('serves the console and the stored preferences', async () => {
+      const { settings, favourites, recent } = readJson(folder, 'preferences.json');
+      const { url, token } = consoleAddress(instance());
+      const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
+      expect(await (await fetch(url, request)).text()).toContain('<html');
+      const response = await fetch(`${url}preferences`, request);
+      expect(await response.json()).toMatchObject({ settings, favourites, recent });
+    });
+
+    it('keeps every route of the admin port', async () => {
+      const origin = `http://127.0.0.1:${instance().ready.members[0]?.adminPort}`;
+      const missing: string[] = [];
+      for (const path of readList(folder, 'admin-routes.txt')) {
+        const response = await fetch(`${origin}${path}`, { signal: AbortSignal.timeout(20_000) });
+        // Like ZooKeeper's AdminServer, a member answers an unknown command with status 200.
+        if ((await response.text()).includes('Unknown command') || response.status === 404)
+          missing.push(path);
+      }
+      expect(missing).toEqual([]);
+    });
+
+    it('keeps every flag of the programs that npm scripts run', () => {
+      expect(readList(folder, 'flags.txt').filter((flag) => !currentFlags.includes(flag))).toEqual([]);
+    });
+  },
+);
+
+forRelease('5648160c', () => {
+  it('checks the history of a game day', async () => {
+    const home = homes['5648160c'];
+    const gameDay = join(home.folder, 'game-days/muster-20261226T122940-a890af2e');
+    const { code, stdout } = await home.run([
+      'check',
+      join(gameDay, 'workload/history.jsonl'),
+      '--model',
+      'znode',
+    ]);
+    expect(String(stdout)).toContain('47 operations on 21 objects');
+    expect(code).toBe(0);
+  });
 });
 
 const pathIn = (release: Release, name: string) => join(homes[release].folder, name);
@@ -203,63 +211,66 @@ const afterKill = ({ revision, outage, hasChanges, plan }: IncidentProgress) => 
   ending: { outcome: 'interrupted' },
 });
 
-describe.each([
-  { release: '55281a1b', backupIndex: 'a6304273c3e9', wasKilled: false },
-  { release: '943dcd8e', backupIndex: 'a31881d482a0', wasKilled: true },
-] as const)('the remote cluster of version $release', ({ release, backupIndex, wasKilled }) => {
-  const home = homes[release];
-  const incident = incidents[release];
+forReleases(
+  [
+    { release: '55281a1b', backupIndex: 'a6304273c3e9', wasKilled: false },
+    { release: '943dcd8e', backupIndex: 'a31881d482a0', wasKilled: true },
+  ] as const,
+  ({ release, backupIndex, wasKilled }) => {
+    const home = homes[release];
+    const incident = incidents[release];
 
-  it('keeps the hosts of its connection', async () => {
-    expect(await home.json('connect')).toMatchObject({
-      connections: [{ name: 'saved' }, { name: 'shop', hosts }],
+    it('keeps the hosts of a connection', async () => {
+      expect(await home.json('connect')).toMatchObject({
+        connections: [{ name: 'saved' }, { name: 'shop', hosts }],
+      });
     });
-  });
 
-  it('lists and reads its backup', async () => {
-    // The index has the absolute path of the home in which it was written.
-    const index = join(home.folder, `backups/index/${backupIndex}.json`);
-    const entry = readJson(index);
-    const folder = join(home.folder, 'backups', entry.cluster);
-    writeFileSync(index, JSON.stringify({ ...entry, folder }));
-    const [released] = readJson(home.folder, 'output/backup.json').backups;
-    const file = join(folder, released.name);
-    expect(await home.json('backup', 'list', '--connection', 'shop')).toMatchObject({
-      backups: [{ ...released, file }],
-      unreadable: [],
+    it('lists and reads the backup of a remote cluster', async () => {
+      // The index has the absolute path of the home in which it was written.
+      const index = join(home.folder, `backups/index/${backupIndex}.json`);
+      const entry = readJson(index);
+      const folder = join(home.folder, 'backups', entry.cluster);
+      writeFileSync(index, JSON.stringify({ ...entry, folder }));
+      const [released] = readJson(home.folder, 'output/backup.json').backups;
+      const file = join(folder, released.name);
+      expect(await home.json('backup', 'list', '--connection', 'shop')).toMatchObject({
+        backups: [{ ...released, file }],
+        unreadable: [],
+      });
+      expect(String((await home.run(['get', '/config', '--dir', file])).stdout)).toBe('first');
     });
-    expect(String((await home.run(['get', '/config', '--dir', file])).stdout)).toBe('first');
-  });
 
-  it('shows its unfinished incident with the plan and the diagnosis', async () => {
-    const client = await openConsole(instances[release]);
-    const { i18n: _keys, ...stored } = readJson(home.folder, 'incidents', incident, 'progress.json');
-    const progress = wasKilled ? afterKill(stored) : stored;
-    const shown = JSON.parse(JSON.stringify(await client.command('incident.read', { id: incident })));
-    expect(shown).toMatchObject({
-      value: { state: 'open', origin: 'own', connection: 'shop', sources: hosts, run: 'none', progress },
+    it('shows an unfinished incident with the plan and the diagnosis', async () => {
+      const client = await openConsole(instances[release]);
+      const { i18n: _keys, ...stored } = readJson(home.folder, 'incidents', incident, 'progress.json');
+      const progress = wasKilled ? afterKill(stored) : stored;
+      const shown = JSON.parse(JSON.stringify(await client.command('incident.read', { id: incident })));
+      expect(shown).toMatchObject({
+        value: { state: 'open', origin: 'own', connection: 'shop', sources: hosts, run: 'none', progress },
+      });
+      expect(
+        await client.command('incident.diagnosis', { id: incident, collection: 'evidence-1', revision: 1 }),
+      ).toMatchObject({ value: { causes: [{ cause: 'damagedLog', member: 1 }] } });
     });
-    expect(
-      await client.command('incident.diagnosis', { id: incident, collection: 'evidence-1', revision: 1 }),
-    ).toMatchObject({ value: { causes: [{ cause: 'damagedLog', member: 1 }] } });
-  });
 
-  it('finds that incident for the next recovery, with the copies to verify against', () => {
-    const folder = join(home.folder, 'incidents', incident);
-    expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
-      value: {
-        state: readJson(folder, 'incident.json'),
-        earlierPaths: [1, 2, 3].map((id) => join(folder, `evidence-1/local-${id}`)),
-      },
+    it('finds that incident for the next recovery, with the copies to verify against', () => {
+      const folder = join(home.folder, 'incidents', incident);
+      expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
+        value: {
+          state: readJson(folder, 'incident.json'),
+          earlierPaths: [1, 2, 3].map((id) => join(folder, `evidence-1/local-${id}`)),
+        },
+      });
     });
-  });
-});
+  },
+);
 
-describe('the interrupted rolling restart of version 943dcd8e', () => {
+forRelease('943dcd8e', () => {
   const id = '20270101T032404.852Z-ZveNaU';
   const folder = pathIn('943dcd8e', 'incidents');
 
-  it('is shown with the last check', async () => {
+  it('shows an interrupted rolling restart with the last check', async () => {
     const client = await openConsole(instances['943dcd8e']);
     const { i18n: _keys, ...check } = readJson(pathIn('943dcd8e', 'checks/d84ac8289e04.json'));
     const shown = JSON.parse(
@@ -268,7 +279,7 @@ describe('the interrupted rolling restart of version 943dcd8e', () => {
     expect(shown).toMatchObject({ value: { check, incident: { id, run: 'none' } } });
   });
 
-  it('is continued with the server that it has left stopped', () => {
+  it('continues that restart with the server that it has left stopped', () => {
     const restart = unfinishedRestart(folder, hosts);
     expect(restart.id).toBe(id);
     expect(restart.state).toMatchObject(readJson(folder, id, 'incident.json'));
@@ -276,28 +287,28 @@ describe('the interrupted rolling restart of version 943dcd8e', () => {
   });
 });
 
-describe('the files of version 6eb4712a', () => {
+forRelease('6eb4712a', () => {
   const home = homes['6eb4712a'];
   const read = async (name: 'incident.read' | 'incident.readRestart', input: object) => {
     const client = await openConsole(instances['6eb4712a']);
     return JSON.parse(JSON.stringify(await client.command(name, input as never)));
   };
 
-  it('include a Kerberos login and a compressed export', async () => {
+  it('opens a Kerberos login and a compressed export', async () => {
     const login = { scheme: 'kerberos', user: 'operator@EXAMPLE.COM', service: 'zk' };
     expect(await home.json('connect')).toMatchObject({ connections: [{ login }, {}, { hosts }] });
     await home.json('import', join(home.folder, 'export.jsonl.gz'), '/unpacked');
     expect(await readText(home, '/unpacked/job-0000000000')).toBe('群');
   });
 
-  it('include a restart check with its inputs', async () => {
+  it('opens a restart check with its inputs', async () => {
     const { i18n: _keys, ...check } = readJson(home.folder, 'checks/d84ac8289e04.json');
     expect(await read('incident.readRestart', { sources: hosts })).toMatchObject({ value: { check } });
     const { fingerprints, settings } = new SeenInputs(home.folder, hosts);
     expect([fingerprints.length, settings.get('local-2')?.get('clientPort')]).toEqual([9, '22812']);
   });
 
-  it('include an incident, which the next recovery continues', async () => {
+  it('opens an incident, which the next recovery continues', async () => {
     const id = '20270101T182842.729Z-3bVPdn';
     const { revision, plan } = afterKill(readJson(home.folder, 'incidents', id, 'progress.json'));
     expect(await read('incident.read', { id })).toMatchObject({
@@ -309,10 +320,10 @@ describe('the files of version 6eb4712a', () => {
   });
 });
 
-describe('the files of version f26603d9', () => {
+forRelease('f26603d9', () => {
   const home = homes.f26603d9;
 
-  it('include an undo file, which restores a deleted subtree', async () => {
+  it('opens an undo file, which restores a deleted subtree', async () => {
     const id = '20270102-111021-d738';
     const file = join(home.folder, 'undo', `${id}.jsonl`);
     // The file identifies its cluster by the address, and the ensemble takes another port if that one is in use.
@@ -329,7 +340,7 @@ describe('the files of version f26603d9', () => {
     expect([await readText(home, '/flags'), await readText(home, '/flags/checkout')]).toEqual(['on', '群']);
   });
 
-  it('include an archived ensemble, which is listed and can be read', async () => {
+  it('opens an archived ensemble, which is listed and can be read', async () => {
     const name = '2027-01-02T111010Z-ensemble';
     expect(await home.json('archive', 'list')).toMatchObject({
       entries: [{ name, archivedAtMs: Date.parse('2027-01-02T11:10:10Z') }],
@@ -339,19 +350,19 @@ describe('the files of version f26603d9', () => {
     expect([code, String(stdout)]).toEqual([0, expect.stringContaining('/archived')]);
   });
 
-  it('include the progress in the course, which the console receives', async () => {
+  it('opens the progress in the course, which the console receives', async () => {
     const { settings } = readJson(home.folder, 'preferences.json');
     const { url, token } = consoleAddress(instances.f26603d9);
     const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
     expect(await (await fetch(`${url}preferences`, request)).json()).toMatchObject({ settings });
   });
 
-  it('list only flags that the programs of the npm scripts still have', () => {
+  it('keeps every flag of the programs that npm scripts run', () => {
     expect(readList(home.folder, 'flags.txt').filter((flag) => !currentFlags.includes(flag))).toEqual([]);
   });
 });
 
-it.each<[Release, string, string[]]>([
+const printedOutputs: readonly [Release, string, string[]][] = [
   ['1cc8c8a0', 'du', []],
   ['1cc8c8a0', 'doctor', ['--from', pathIn('1cc8c8a0', 'outage.tar.gz')]],
   ['995096af', 'du', []],
@@ -362,29 +373,36 @@ it.each<[Release, string, string[]]>([
   ['55281a1b', 'diagnose', [pathIn('55281a1b', `incidents/${incidents['55281a1b']}/evidence-1`)]],
   ['943dcd8e', 'du', []],
   ['943dcd8e', 'diagnose', [pathIn('943dcd8e', `incidents/${incidents['943dcd8e']}/evidence-1`)]],
-])('keeps the JSON fields that version %s printed for %s', async (release, name, args) => {
-  const current = jsonFields(
-    JSON.parse(String((await homes[release].run([name, '--json', ...args])).stdout)),
-  );
-  const released = jsonFields(readJson(pathIn(release, `output/${name}.json`)));
-  expect(released.filter((field) => !current.includes(field))).toEqual([]);
+];
+
+for (const [release, name, args] of printedOutputs)
+  forRelease(release, () => {
+    it(`keeps the JSON fields of ${name}`, async () => {
+      const current = jsonFields(
+        JSON.parse(String((await homes[release].run([name, '--json', ...args])).stdout)),
+      );
+      const released = jsonFields(readJson(pathIn(release, `output/${name}.json`)));
+      expect(released.filter((field) => !current.includes(field))).toEqual([]);
+    });
+  });
+
+forRelease('995096af', () => {
+  it.each([
+    ['evidence/zk-1.tar.gz', 'first'],
+    ['evidence', 'second'],
+    ['recovered', 'second'],
+  ])('reads %s', async (path, value) => {
+    const { code, stdout, stderr } = await homes['995096af'].run([
+      'get',
+      '/config',
+      '--dir',
+      pathIn('995096af', path),
+    ]);
+    expect([code, String(stdout)], stderr).toEqual([0, value]);
+  });
 });
 
-it.each([
-  ['evidence/zk-1.tar.gz', 'first'],
-  ['evidence', 'second'],
-  ['recovered', 'second'],
-])('reads %s of version 995096af', async (path, value) => {
-  const { code, stdout, stderr } = await homes['995096af'].run([
-    'get',
-    '/config',
-    '--dir',
-    pathIn('995096af', path),
-  ]);
-  expect([code, String(stdout)], stderr).toEqual([0, value]);
-});
-
-describe.each(releases)('version $release', ({ release, backup, drillFile, run, formula, score }) => {
+forReleases(releases, ({ release, backup, drillFile, run, formula, score }) => {
   const home = homes[release];
   const { folder } = home;
 
@@ -437,3 +455,16 @@ describe.each(releases)('version $release', ({ release, backup, drillFile, run, 
       });
   });
 });
+
+describe.each(releases)('version $release', ({ release }) => {
+  beforeAll(async () => {
+    unpackHome(release, homes[release].folder);
+    instances[release] = await homes[release].up();
+  });
+  afterAll(() => homes[release].cleanUp());
+
+  for (const suite of suites) if (suite.release === release) suite.define();
+});
+
+// A filter can leave out every test of a release, and with them its clean-up.
+afterAll(() => Promise.all(Object.values(homes).map((home) => home.cleanUp())));
