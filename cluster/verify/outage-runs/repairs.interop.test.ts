@@ -9,32 +9,37 @@ import { namespaces } from './sandbox.ts';
 
 const hasNamespaces = spawnSync('unshare', [...namespaces, 'ip', 'link']).status === 0;
 
-it.skipIf(!hasNamespaces || !findApache().ok).each([
-  ['plan', ['two-volumes-no-myid', 'stale-majority', 'standalone-length-small']],
-  ['command', ['symlinked', 'old-images']],
-])(
-  'a repair with the %s loses no write (needs root, iproute2 and ZooKeeper)',
-  { timeout: 600_000 },
-  async (way, names) => {
-    const folder = writeEvidence({});
-    const cases = ['--only', names.join('|'), '--with', way];
-    const { stdout } = await promisify(execFile)(
-      process.execPath,
-      [
-        join(repositoryRoot, 'dist/node/outages.js'),
-        '--repair',
-        '--output',
-        folder,
-        '--parallel',
-        '2',
-        ...cases,
-      ],
-      { env: { ...process.env, MUSTER_HOME: folder } },
-    );
-    expect(stdout).not.toContain('repairs: 0');
-    expect(stdout).toContain(`\n${names.length} service\n`);
-  },
-);
+const samples = [
+  { way: 'plan', names: ['stale-majority'], tags: [] },
+  { way: 'plan', names: ['two-volumes-no-myid', 'standalone-length-small'], tags: ['exhaustive'] },
+  { way: 'command', names: ['symlinked'], tags: [] },
+  { way: 'command', names: ['old-images'], tags: ['exhaustive'] },
+];
+
+for (const { way, names, tags } of samples)
+  it.skipIf(!hasNamespaces || !findApache().ok)(
+    `a repair of ${names.join(' and ')} with the ${way} loses no write (needs root, iproute2 and ZooKeeper)`,
+    { tags, timeout: 600_000 },
+    async () => {
+      const folder = writeEvidence({});
+      const cases = ['--only', names.join('|'), '--with', way];
+      const { stdout } = await promisify(execFile)(
+        process.execPath,
+        [
+          join(repositoryRoot, 'dist/node/outages.js'),
+          '--repair',
+          '--output',
+          folder,
+          '--parallel',
+          '2',
+          ...cases,
+        ],
+        { env: { ...process.env, MUSTER_HOME: folder } },
+      );
+      expect(stdout).not.toContain('repairs: 0');
+      expect(stdout).toContain(`\n${names.length} service\n`);
+    },
+  );
 
 it.skipIf(!hasNamespaces || !findApache().ok)(
   'recovers ensembles that were resized and restarted (needs root, iproute2, Maven and ZooKeeper)',
