@@ -334,6 +334,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
 
   it.skipIf(isZooKeeperMissing)(
     'plays a surprise drill on Apache ZooKeeper from the alert to the debrief',
+    { tags: ['exhaustive'], timeout: 400_000 },
     async () => {
       await startSurprise(/ZooKeeper/, '1741649236@h64h0c');
       const editor = page.getByRole('textbox', { name: 'Content of conf/zoo.cfg' });
@@ -353,7 +354,6 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
       await expectPassingReport('Server stuck in leader election');
     },
-    400_000,
   );
 
   it.skipIf(isZooKeeperMissing)(

@@ -44,12 +44,14 @@ it('gets the expected result for the wrong operators of one drill, the autopilot
 });
 
 it('scores a careless recovery at most 70, and names the skipped precaution', {
+  tags: ['exhaustive'],
   timeout: sweepTimeoutMs,
 }, async () => {
   expect(await sweep(['D22'], 'careless', '--hold', '1')).toMatch(/^D22 +careless +yes /m);
 });
 
 it('passes the example of the authoring guide with its reference solution', {
+  tags: ['exhaustive'],
   timeout: sweepTimeoutMs,
 }, async () => {
   const home = new MusterHome({
