@@ -77,7 +77,9 @@ for (const engine of engineNames) {
   });
 
   test(`counts the entries that an isolated leader discards on ${engine}`, options, async () => {
-    const instance = await home.up('--engine', engine);
+    // Otherwise the leader could step down before the writes reach it. ZooKeeper's waits for syncLimit.
+    const keepLeading = engine === 'zookeeper' ? [] : ['--check-quorum', 'off'];
+    const instance = await home.up('--engine', engine, ...keepLeading);
     const { members, leader } = await readEnsemble(instance);
     const member = leader ?? 0;
     const client = createZkClient({
@@ -104,7 +106,8 @@ for (const engine of engineNames) {
     const discarded = (await accounts())
       .at(-1)
       ?.account?.data.find((it) => it.kind === 'discarded' && it.member === member);
-    expect(discarded?.count ?? 0).toBe(before.filter((entry) => !after.includes(entry)).length);
+    expect(discarded?.count).toBeGreaterThan(0);
+    expect(discarded?.count).toBe(before.filter((entry) => !after.includes(entry)).length);
   });
 
   test(
@@ -131,6 +134,7 @@ for (const engine of engineNames) {
 
 it.skipIf(isZooKeeperMissing)(
   'does not start ZooKeeper servers without data when it is reopened',
+  { tags: ['exhaustive'] },
   async () => {
     const flags = ['--engine', 'zookeeper', '--data', join(home.folder, 'data')];
     const first = await home.up(...flags);
