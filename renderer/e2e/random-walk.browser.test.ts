@@ -13,7 +13,6 @@ import { RandomWalk } from '../testing/random-walk.ts';
 import { allHashes } from '../testing/routes.ts';
 
 const { TEST_SEED: seed = '1', TEST_ENGINE: engine = 'raft', WALK_MINUTES: minutes = '0' } = process.env;
-const stepsMin = 200;
 const hashes = [...allHashes, '#/znodes/app', '#/znodes/app/config', '#/znodes/app/queue'];
 
 const situations: Readonly<Record<string, (live: LiveConsole, servers: string) => Promise<Page>>> = {
@@ -56,27 +55,35 @@ const situations: Readonly<Record<string, (live: LiveConsole, servers: string) =
 };
 const durationMs = (Number(minutes) * 60_000) / Object.keys(situations).length;
 
-describe.skipIf(!hasChromium)(`a random walk with TEST_SEED=${seed}`, () => {
-  it.each(Object.entries(situations))(
-    'causes no error on %s',
-    async (name, open) => {
-      const live = await LiveConsole.open(['--engine', engine]);
-      onTestFinished(() => live.close());
-      await live.muster('create', '/app', '{"replicas":3}');
-      await live.muster('create', '/app/config', 'timeout=30\n名称=订单\n');
-      await live.muster('create', '/app/queue');
-      const servers = live.connectString;
-      const random = createSeededRandom(seed).fork(name);
-      const page = await open(live, servers);
-      const incident = /#\/diagnose\/[^/]+/.exec(page.url())?.[0];
-      const tabs = ['cause', 'rehearsal', 'plan', 'report', 'data'].map((tab) => `${incident}/${tab}`);
-      const routes = incident ? tabs : name === 'an experiment' ? ['#/overview'] : hashes;
-      const walk = await RandomWalk.start(page, { random, hashes: routes, servers });
-      const endMs = performance.now() + durationMs;
-      while (walk.steps.length < stepsMin || performance.now() < endMs) await walk.step();
-      console.log(`${walk.steps.length} steps used ${walk.uses.size} controls and routes`);
-      expect(walk.uses.size).toBeGreaterThan(stepsMin / 10);
-    },
-    durationMs + 600_000,
-  );
-});
+async function walkThrough(name: string, open: (typeof situations)[string], stepsMin: number, timeMs = 0) {
+  const live = await LiveConsole.open(['--engine', engine]);
+  onTestFinished(() => live.close());
+  await live.muster('create', '/app', '{"replicas":3}');
+  await live.muster('create', '/app/config', 'timeout=30\n名称=订单\n');
+  await live.muster('create', '/app/queue');
+  const servers = live.connectString;
+  const random = createSeededRandom(seed).fork(name);
+  const page = await open(live, servers);
+  const incident = /#\/diagnose\/[^/]+/.exec(page.url())?.[0];
+  const tabs = ['cause', 'rehearsal', 'plan', 'report', 'data'].map((tab) => `${incident}/${tab}`);
+  const routes = incident ? tabs : name === 'an experiment' ? ['#/overview'] : hashes;
+  const walk = await RandomWalk.start(page, { random, hashes: routes, servers });
+  const endMs = performance.now() + timeMs;
+  while (walk.steps.length < stepsMin || performance.now() < endMs) await walk.step();
+  console.log(`${walk.steps.length} steps used ${walk.uses.size} controls and routes`);
+  expect(walk.uses.size).toBeGreaterThan(stepsMin / 10);
+}
+
+describe.skipIf(!hasChromium)(
+  `a random walk with TEST_SEED=${seed}`,
+  { timeout: durationMs + 600_000 },
+  () => {
+    const cases = Object.entries(situations);
+
+    it.each(cases)('causes no error on %s', (name, open) => walkThrough(name, open, 60));
+
+    it.each(cases)('causes no error in a long walk on %s', { tags: ['exhaustive'] }, (name, open) =>
+      walkThrough(name, open, 200, durationMs),
+    );
+  },
+);

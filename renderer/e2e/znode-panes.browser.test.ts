@@ -10,7 +10,7 @@ let live: LiveConsole;
 
 describe.skipIf(!hasChromium)('znode panes', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--members', '1']);
     const folder = mkdtempSync(join(tmpdir(), 'muster-panes-'));
     const file = join(folder, 'znodes.txt');
     writeFileSync(file, '/app=blue={"port":80,"tls":true}\n/app=green={"port":81,"tls":true}\n');

@@ -24,7 +24,7 @@ const services = Array.from({ length: 400 }, (_, index) => {
 describe.skipIf(!hasChromium)('the znode tree', () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--members', '1']);
     await importZnodes('services.txt', services);
   });
   afterEach(async () => {

@@ -15,7 +15,7 @@ const dataOf = async (path: string) => String(await live.muster('get', path)).tr
 
 describe.skipIf(!hasChromium)('the znode editor', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--members', '1']);
     await live.muster('create', '/deploy', 'replicas: 3\ntag: 1.2.3\nlog: info\n');
     page = await live.page('#/znodes/deploy');
   });
