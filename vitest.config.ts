@@ -7,7 +7,7 @@ import { compiledModulesPlugin } from './build/compile-modules.js';
 import { findElectron, hostContext } from './build/electron-binary.js';
 import { mutationPool } from './build/mutation-pool.ts';
 import { mutationPlugin } from './build/seeded-bugs/mutation.js';
-import { filesWithSlowPart, omittedFiles } from './build/test-selection.js';
+import { filesWithSlowPart, omittedFiles, smokeFiles } from './build/test-selection.js';
 
 // Tests expect messages as a global installation prints them.
 process.env['MUSTER_COMMAND'] = 'muster';
@@ -46,11 +46,6 @@ const excludedElectronTests =
 const expectOptions = { poll: { timeout: 30_000 } };
 const nonUnitTests = ['**/*.{process,interop,browser,bench,deployment}.test.ts', 'renderer/**/*.test.tsx'];
 
-/** The process tests that need only Node and run on every system. `npm test` has those that are not slow. */
-const smoke = [
-  'build/first-load.process.test.ts',
-  'cluster/verify/e2e/{drill,member,znodes}.process.test.ts',
-];
 const omitted = omittedFiles(process.env);
 const tags = [
   { name: 'slow', description: '`npm test` leaves it to the slow run.' },
@@ -195,7 +190,7 @@ const configuration = defineConfig({
           name: 'smoke',
           setupFiles: quickSetup,
           maxWorkers: workers.process,
-          include: smoke,
+          include: smokeFiles,
           exclude: omitted,
           sequence: { groupOrder: 2 },
         },
@@ -208,7 +203,7 @@ const configuration = defineConfig({
           env: shortProcesses,
           maxWorkers: workers.process,
           include: ['**/*.process.test.ts'],
-          exclude: [...ignored, ...smoke],
+          exclude: [...ignored, ...smokeFiles],
           sequence: { groupOrder: 2 },
         },
       },

@@ -5,6 +5,14 @@ import { join, posix } from 'node:path';
 import { sourceFile } from './layers.js';
 import { repositoryRoot } from './make.js';
 
+/** The process tests that need only Node and run on every system. `npm test` has those that are not slow. */
+export const smokeFiles = [
+  'build/first-load.process.test.ts',
+  'cluster/verify/e2e/drill.process.test.ts',
+  'cluster/verify/e2e/member.process.test.ts',
+  'cluster/verify/e2e/znodes.process.test.ts',
+];
+
 /** `npm test` loads these only after a change in a module that they import. Most take 1.5 s or more. */
 const slowFiles = [
   'build/canary.test.ts',

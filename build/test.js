@@ -10,7 +10,7 @@ import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { bin, runNode } from './run-node.js';
 import { formatSummary, mergeReports, summarizeReport } from './test-report.js';
-import { changedFiles, changedModules, omittedFiles } from './test-selection.js';
+import { changedFiles, changedModules, omittedFiles, smokeFiles } from './test-selection.js';
 import { selectStage, stageNames } from './test-stages.js';
 import { formatFileTimes } from './test-times.js';
 
@@ -140,7 +140,7 @@ async function runStage(name, run) {
   }
   const { projects } = stage;
   // `npm test` runs the whole of these files.
-  const quickFiles = omittedFiles(run.env);
+  const quickFiles = omittedFiles(run.env).filter((file) => smokeFiles.includes(file));
   const files = stage.files.filter((file) => !quickFiles.includes(file));
   const options = [...run.options, ...projects.map((project) => `--project=${project}`)];
   const report = await runTests({ ...run, options, filters: [...run.filters, ...files] });
