@@ -60,6 +60,7 @@ export const treeWarning = z.object({
     'undoOtherHistory',
     'undoUnknownCluster',
     'undoNewerWrites',
+    'undoRepeated',
     'lastCopies',
     /** A tree that was read from files lacks writes. It has no `paths`. */
     'incompleteTree',

@@ -45,6 +45,8 @@ export const bulkWriteMessages = defineMessages('bulkWrite', {
     'The undo files have reached their size limit, so saving this one can delete the oldest: {files}.',
   undoFilesDeleted: 'The undo files reached their size limit, so the oldest were deleted: {files}.',
   undoFilesNotDeleted: 'The size limit of the undo files could not be applied: {problem}.',
+  undoRepeated:
+    'This write was already undone, completely or in part, by {files}. A further undo also brings back what clients have deleted since.',
   undoNewerWrites: 'Undo the newer writes to these paths first: {files}.',
   undoNeedsLogin:
     'This session cannot undo the change. The undo needs a connection as a super user or as {logins}.',

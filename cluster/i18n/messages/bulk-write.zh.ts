@@ -41,6 +41,7 @@ export const bulkWrite: Translation<typeof bulkWriteMessages> & ErrorTranslation
   undoFilesToDelete: '撤销文件已达到总大小上限，保存本次的文件可能会删除最旧的文件：{files}。',
   undoFilesDeleted: '撤销文件达到了总大小上限，已删除最旧的文件：{files}。',
   undoFilesNotDeleted: '无法执行撤销文件的总大小上限：{problem}。',
+  undoRepeated: '此写入已由 {files} 全部或部分撤销。再次撤销还会恢复客户端此后删除的内容。',
   undoNewerWrites: '请先撤销对这些路径的较新写入：{files}。',
   undoNeedsLogin: '本会话无法撤销此修改。撤销需要以超级用户或 {logins} 的身份连接。',
   undoNeedsSuper: '本会话无法撤销此修改。撤销需要以超级用户登录的连接。',

@@ -13,7 +13,7 @@ const writesNamedMax = 5;
 const wrote = { value: wroteValue, acl: wroteAcl };
 const parts = ['value', 'acl'] as const;
 
-/** Reads the undo files of the writes that followed the undone one. Both methods throw system errors. */
+/** Reads the undo files of the writes that followed the undone one. Its methods throw system errors. */
 export class LaterWrites {
   readonly #target: UndoTarget;
   readonly #undone: FoundFile;
@@ -65,7 +65,16 @@ export class LaterWrites {
     return filesWarning('undoNewerWrites', related.slice(0, writesNamedMax).map(describeFile));
   }
 
-  /** The folder can have thousands of files, so it is listed only if a znode has changed. */
+  /** Names the earlier undos of the same file at this path, unless they were themselves undone. */
+  async warnAboutRepetition(path: string): Promise<readonly TreeWarning[]> {
+    const files = await this.#list();
+    const undosOf = (id: string) => files.filter(({ header }) => header.undoes === id);
+    const isInEffect = ({ id }: FoundFile): boolean => !undosOf(id).some(isInEffect);
+    const earlier = undosOf(this.#undone.id).filter((it) => it.header.path === path && isInEffect(it));
+    return filesWarning('undoRepeated', earlier.slice(0, writesNamedMax).map(describeFile));
+  }
+
+  /** The folder can have thousands of files, so it is listed once. */
   async #list(): Promise<readonly FoundFile[]> {
     this.#files ??= (await findFiles(this.#target)).files.filter(
       ({ id, header, match }) =>

@@ -91,7 +91,10 @@ export function undoTransfer(
         },
         cluster: undo.match,
         destination: { tree: destination, unreadable: [] },
-        warnings: await warningsOf(undo, later),
+        warnings: [
+          ...(await later.warnAboutRepetition(to ?? header.path)),
+          ...(await warningsOf(undo, later)),
+        ],
         refine: (steps) => refineSteps(steps, undo),
       },
     };

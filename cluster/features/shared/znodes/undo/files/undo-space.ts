@@ -64,7 +64,7 @@ export function notSavedWarning(problem: DisplayText): TreeWarning {
 }
 
 export function filesWarning(
-  kind: 'undoFilesToDelete' | 'undoFilesDeleted' | 'undoNewerWrites',
+  kind: 'undoFilesToDelete' | 'undoFilesDeleted' | 'undoNewerWrites' | 'undoRepeated',
   files: readonly DisplayText[],
 ): readonly TreeWarning[] {
   if (files.length === 0) return [];
