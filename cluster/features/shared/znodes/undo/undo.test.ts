@@ -125,6 +125,27 @@ describe('an undo', () => {
     expect(await content()).toEqual(original);
   });
 
+  it('names an earlier undo of its file, unless that was undone or had another place', async () => {
+    const id = await removed('/to');
+    const warning = async () => textsOf((await preview({ id })).difference)['undoRepeated'];
+    await undo(target, id, { to: '/elsewhere' });
+    expect(await warning()).toBeUndefined();
+    const { undo: first = '' } = await undo(target, id);
+    await erase('/to/a');
+    expect(await warning()).toContain(first);
+    await undo(target, first);
+    expect(await warning()).toBeUndefined();
+  });
+
+  it('does not overwrite an ephemeral znode that has replaced a saved one', async () => {
+    const { id } = await write();
+    await erase('/to/a');
+    for (const path of ['/to/a', '/to/old'])
+      unwrap(await sessions.ann.create({ path, data: Buffer.from('held'), mode: 'ephemeral' }));
+    await undo(target, id, { existing: 'overwrite' });
+    expect([await textAt('/to/a'), await textAt('/to/old')]).toEqual(['held', 'held']);
+  });
+
   it('restores ACLs that hid their znodes, and leaves later values', async () => {
     const acl = [{ scheme: 'world', id: 'anyone', permissions: 16 | 2 }];
     const { undo: id = '' } = unwrap(await setAcls(target, { path: '/to', acl }, reporter));
