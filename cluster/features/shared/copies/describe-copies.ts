@@ -66,9 +66,6 @@ export function describeCopy(
   const runs = scan.runs.filter(({ copies }) => copies.includes(copy));
   const letterOf = (of: RelatedHistory) => historyLetter(histories.indexOf(of));
   const after = (zxid: number) => countIndexes(clipRanges(history.known, { ...allZxids, from: zxid + 1 }));
-  const elsewhere = histories
-    .filter(({ isCandidate }) => isCandidate)
-    .flatMap((other) => branchOf(other, history).ranges);
   const state = damage.length + gaps.length > 0 ? 'damaged' : own === null ? 'empty' : 'intact';
   const epoch = (value: Copy['currentEpoch']) => (typeof value === 'number' ? value : null);
   return {
@@ -84,7 +81,7 @@ export function describeCopy(
     lastTimeMs: own?.part.lastTimeMs || null,
     isNewest: own?.history === main && own.part.last === main.head.last,
     usableZxid: String(usable),
-    lostTransactions: after(usable) + countIndexes(elsewhere),
+    lostTransactions: after(usable) + countElsewhere(history, histories),
     ranges: ordered.flatMap((of) =>
       rangesOfRuns(runs.filter((run) => ordered.find(({ parts }) => parts.has(run)) === of)).map((range) => ({
         ...toZxidRange(range),
@@ -102,6 +99,22 @@ export function describeCopy(
     }),
     damage,
   };
+}
+
+/**
+ * Counts the transactions that only other histories have, each once. Writes that look uncommitted count too, because
+ * a server that was restored from an old copy gives acknowledged writes that appearance.
+ */
+function countElsewhere(own: History, histories: readonly RelatedHistory[]): number {
+  const counted = [own];
+  let count = 0;
+  for (const other of histories) {
+    const hasWrites = other.relation?.kind !== 'altered' && branchOf(other, own).writes > 0;
+    if (!other.isCandidate && !hasWrites) continue;
+    count += Math.min(...counted.map((it) => countIndexes(branchOf(other, it).ranges)));
+    counted.push(other);
+  }
+  return count;
 }
 
 function findUsable(

@@ -140,6 +140,12 @@ describe('a separate branch', () => {
     expect(view.histories).toMatchObject([{}, { isCandidate: true }]);
   });
 
+  it('counts as lost for a copy without it if it has a write, even one that looks uncommitted', async () => {
+    const { view } = await compareServers([current, current, former]);
+    expect(view.histories).toMatchObject([{}, { relation: 'uncommitted', writes: 1 }]);
+    expect(view.copies.map(({ lostTransactions }) => lostTransactions)).toEqual([1, 1, 1]);
+  });
+
   it('is not the state of a server that loads a later snapshot, even if no znode has changed since', async () => {
     const idle = txn(second + 1, opcodes.closeSession, sessionClosed([]), { timeMs: second + 1 });
     const { view } = await compareServers([
