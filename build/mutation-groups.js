@@ -38,6 +38,13 @@ export const groups = {
   backups: { folders: ['cluster/features/production/outage/backups'], tests: [] },
   undo: { folders: ['cluster/features/shared/znodes/undo'], tests: [] },
   steps: { folders: ['cluster/features/practice/next-step'], tests: [] },
+  // It decides which evidence shows older data, and which servers are retired.
+  evidence: {
+    folders: [`${outage}/diagnosis/situation`, `${outage}/diagnosis/servers`],
+    tests: [`${outage}/incident/final-verdict.test.ts`],
+  },
+  clients: { folders: ['cluster/features/practice/client-history'], tests: [] },
+  faults: { folders: ['cluster/engine/fault-injection'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
 };
 

@@ -23,14 +23,25 @@ function run(args, env) {
   if (status !== 0) process.exit(1);
 }
 
-/** In Stryker's form `FILE:FIRST-LAST`. @param {string} file @param {string} commit */
-function changedRanges(file, commit) {
-  const diff = execFileSync('git', ['diff', '--unified=0', commit, '--', file], {
+/**
+ * Lists the changed lines of each file in Stryker's form `FILE:FIRST-LAST`. Git recognizes a moved file only if the
+ * difference includes its former path.
+ * @param {string} commit
+ */
+function changedRanges(commit) {
+  const diff = execFileSync('git', ['diff', '--unified=0', '--find-renames', '-l0', commit, '--', 'cluster'], {
     cwd: repositoryRoot,
     encoding: 'utf8',
+    maxBuffer: 2 ** 30,
   });
-  return [...diff.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm)].flatMap(([, first, count = '1']) =>
-    count === '0' ? [] : `${file}:${first}-${Number(first) + Number(count) - 1}`,
+  return new Map(
+    diff.split(/^diff --git /m).map((part) => {
+      const file = /^\+\+\+ b\/(.+)$/m.exec(part)?.[1];
+      const ranges = [...part.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm)].flatMap(([, first, count = '1']) =>
+        count === '0' ? [] : `${file}:${first}-${Number(first) + Number(count) - 1}`,
+      );
+      return [file, ranges];
+    }),
   );
 }
 
@@ -40,7 +51,7 @@ function runGroup(name, group) {
   const isChosen = (/** @type {string} */ file) =>
     names.length === 0 || names.some((it) => it === name || isBelow(file, it));
   const chosen = files.filter((file) => !testFile.test(file) && isChosen(file));
-  const mutate = since === undefined ? chosen : chosen.flatMap((file) => changedRanges(file, since));
+  const mutate = changed === undefined ? chosen : chosen.flatMap((file) => changed.get(file) ?? []);
   if (mutate.length === 0) return;
   const tests = testsOf(group);
   const configuration = {
@@ -92,6 +103,7 @@ function runGroup(name, group) {
 const args = process.argv.slice(2);
 const names = args.filter((it) => !it.startsWith('-'));
 const since = args.find((it) => it.startsWith('--since='))?.slice('--since='.length);
+const changed = since === undefined ? undefined : changedRanges(since);
 const options = args.filter((it) => it.startsWith('-') && !it.startsWith('--since='));
 const npm = process.env['npm_execpath'];
 const mutable = Object.values(groups).flatMap(({ folders }) => folders.flatMap(filesBelow));
