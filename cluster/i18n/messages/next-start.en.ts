@@ -39,6 +39,8 @@ export const nextStartMessages = defineMessages('nextStart', {
     'Another process listens on port {port}, so the AdminServer cannot start. Change `admin.serverPort`, or set `admin.enableServer=false`.',
   stoppedUnits:
     'An interrupted restart or repair has left these units stopped: {units}. Start them with `systemctl start`.',
+  unjudgedChange:
+    'Muster has no check for this change: {subject}. Clients that depend on it could lose their access. Check it.',
   pendingJars: 'Its libraries have changed.',
   addedSetting: 'The setting `{line}` is added.',
   removedSetting: 'The setting `{line}` is removed.',

@@ -34,6 +34,7 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   adminPort:
     '另一个进程正在监听端口 {port}，因此 AdminServer 无法启动。请更改 `admin.serverPort`，或设置 `admin.enableServer=false`。',
   stoppedUnits: '被中断的重启或修复使这些单元仍处于停止状态：{units}。请用 `systemctl start` 启动它们。',
+  unjudgedChange: 'Muster 没有针对此变更的检查：{subject}。依赖它的客户端可能失去访问权限。请检查该变更。',
   pendingJars: '它的库已更改。',
   addedSetting: '将添加设置 `{line}`。',
   removedSetting: '将移除设置 `{line}`。',

@@ -26,13 +26,17 @@ export const securityMessages = defineMessages('security', {
     'Muster could not compare the certificate of server {presenter} with the trust store of server {verifier}. Check both stores.',
   peerFileChanged:
     '{file} changed on server {id} after its start, so Muster cannot tell which credentials that process uses. Check that the old and the new ones accept each other.',
-  clientsUnknown:
-    'Muster cannot tell whether clients will work with these changed stores: {files}. Check their authorities and host names.',
+  changedKeyStore:
+    'The key store {subject} has changed. A client that does not trust the new certificate, or that uses a host name which it lacks, could no longer connect. Check its authority and its names.',
+  changedTrustStore:
+    'The trust store {subject} has changed. A client whose certificate it no longer trusts could no longer connect. Check that it has the authority of every client.',
+  changedLogins:
+    'The source of SASL logins, {subject}, has changed. A client whose user was removed, or whose password or key has changed, could no longer log in. Check that every client still has its login.',
+  changedSecrets:
+    'The secret in {subject} may have changed. A client that uses the former one would lose its access. Check that value.',
   needsNetty:
     '`secureClientPort` needs Netty. Set `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory`.',
   missingJaas: 'Quorum SASL needs a JAAS file. Name one with `-Djava.security.auth.login.config`.',
-  droppedJaas:
-    'The next start has no JAAS section for clients, so their SASL logins would fail. Check that no client uses SASL.',
   unusableJaas: 'The JAAS file {file} is missing, is unreadable or has a syntax error. Correct it.',
   missingSection:
     'Quorum SASL needs a section for the learner and one for the server in {file}, by default `QuorumLearner` and `QuorumServer`. Add the missing one.',

@@ -26,12 +26,16 @@ export const security: Translation<typeof securityMessages> = {
     'Muster 无法将服务器 {presenter} 的证书与服务器 {verifier} 的信任库进行比较。请检查这两个库。',
   peerFileChanged:
     '服务器 {id} 上的 {file} 在启动后发生了变化，因此 Muster 无法判断该进程使用哪些凭据。请确认新旧凭据能相互接受。',
-  clientsUnknown: 'Muster 无法判断客户端能否使用这些已更改的库：{files}。请检查其颁发机构和主机名。',
+  changedKeyStore:
+    '密钥库 {subject} 已更改。不信任新证书的客户端，或使用该证书所缺主机名的客户端，可能无法再连接。请检查证书的颁发机构和名称。',
+  changedTrustStore:
+    '信任库 {subject} 已更改。证书不再受其信任的客户端可能无法再连接。请确认其中包含每个客户端的颁发机构。',
+  changedLogins:
+    'SASL 登录信息的来源 {subject} 已更改。用户被删除或者密码、密钥已更改的客户端可能无法再登录。请确认每个客户端仍有其登录信息。',
+  changedSecrets: '{subject} 中的机密值可能已更改。使用旧值的客户端将失去访问权限。请检查该值。',
   needsNetty:
     '`secureClientPort` 需要 Netty。请设置 `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory`。',
   missingJaas: '服务器间 SASL 需要 JAAS 文件。请用 `-Djava.security.auth.login.config` 指定。',
-  droppedJaas:
-    '下次启动没有供客户端使用的 JAAS 配置段，因此客户端的 SASL 登录会失败。请确认没有客户端使用 SASL。',
   unusableJaas: 'JAAS 文件 {file} 不存在、不可读或有语法错误。请更正。',
   missingSection:
     '服务器间 SASL 需要 {file} 中分别有学习者和服务器的配置段，默认为 `QuorumLearner` 和 `QuorumServer`。请添加缺少的配置段。',

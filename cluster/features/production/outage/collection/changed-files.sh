@@ -38,17 +38,44 @@ may_be_removed() {
 }
 
 # The addresses in `auxv` are random and known only on this host, so the hash does not help to guess a password.
-fingerprint() {
-  [ -n "$process_key" ] || return 0
-  { echo "$process_key $pid $started $1" && stat -Lc '%a %u %g' "$1"; cat "$1"; } | sha256sum | cut -c 1-32
+keyed_digest() { [ -z "$process_key" ] || { echo "$process_key $pid $started $1" && cat; } | sha256sum | cut -c 1-32; }
+
+fingerprint() { { stat -Lc '%a %u %g' "$1"; cat "$1"; } | keyed_digest "$1"; }
+
+# differs DIGEST IS_EDITED is false for an input that was rewritten with what an earlier check saw in use.
+differs() {
+  if [ -n "$2" ]; then case " $known_inputs " in *" ${1:-none} "*) ;; *) return 0 ;; esac; fi
+  fingerprints="$fingerprints $1"
+  return 1
 }
 
-# has_changed PATH is false for a file that was rewritten with what an earlier check saw in use.
-has_changed() {
-  digest=$(fingerprint "$1")
-  if is_edited "$1" || may_be_removed "$1"; then
-    case " $known_inputs " in *" ${digest:-none} "*) ;; *) return 0 ;; esac
-  fi
-  fingerprints="$fingerprints $digest"
+# The fact that reports the result needs a name that `changeFact` in reported-changes.ts matches.
+has_changed() { differs "$(fingerprint "$1")" "$({ is_edited "$1" || may_be_removed "$1"; } && echo yes)"; }
+
+is_unedited_copy() { [ -f "$1" ] && [ -r "$1" ] && [ -f "$2" ] && ! is_edited "$2" && [ "$(cksum <"$1")" = "$(cksum <"$2")" ]; }
+
+# is_as_read PATH RUNNING_PATH is true for a copy of the file that the process has read. After an upgrade has switched a
+# link on the way to that file, the open jars show the former target.
+is_as_read() {
+  if [ "$1" != "$2" ] && is_unedited_copy "$1" "$2"; then return 0; fi
+  for former in $(printf '%s\n' "$descriptors" | sed -En 's#(/libs?)?/[^/]*[.]jar$##p' | sort -u); do
+    switched=$2
+    while case $switched in /*/*) switched=${switched%/*} ;; *) false ;; esac; do
+      if [ -L "$switched" ] && is_unedited_copy "$1" "$former${2#"$switched"}"; then return 0; fi
+    done
+  done
   return 1
+}
+
+# Prints the changed files that a setting names and that no check judges. An oracle's file changes while a server runs.
+print_other_changes() {
+  others=
+  for named in $(logical_lines "$config" | sed -En '/^oraclePath/d; s|^[^=:[:space:]]+[=:[:space:]]+(/[^*?[:space:]]*)[[:space:]]*$|\1|p'); do
+    case $newline$judged$newline in *"$newline$named$newline"* | *"$newline$(absolute "$named" /)$newline"*) continue ;; esac
+    if [ -f "$named" ] && has_changed "$named" && ! is_as_read "$named" "$named"; then others=$others$newline$named; fi
+  done
+  print_list changedFiles "$others"
+  # The collected configuration hides this value, so only an earlier check can show that it has stayed the same.
+  super_user=$(logical_lines "$config" | grep -F .superDigest) || return 0
+  if differs "$(echo "$super_user" | keyed_digest '')" "$edited"; then echo changedSecrets=superDigest; fi
 }

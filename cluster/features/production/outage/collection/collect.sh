@@ -498,7 +498,7 @@ $problems"
 main() {
   ignore_login_settings
   silence= client_host= first_status=
-  file_versions= log_folder= log_count= output_file= padding_sum=
+  file_versions= log_folder= newest_log= log_count= output_file= padding_sum=
   has_timeout=$(timeout 5 true 2>/dev/null && echo yes) read_only= peer_ports= free_kib= supervisor= other_mount=
   folders_from=configuration config_option=--config plain_settings=
   [ -z "$has_source" ] || config_option='`?config=PATH`'

@@ -31,7 +31,7 @@ running_setting() {
 describe_file() {
   judged=$judged$newline$2
   printf '%s\n' "$1File=$2" "$1State=$4"
-  if [ "$2" != "$3" ] || { [ -n "$2" ] && has_changed "$2"; }; then echo "$1Changed=yes"; fi
+  if [ "$2" != "$3" ] || { [ -n "$2" ] && has_changed "$2"; }; then is_as_read "$2" "$3" || echo "$1Changed=yes"; fi
 }
 
 # Prints the certificates of PEM text as words, and never its keys.
@@ -81,7 +81,8 @@ print_store() {
   [ -n "$store_type" ] || case $store in *.jks) store_type=JKS ;; *.pem) store_type=PEM ;; *.p12) store_type=PKCS12 ;; *.bcfks) store_type=BCFKS ;; esac
   password_file=$(data_folder "$(next_setting "$2.passwordPath")")
   if [ -n "$password_file" ]; then
-    judged=$judged$newline$password_file store_password=$(cat "$password_file")
+    store_password=$(cat "$password_file")
+    describe_file "$1Password" "$password_file" "$password_file" ''
     is_readable_file "$password_file" || store_type=
   fi
   is_readable_file "$store" || store_type=
@@ -96,7 +97,7 @@ print_store() {
   # The manifest has room for two copies of Java's default trust store.
   [ ${#certificates} -le 300000 ] || store_state=unread certificates=
   describe_file "$1" "$store" "$(data_folder "$(running_setting "$2.location")")" "${store:+$store_state}"
-  printf '%s\n' "$1Certificates=$certificates" "$1PublicKey=$public_key"
+  printf '%s\n' "$1InUse=yes" "$1Certificates=$certificates" "$1PublicKey=$public_key"
   [ "$store_state" != unread ] || unread_stores="$unread_stores $store"
 }
 

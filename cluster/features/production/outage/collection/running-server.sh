@@ -8,7 +8,7 @@ jvm_start_time() {
 
 # listening_sockets FILTER prints the addresses, as the kernel writes them, whose lines in the socket table pass the filter.
 listening_sockets() {
-  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" | grep ' 0A ' | "$1" | while read -r _ bound _; do printf '%s ' "$bound"; done
+  cat "/proc/${pid:-self}/net/tcp" "/proc/${pid:-self}/net/tcp6" | grep ' 0A ' | "$1" | while read -r _ bound _; do printf '%s ' "$bound"; done
 }
 
 listening_ports() { for bound in $(listening_sockets "$1"); do printf '%d ' "0x${bound#*:}"; done; }
@@ -63,6 +63,7 @@ print_changed_files() {
   open_log=$(printf '%s\n' "$descriptors" | grep -E '/version-2/log[.][0-9a-f]+$' | head -n 1)
   [ -z "$open_log" ] || [ "${open_log%/*}" -ef "$data_log_dir/version-2" ] || echo "otherLogFolder=${open_log%/*/*}"
   print_credentials
+  print_other_changes
   echo "editedConfig=$is_config_changed"
   print_list editedFiles "$edited"
   [ -z "$checks_start" ] || print_start_clues
@@ -77,19 +78,28 @@ print_start_clues() {
   (supervisor='' && find_supervisor_file && echo "supervisorFile=$supervisor")
 }
 
-# With this property, Java resolves names only from that file.
-unresolved_hosts() {
+# Prints `NAME=yes` or `NAME=no` for each listed host, and nothing after a timeout. With this property, Java resolves
+# names only from that file.
+look_up_hosts() {
   hosts_file=$(data_folder "$(property jdk.net.hosts.file)")
   [ -n "$hosts_file" ] || { have getent && have timeout; } || return 0
   sed -n 's/^server[.][0-9]* *= *\([A-Za-z][A-Za-z0-9._-]*\):.*/\1/p' "${dynamic:-$config}" | sort -u | while read -r peer; do
     if [ -n "$hosts_file" ]; then
-      ! is_denied "$hosts_file" && sed 's/#.*//' "$hosts_file" | tr -s ' \t' '\n\n' | grep -Fqix "$peer" || printf '%s ' "$peer"
+      ! is_denied "$hosts_file" && sed 's/#.*//' "$hosts_file" | tr -s ' \t' '\n\n' | grep -Fqix "$peer" && echo "$peer=yes" || echo "$peer=no"
     else
       timeout 2 getent ahosts "$peer" >/dev/null
-      [ $? -ne 2 ] || printf '%s ' "$peer"
+      case $? in 0) echo "$peer=yes" ;; 2) echo "$peer=no" ;; esac
     fi
   done
 }
+
+# Describes the names and the ports as a start would find them now.
+print_network() {
+  answers=$(look_up_hosts)
+  echo "resolvedHosts=$(printf '%s\n' "$answers" | sed -n 's/=yes$//p' | tr '\n' ' ')"
+  [ -z "$pid" ] || echo "unresolvedHosts=$(printf '%s\n' "$answers" | sed -n 's/=no$//p' | tr '\n' ' ')"
+  [ ! -r "/proc/${pid:-self}/net/tcp" ] || echo "listeningPorts=$(listening_ports cat | grep . || echo none)"
+} 2>/dev/null
 
 # Prints lines of the manifest. A process that cannot be inspected gives none.
 running_state() {
@@ -101,11 +111,10 @@ running_state() {
   echo "startedAt=$started"
   echo "libraryVersion=$(printf '%s\n' "$descriptors" | release_in_names | head -n 1)"
   echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
-  echo "listeningPorts=$(listening_ports cat)"
   echo "ownPorts=$(listening_ports own_sockets)"
   echo "ownSockets=$(listening_sockets own_sockets)"
   echo "memoryKiB=$(memory_kib MemTotal limit)"
-  echo "unresolvedHosts=$(unresolved_hosts)"
+  print_network
   if [ -n "$zxid_before" ]; then
     echo "runningSettings=$(ask "$host" "$port" conf | grep '=' | tr '\n' '\t')"
     printf '%s\n' "$(ask "$host" "$port" mntr)" |

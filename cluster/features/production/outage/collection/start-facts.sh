@@ -85,7 +85,10 @@ start_facts() {
   [ -z "$unit" ] || check_unit
   [ -z "$mode" ] || return 0
   for file in "$login_file" "$dynamic" "$config"; do ! is_absent "$file" || printf 'missingFile=%s\n' "$file"; done
+  [ -n "$pid" ] || [ -z "$config" ] || print_network
   [ -n "$data_dir" ] || return 0
+  # A new owner or mode sets the change time.
+  [ -z "$newest_log" ] || [ -z "$(find -H "$@" -maxdepth 2 -cnewer "$newest_log" 2>/dev/null | head -n 1)" ] || echo touchedAfterLog=yes
   subfolder=
   [ "$(property zookeeper.datadir.autocreate)" != false ] || subfolder=/version-2
   for folder; do ! is_absent "$folder$subfolder" || printf 'missingFolder=%s\n' "$folder$subfolder"; done

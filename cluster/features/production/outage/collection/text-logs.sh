@@ -65,6 +65,7 @@ add_logs() {
 add_log() {
   case $seen in *"$newline$1$newline"*) return ;; esac
   seen=$seen$1$newline log_count=$((log_count + 1)) bytes_max=$log_bytes_max
+  [ "$newest_log" -nt "$1" ] || newest_log=$1
   if [ -n "$logs_since" ]; then
     bytes_max=$recent_log_bytes_max
     ! [ "$(date -r "$1" +%s)" -lt "$logs_since" ] || return 0

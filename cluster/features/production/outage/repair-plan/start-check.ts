@@ -42,7 +42,7 @@ export const flagName = (flag: string): string => flag.replace(/=.*|(?<=^-X(?:m[
 
 /** The flags that turn on authentication or TLS. ZooKeeper's defaults for the last two admit failed logins. */
 export const isSecurityFlag = (flag: string): boolean =>
-  /^-D(?:zookeeper|javax?)\.[^=]*(?:auth|sasl|ssl|secureClient|kerberos|krb5|x509)[^=]*=(?!false$|none$)|^-Dzookeeper\.allowSaslFailedClients=false/i.test(
+  /^-D(?:zookeeper|javax?)\.[^=]*(?:auth|sasl|ssl|secureClient|kerberos|krb5|x509|superUser)[^=]*=(?!false$|none$)|^-Dzookeeper\.allowSaslFailedClients=false/i.test(
     flag,
   ) && !/allowSaslFailedClients=true/.test(flag);
 

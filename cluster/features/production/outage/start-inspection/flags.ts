@@ -6,7 +6,7 @@ const logFlag =
   /^-(?:D(?:zookeeper\.log\.|kafka\.logs\.|log4j|logback)|Xlog|XX:(?:HeapDumpPath|ErrorFile|LogFile|On\w*Error)=)/;
 /** The check of credentials judges the flags and the settings with these words in their names. */
 export const securityName =
-  /^[^=]*(?:[Ss]sl|[Ss]asl|SASL|[Aa]uth|kerberos|[Ss]ecure|X509|[Pp]assword|superDigest|portUnification)/;
+  /^[^=]*(?:[Ss]sl|[Ss]asl|SASL|[Aa]uth|kerberos|[Ss]ecure|X509|[Pp]assword|super(?:Digest|User)|portUnification)/;
 /** These flags name a file or a port, or run other code. */
 const outsideFlag =
   /^(?:@|\/|-javaagent|-agent|-Xrun|-XX:(?:Flags|VMOptionsFile|\w*Archive\w*|\w*Record\w*)(?:=|:|$))|[=:,]\//;

@@ -7,7 +7,7 @@ import { parseServerSetting } from '../../../../base/server-setting.ts';
 import { withoutSecrets } from '../collection/script.ts';
 import { findChanges, type StartChanges } from './changes.ts';
 import { type CheckedCommand, checkCommand } from './check-command.ts';
-import { isTriedSetting, propertyIn, sortFlags } from './flags.ts';
+import { isTriedSetting, propertyIn, securityName, sortFlags } from './flags.ts';
 import { type GivenSupervisor, startScriptOf } from './follow-start.ts';
 import { HostFacts, HostFiles } from './host-files.ts';
 import { type RunningProcess, runningProcess } from './running-process.ts';
@@ -175,6 +175,7 @@ export class StartInspector {
       untriedFlags: command.untriedFlags.join(' '),
       usedPort: command.usedPort,
       changedJars: hasNewJars ? 'yes' : undefined,
+      changedSecrets: [...before('changedSecrets'), ...changedSecrets(next)].join('\t'),
       nextAddresses: next.addresses.join(' '),
       namedPorts: ports.join(' '),
       droppedPorts: namedPorts(next, next.running.command.flags)
@@ -226,6 +227,15 @@ export class StartInspector {
       control.output.replace(/\S*[\d/]\S*/g, '') === result.output.replace(/\S*[\d/]\S*/g, '');
     return { trial: isAlike ? 'inconclusive' : 'failed', trialOutput: result.output };
   }
+}
+
+/** The security flags with a new value that the manifest hides. Opening a store tests its password. */
+function changedSecrets({ changes, running }: NextStart): readonly string[] {
+  const [before, after] = [running.command.flags, changes.command.flags];
+  const hidden = withoutSecrets(before);
+  return withoutSecrets(after.filter((flag) => securityName.test(flag) && !before.includes(flag)))
+    .filter((flag) => hidden.includes(flag) && !flag.includes('Store.password='))
+    .map((flag) => flag.replace(/=.*/, ''));
 }
 
 /** A change that Muster does not understand may create a path that is missing now. */

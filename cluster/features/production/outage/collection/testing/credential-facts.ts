@@ -11,6 +11,8 @@ interface Start {
   readonly hasSource?: boolean;
   /** The system properties that its AdminServer lists. */
   readonly adminAnswer?: string;
+  /** Shell commands that describe the process further. */
+  readonly setup?: string;
 }
 
 export function credentialFacts({
@@ -19,6 +21,7 @@ export function credentialFacts({
   known = '',
   hasSource = true,
   adminAnswer = '',
+  setup = '',
 }: Start): Record<string, string> {
   const call = `export LC_ALL=C; started=1 pid= process_key=1 jaas_flag=$1 known_inputs=$2 is_config_changed=$3
     listening_ports() { echo '8080 '; }
@@ -26,7 +29,9 @@ export function credentialFacts({
     next_property() { [ "$1" != java.security.auth.login.config ] || printf %s "$jaas_flag"; }
     property() { next_property "$1"; }
     is_readable_file() { [ -f "$1" ]; }
-    print_credentials 2>/dev/null </dev/null
+    ${setup}
+    { print_credentials; print_other_changes; } 2>/dev/null </dev/null
+    echo "fingerprints=$fingerprints"
     echo "fingerprint=$(fingerprint "$jaas_flag" 2>/dev/null </dev/null)"`;
   const input = collectScript({ config, hasSource }).replace(/^main "\$@".*/m, () => call);
   const lines = execFileSync('sh', ['-s', jaas, known, adminAnswer], { input, encoding: 'utf8' })

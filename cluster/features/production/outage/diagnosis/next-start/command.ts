@@ -122,14 +122,18 @@ function checkLostSecurity(server: Participant): Obstacles {
     : unavoidable(messages.losesSecurity({ flags: lost.map(flagName).join(' ') }));
 }
 
-/** The check of credentials judges the first four. ZooKeeper only logs a mistake in the last two. */
-const judgedSecurityFlag =
-  /login\.config=|\.ssl\.quorum\.|\.(?:key|trust)Store\.|\.sasl\.serverconfig=|\.superDigest=|\.authProvider\./;
+/** The collection describes the files of these flags, and `securityObstacles` and `changeObstacles` judge them. */
+const judgedSecurityFlag = /login\.config=|\.ssl\.quorum\.|\.(?:key|trust)Store\./;
+/** A further login takes none away, and ZooKeeper only logs a mistake in it. */
+const loginFlag = /\.superDigest=|\.authProvider\./;
 
 /** The trial gets no such flag. For example, `enforce.auth.enabled` without a scheme keeps a server from starting. */
 function checkAddedSecurity(server: Participant): Obstacles {
-  const flags = changedFlags(server).added.filter(
-    (flag) => isSecurityFlag(flag) && !judgedSecurityFlag.test(flag),
+  const { added, removed } = changedFlags(server);
+  const isFurtherLogin = (flag: string) =>
+    loginFlag.test(flag) && !removed.map(flagName).includes(flagName(flag));
+  const flags = added.filter(
+    (flag) => isSecurityFlag(flag) && !judgedSecurityFlag.test(flag) && !isFurtherLogin(flag),
   );
   return flags.length === 0
     ? []

@@ -200,7 +200,7 @@ function checkAddresses(server: Participant, { servers, voters }: Ensemble): Obs
 
 /** The checks of the folders, the ports, the server list and the credentials judge these. */
 const judgedSetting =
-  /^(?:server\.\d+|version|dynamicConfigFile|peerType|(?:reconfig|standalone)Enabled|quorumListenOnAllIPs|data(?:Log)?Dir|(?:secureC|c)lientPort(?:Address)?|admin\.server(?:Port|Address)|metricsProvider\.http(?:Port|Host)|sslQuorum|portUnification|(?:quorum\.auth|ssl\.quorum|ssl\.(?:key|trust)Store)\.[\w.]+|\w+\.superDigest)=|^metricsProvider\.className=org\.apache\.zookeeper\.metrics\.(?:prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider$/;
+  /^(?:server\.\d+|version|dynamicConfigFile|peerType|(?:reconfig|standalone)Enabled|quorumListenOnAllIPs|data(?:Log)?Dir|(?:secureC|c)lientPort(?:Address)?|admin\.server(?:Port|Address)|metricsProvider\.http(?:Port|Host)|sslQuorum|portUnification|(?:quorum\.auth|ssl\.quorum|ssl\.(?:key|trust)Store)\.[\w.]+)=|\.superDigest=\[removed\]$|^metricsProvider\.className=org\.apache\.zookeeper\.metrics\.(?:prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider$/;
 
 /** A setting counts as changed unless the process, an earlier check or else an unedited peer shows its value in use. */
 function checkUntriedSettings(server: Participant, { servers }: Ensemble): Obstacles {

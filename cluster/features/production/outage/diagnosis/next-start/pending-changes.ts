@@ -19,6 +19,7 @@ import {
 } from '../servers/running-state.ts';
 import { givenUpListeners } from './addresses.ts';
 import { changedFlags } from './command.ts';
+import { changedSubjects } from './reported-changes.ts';
 import { recordedSetting } from './security/settings.ts';
 
 /** `conf` reports these in another form than the configuration has. */
@@ -39,7 +40,9 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
     ['ZooKeeper', versionOf(server), collected(server, 'nextRelease')],
     ['Java', collected(server, 'javaVersion'), collected(server, 'nextJavaVersion')],
   ];
-  const files = collectedPaths(server, 'editedFiles');
+  const files = [
+    ...new Set([collectedPaths(server, 'editedFiles') ?? [], changedSubjects(server)].flat()),
+  ].join(', ');
   return [
     ...(files ? [messages.pendingFiles({ files })] : []),
     ...[...versions, ...(isConfigurationEdited(server) ? [...settings, list] : [])].flatMap(

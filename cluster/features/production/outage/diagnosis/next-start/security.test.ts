@@ -26,7 +26,10 @@ const [authority, foreign] = [issue('authority'), issue('foreign')];
 const leaf = (request: Parameters<typeof issue>[1] = {}) =>
   issue('zk', { issuer: authority, hosts, ...request });
 const store = (name: string, ...chain: Identity[]) =>
-  merge(file(name), facts(`${name}Certificates=${chain.map(({ certificate }) => certificate).join(' ')}`));
+  merge(
+    file(name),
+    facts(`${name}InUse=yes`, `${name}Certificates=${chain.map(({ certificate }) => certificate).join(' ')}`),
+  );
 const renewed = (...chain: Identity[]) => merge(store('quorum', ...chain), changed('quorum'));
 const trusting = (...chain: Identity[]) => merge(store('quorumTrust', ...chain), changed('quorumTrust'));
 const stores = merge(
@@ -179,12 +182,6 @@ it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
   ['a removed section', /^no.*QuorumLearner/, withSasl, login('jaasLearner=')],
   ['a syntax error', /^no.*syntax/, withSasl, login('jaasState=unusable')],
   ['a dropped flag', /^no.*needs a JAAS file/, withSasl, login('jaasFile=')],
-  [
-    'a dropped section for clients',
-    /^unknown.*clients/,
-    merge(withSasl, facts('jaasClients=digestModule')),
-    login('jaasClients='),
-  ],
   ['Kerberos', /^unknown.*only digest/, withSasl, login('jaasLearner=otherModule')],
   ['a lost keytab', /^no.*keytab/, withSasl, file('jaasServerKeyTab', 'unusable')],
   ['digests of another check', /^unknown.*could not compare/, withSasl, login('comparisonId=2')],
@@ -206,13 +203,6 @@ it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
     withClients,
     client('client', leaf({ years: [2020, 2021] })),
   ],
-  [
-    'a foreign client certificate',
-    /^unknown.*clients/,
-    withClients,
-    client('client', leaf({ issuer: foreign })),
-  ],
-  ['a replaced client authority', /^unknown.*clients/, withClients, client('clientTrust', foreign)],
   [
     'new cipher suites',
     /^unknown.*ciphersuites/,

@@ -17,6 +17,7 @@ import { dataObstacles, epochObstacles } from './data.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { pendingChanges } from './pending-changes.ts';
 import { leadersOf, membershipObstacles, nextListObstacles, quorumObstacles } from './quorum.ts';
+import { changeObstacles } from './reported-changes.ts';
 import { securityObstacles } from './security.ts';
 import { upgradeObstacles } from './upgrade.ts';
 
@@ -47,6 +48,7 @@ function ownObstacles(server: Participant, diagnosed: Servers): Obstacles {
     ...commandObstacles(server),
     ...upgradeObstacles(server),
     ...securityObstacles(server, ensemble),
+    ...changeObstacles(server),
     ...(site ? startProblems(site, dataOf(server)?.snapshotBytes) : []).flatMap(({ text }) =>
       host.unsafe(text),
     ),

@@ -79,7 +79,10 @@ export class SeenInputs {
   }
 }
 
-/** With reconfiguration on, the server list changes without a restart. */
+/**
+ * With reconfiguration on, the server list changes without a restart. Of `superDigest`, the record has only the name,
+ * by which a later check notices its removal.
+ */
 function settingsIn(collection: string): string[] {
   const settings = parseProperties(readEntry(collection, 'conf/zoo.cfg'));
   const isDynamic =
@@ -87,7 +90,8 @@ function settingsIn(collection: string): string[] {
   return [...settings]
     .filter(
       ([name, value]) =>
-        value !== '[removed]' && !(isDynamic && /^(?:server\.|dynamicConfigFile)/.test(name)),
+        (value !== '[removed]' || name.endsWith('.superDigest')) &&
+        !(isDynamic && /^(?:server\.|dynamicConfigFile)/.test(name)),
     )
     .map(([name, value]) => `${name}=${value}`.replace(/\s/g, ' '));
 }

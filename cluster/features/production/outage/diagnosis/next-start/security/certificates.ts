@@ -191,33 +191,14 @@ export function quorumCertificateObstacles(server: Participant, ensemble: Ensemb
     });
 }
 
-/** The clients' stores are unknown, so a change is accepted only if it agrees with the client stores of all servers. */
-export function clientCertificateObstacles(server: Participant, ensemble: Ensemble): Obstacles {
+/** Finds what would fail for every client. `changeObstacles` reports that a valid store may still not suit them. */
+export function clientCertificateObstacles(server: Participant): Obstacles {
   const [key, trust] = [credentialFile(server, 'client'), credentialFile(server, 'clientTrust')];
-  const own = [
+  if (key.path === undefined && (key.isChanged || trust.isChanged))
+    return unsafe(messages.missingStore({ name: 'ssl.keyStore.location' }));
+  return [
     ...fileObstacles(server, 'client'),
     ...fileObstacles(server, 'clientTrust'),
     ...(key.isChanged ? keyObstacles(server, 'client') : []),
   ];
-  if (own.length > 0 || !(key.isChanged || trust.isChanged)) return own;
-  const [chain, trusted] = [storeOf(server, 'client'), storeOf(server, 'clientTrust')];
-  const [certificate] = chain;
-  if (key.path === undefined) return unsafe(messages.missingStore({ name: 'ssl.keyStore.location' }));
-  const all = [server, ...servingPeers(server, ensemble)];
-  const unchanged = (name: StoreName) =>
-    all
-      .filter((it) => credentialFile(it, name).path && !credentialFile(it, name).isChanged)
-      .map((it) => storeOf(it, name));
-  const names = [...Object.values(namesOf(server, server, ensemble)), collected(server, 'host')];
-  const isKeyAccepted =
-    certificate !== undefined &&
-    names.some((name) => hasName(certificate, name)) &&
-    unchanged('clientTrust').some((it) => isTrusted(chain, it));
-  const isTrustKept =
-    unchanged('client').length > 0 && unchanged('client').every((it) => isTrusted(it, trusted));
-  const doubtful = [
-    ...(key.isChanged && !isKeyAccepted ? [pathOf(server, 'client')] : []),
-    ...(trust.isChanged && !isTrustKept ? [pathOf(server, 'clientTrust') || 'ssl.trustStore.location'] : []),
-  ];
-  return doubtful.length > 0 ? untested(messages.clientsUnknown({ files: doubtful.join(', ') })) : [];
 }

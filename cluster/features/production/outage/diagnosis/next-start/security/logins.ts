@@ -58,10 +58,7 @@ function startObstacles(server: Participant, ensemble: Ensemble, usesSasl: boole
   const { path, state, isChanged } = jaasOf(server);
   const file = escapeControls(path ?? '');
   const mayBeNew = isChanged || isConfigurationEdited(server);
-  if (path === undefined) {
-    if (usesSasl && mayBeNew) return unsafe(messages.missingJaas);
-    return isChanged ? untested(messages.droppedJaas) : [];
-  }
+  if (path === undefined) return usesSasl && mayBeNew ? unsafe(messages.missingJaas) : [];
   if (state === 'unusable' && isChanged) return unsafe(messages.unusableJaas({ file }));
   if (state === 'unusable') return untested(messages.unusableJaas({ file }));
   if (
@@ -91,13 +88,7 @@ export function loginObstacles(server: Participant, ensemble: Ensemble): Obstacl
   const stage = nextStage(sasl, server) ?? 0;
   const own = startObstacles(server, ensemble, stage > 0);
   const [exchange, peers] = [loginExchange(ensemble), servingPeers(server, ensemble)];
-  if (own.length > 0) return own;
-  const losesClientLogins =
-    jaasOf(server).isChanged &&
-    factsOf(server, 'Clients').length === 0 &&
-    peers.some((it) => factsOf(it, 'Clients').length > 0);
-  if (losesClientLogins) return untested(messages.droppedJaas);
-  if (stage === 0) return [];
+  if (own.length > 0 || stage === 0) return own;
   return peers.flatMap((peer) => {
     const connection = { server, peer, witnesses: [server, ...peers.filter((it) => it !== peer)] };
     const peerMayLogIn = runningStages(sasl, peer, ensemble).some((it) => it >= connectingStage);

@@ -47,8 +47,13 @@ export const isTrue = (value: string | undefined): boolean => value?.toLowerCase
 export const servingPeers = (server: Participant, { servers }: Ensemble): readonly Participant[] =>
   servers.filter((it) => it !== server && hasResponded(it));
 
-export type StoreName = 'quorum' | 'quorumTrust' | 'client' | 'clientTrust';
-type FileName = StoreName | 'jaas' | `jaas${'Learner' | 'Server' | 'Clients'}KeyTab`;
+export const storeNames = ['quorum', 'quorumTrust', 'client', 'clientTrust'] as const;
+export type StoreName = (typeof storeNames)[number];
+export type FileName =
+  | StoreName
+  | `${StoreName}Password`
+  | 'jaas'
+  | `jaas${'Learner' | 'Server' | 'Clients'}KeyTab`;
 
 export interface CredentialFile {
   /** The file's path, or undefined if the next start does not name one. */
@@ -62,12 +67,15 @@ export interface CredentialFile {
 const storeSettings: Readonly<Partial<Record<FileName, string>>> = {
   quorum: 'ssl.quorum.keyStore.location',
   quorumTrust: 'ssl.quorum.trustStore.location',
+  client: 'ssl.keyStore.location',
+  clientTrust: 'ssl.trustStore.location',
 };
 
-/** The configuration can switch to a store that is older than the process. */
+/** The configuration can switch to a store that is older than the process, or drop one. */
 function namesOtherStore(server: Participant, name: FileName): boolean {
   const setting = storeSettings[name];
-  if (setting === undefined) return false;
+  // The collection describes a store, even one without a path, only if the next start has that kind of TLS.
+  if (setting === undefined || collected(server, `${name}InUse`) === undefined) return false;
   const running = reportedSetting(server, setting);
   return running !== undefined && running !== (nextSettingOf(server, setting) ?? '');
 }
