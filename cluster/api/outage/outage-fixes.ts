@@ -242,11 +242,13 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'incompatibleClient' },
   ],
   unresolvableHost: [
+    { name: 'resolvesNow' },
     { name: 'cannotResolve', others: ['orConnectString', 'orClusterDns', 'orOldClient'] },
     { name: 'podName', on: ['.svc', 'headless'], others: ['orClusterDns', 'orEarlyLookup'] },
     { name: 'unresolvableHost', others: ['orEarlyLookup'] },
   ],
   addressInUse: [
+    { name: 'portFreeNow' },
     { name: 'adminPort', on: ['AdminServer', ':8080'] },
     { name: 'metricsPort', on: ['MetricsProvider'] },
     { name: 'agentPort', on: ['jmx', 'by the agent', 'prometheus', 'sun.instrument'] },

@@ -209,6 +209,10 @@ export const fixMessages = defineMessages('fix', {
     'Check that the pod is running, and set `publishNotReadyAddresses: true` on the headless Service. The name `{host}` must match the StatefulSet’s `serviceName`, the namespace and the cluster domain.',
   unresolvableHost:
     'Correct `{host}` in the server lines, or add it to DNS or `/etc/hosts` on every server. A container has its name only while it is running on the same network.',
+  resolvesNow:
+    'Restart the server, so that it looks up `{host}` again. At boot, start it only after names resolve.',
+  portFreeNow:
+    'Start the server again. If the error returns, check that only one of its own settings names that port.',
   orEarlyLookup:
     'If `getent hosts {host}` works now, the server asked too early: set `electionPortBindRetry=0` or `quorumListenOnAllIPs=true`.',
 

@@ -192,6 +192,8 @@ export const fix: Translation<typeof fixMessages> = {
     '检查该 Pod 是否在运行，并在无头 Service 上设置 `publishNotReadyAddresses: true`。名称 `{host}` 必须与 StatefulSet 的 `serviceName`、命名空间和集群域一致。',
   unresolvableHost:
     '更正 server 行中的 `{host}`，或在每台服务器上把它加入 DNS 或 `/etc/hosts`。容器只有在同一网络中运行时，其名称才能解析。',
+  resolvesNow: '请重启该服务器，使其重新解析 `{host}`。开机时，请在名称可以解析之后再启动它。',
+  portFreeNow: '请重新启动该服务器。如果错误再次出现，请确认它自己的设置中只有一项使用该端口。',
   orEarlyLookup:
     '如果 `getent hosts {host}` 现在能成功，说明服务器查询得太早：请设置 `electionPortBindRetry=0` 或 `quorumListenOnAllIPs=true`。',
 

@@ -92,3 +92,33 @@ it.each([1, 2])(
     expect(JSON.stringify(diagnosis.plan).includes('Raise `initLimit`')).toBe(count === 2);
   },
 );
+
+const afterError = (error: string, ...facts: readonly string[]) =>
+  diagnoseFiles({
+    ...manifest('zk-1', 'process=stopped', 'user=zookeeper', ...facts),
+    'zk-1/logs/zookeeper.log': failure(error),
+  });
+const unresolved = "java.net.SocketException: Unresolved address zk-1:2888";
+const inUse = 'java.net.BindException: Address already in use: address zk-1:2888';
+
+it.each([
+  [unresolved, 'resolvedHosts=zk-1 zk-2', /resolves now.*Restart the server/],
+  [unresolved, 'resolvedHosts=zk-2', /does not resolve.*Correct/],
+  [inUse, 'listeningPorts=none', /free now.*Start the server again/],
+  [inUse, 'listeningPorts=22 2888', /Another process holds/],
+  [inUse, 'listeningPorts=22\ncontainer=docker', /Another process holds/],
+  [inUse, 'startChecked=yes', /Another process holds/],
+])('after "%s", advises by the fact %s', async (error, fact, expected) => {
+  const { summary, fix } = await afterError(error, fact);
+  expect(`${summary} ${fix}`).toMatch(expected);
+});
+
+it.each([
+  [['touchedAfterLog=yes'], false],
+  [[], true],
+  [['touchedAfterLog=yes', 'deniedPath=/data'], true],
+  [['touchedAfterLog=yes', 'user=root'], true],
+])('with the facts %j, takes a denied folder to be a cause: %s', async (facts, expected) => {
+  const diagnosis = await afterError('DatadirException: Cannot write to data directory /data/version-2', ...facts);
+  expect(String(activeCauses(diagnosis)).includes('permissionDenied')).toBe(expected);
+});

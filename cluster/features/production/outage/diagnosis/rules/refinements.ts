@@ -1,4 +1,4 @@
-/** Tells apart the faults for which ZooKeeper logs the same error. */
+/** Tells apart the faults for which ZooKeeper logs the same error, and those that have ended since. */
 
 import {
   diagnosisMessages as messages,
@@ -6,9 +6,10 @@ import {
 } from '../../../../../i18n/messages/diagnosis.en.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
-import { evidenceOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
-import type { CauseFinding, Deduction, Variant } from './cause-rule.ts';
-import { step } from './steps.ts';
+import { evidenceOf, factOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
+import { collected, collectedWords } from '../servers/running-state.ts';
+import type { Advice, CauseFinding, Deduction, Variant } from './cause-rule.ts';
+import { argument, step } from './steps.ts';
 
 export const findPause = step(texts.findPause, 'ps -o pid,stat,pcpu,rss -C java; vmstat 1 5');
 
@@ -88,3 +89,43 @@ export function refineLogin(finding: CauseFinding, { streams }: Participant): Ca
     evidence: [...evidenceOf({ entry, index: 0 }), ...finding.evidence],
   };
 }
+
+/** A process does not repeat every look-up or bind, so it needs a restart after the cause has ended. */
+const afterCorrection = (what: NonNullable<Variant['what']>, check: Advice): Variant => ({
+  what,
+  steps: () => [step(texts.rollingRestart), check],
+});
+
+export function refineLookup(finding: CauseFinding, reporter: Participant): CauseFinding {
+  const host = finding.values['host'] ?? reporter.settings.get(`server.${reporter.id}`)?.server?.hosts[0];
+  if (host === undefined || !collectedWords(reporter, 'resolvedHosts').includes(host)) return finding;
+  if (isServing(reporter)) return { ...finding, isActive: false };
+  const check = step(texts.resolveName, `getent hosts ${argument(host, 'HOST')}`);
+  const variant = { ...afterCorrection(messages.resolvesNow, check), title: messages.resolvesNowTitle };
+  return { ...finding, server: reporter, member: reporter.id, variant };
+}
+
+/** The port of a failed bind. ZooKeeper logs that of its clients and that of its elections before the error. */
+function portOf({ values, entries }: CauseFinding, reporter: Participant): string | undefined {
+  const error = entries.at(-1)?.text ?? '';
+  if (/ServerCnxnFactory\.(?:configure|start)/.test(error)) return factOf(reporter, 'boundPort');
+  return (
+    values['port'] ?? (error.includes('QuorumCnxManager') ? factOf(reporter, 'electionPort') : undefined)
+  );
+}
+
+export function refineBind(finding: CauseFinding, reporter: Participant): CauseFinding {
+  const [port, used] = [portOf(finding, reporter), collectedWords(reporter, 'listeningPorts')];
+  // The collection in a container does not see the ports that it publishes.
+  const isFree =
+    port !== undefined && used.length > 0 && !used.includes(port) && !collected(reporter, 'container');
+  if (!isFree || isServing(reporter)) return finding;
+  const check = step(texts.findListener, `ss -ltnp sport = :${port}`);
+  return { ...finding, variant: afterCorrection(messages.portFreeNow, check) };
+}
+
+/** A mode does not show every denial, so someone must also have changed the folders since the server's last error. */
+export const hasNewPermissions = (server: Participant): boolean =>
+  collected(server, 'touchedAfterLog') !== undefined &&
+  ['deniedPath', 'readOnly', 'unreadable'].every((name) => collected(server, name) === undefined) &&
+  ![undefined, 'root'].includes(collected(server, 'user'));

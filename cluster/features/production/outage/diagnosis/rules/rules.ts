@@ -56,7 +56,16 @@ import {
   wildcardAddresses,
 } from './deductions.ts';
 import { launchFailed } from './launch-rule.ts';
-import { findPause, refineAccess, refineLogin, refineTimeout, repeatedTransfers } from './refinements.ts';
+import {
+  findPause,
+  hasNewPermissions,
+  refineAccess,
+  refineBind,
+  refineLogin,
+  refineLookup,
+  refineTimeout,
+  repeatedTransfers,
+} from './refinements.ts';
 import {
   afterUpgrade,
   changeOwner,
@@ -220,6 +229,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     ],
     explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
     refine: refineAccess,
+    isRepaired: hasNewPermissions,
     what: messages.permissionDenied,
     steps: changeOwner,
     drill: 'Z16',
@@ -478,6 +488,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     explains: ['clientCannotConnect'],
     // Each name has its own DNS record.
     staysWithPeer: true,
+    refine: refineLookup,
     what: messages.unresolvableHost,
     steps: (situation) => [
       step(texts.resolveName, `getent hosts ${peerHost(situation)}`),
@@ -503,6 +514,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
     ],
     explains: ['launchFailed'],
+    refine: refineBind,
     what: messages.addressInUse,
     steps: ({ values, fix }) => [
       step(
