@@ -16,8 +16,20 @@ export const membershipPlanMessages = defineMessages('membershipPlan', {
     'The members were servers {before} when the repair began, but the server list now has {after}. If that is not intended, correct the list on each server.',
   obsoleteQuorum: 'The serving quorum has an outdated server list. The newest one has servers {roles}.',
   retired: {
-    one: 'The newest server list omits {servers}, so Muster leaves that server as it is. Remove it from the sources, and disable its service if it is retired.',
+    one: 'The newest server list omits {servers}, which does not serve, so Muster leaves that server as it is. Remove it from the sources, and disable its service if it is retired.',
     other:
-      'The newest server list omits {servers}, so Muster leaves those servers as they are. Remove them from the sources, and disable their services if they are retired.',
+      'The newest server list omits {servers}, which do not serve, so Muster leaves those servers as they are. Remove them from the sources, and disable their services if they are retired.',
   },
+  notListed: {
+    one: 'The newest server list omits {servers}, which does not serve. Nothing shows that it was a member. If it is new, add its `server.N` line to every list, including its own, restart the members in turn, and start it. If it is retired, remove it from the sources.',
+    other:
+      'The newest server list omits {servers}, which do not serve. Nothing shows that they were members. If they are new, add their `server.N` lines to every list, including their own, restart the members in turn, and start them. If they are retired, remove them from the sources.',
+  },
+  notYetListed: {
+    one: 'The configurations list {servers}, which does not serve, but the running members still use their old list. Restart the members in turn with the leader last, and start that server.',
+    other:
+      'The configurations list {servers}, which do not serve, but the running members still use their old list. Restart the members in turn with the leader last, and start those servers.',
+  },
+  servesUnlisted:
+    'These servers serve, although the newest server list omits them: {servers}. Add a new server to every list, and stop a retired one.',
 });

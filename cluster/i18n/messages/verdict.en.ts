@@ -15,7 +15,16 @@ export const verdictMessages = defineMessages('verdict', {
   safeCopy: 'A copy of these files is safe in {paths}.',
   correctLoading:
     'Keep the clients away, and read in the server’s log what it loaded. Correct the release, the settings or the start script so that it reads these files.',
+  loggedLater:
+    'The data is older than the log of {server}. According to {source}, that server had reached zxid {zxid}, but the files of all servers end at {end}.',
+  clientSawLater:
+    'The data is older than what a client has seen. According to {source}, {server} refused a client that had seen zxid {zxid}, but the files of all servers end at {end}.',
+  collectedLater:
+    'The data is older than an earlier collection. At {source}, {server} had reached zxid {zxid}, but the files of all servers end at {end}.',
+  findNewerData:
+    'Look for the newer files: a volume in `/etc/fstab` that is not mounted at {folders}, or an earlier `dataDir` or `dataLogDir`. Stop any running server, and then mount the volume or correct the setting.',
   wouldStart: 'Every server would start again.',
+  servingWouldStart: 'Every serving member would start again.',
   notSafeToRestart: 'In service, but not safe to restart.',
   startUnknown: 'Muster could not judge the next start of {servers}. {reason}',
   startNotInFiles: 'The evidence does not show that. Check it with `muster doctor`.',

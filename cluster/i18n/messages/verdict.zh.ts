@@ -14,7 +14,16 @@ export const verdict: Translation<typeof verdictMessages> = {
   safeCopy: '这些文件的副本已安全保存在 {paths}。',
   correctLoading:
     '请阻止客户端连接，并在服务器日志中查看它加载了什么。修正版本、设置或启动脚本，使其读取这些文件。',
+  loggedLater:
+    '数据比{server}的日志更旧。根据 {source}，该服务器曾达到 zxid {zxid}，但所有服务器的文件都止于 {end}。',
+  clientSawLater:
+    '数据比客户端见过的更旧。根据 {source}，{server}拒绝了一个见过 zxid {zxid} 的客户端，但所有服务器的文件都止于 {end}。',
+  collectedLater:
+    '数据比先前的一次收集更旧。在 {source}，{server}曾达到 zxid {zxid}，但所有服务器的文件都止于 {end}。',
+  findNewerData:
+    '请查找较新的文件：`/etc/fstab` 中未挂载到 {folders} 的卷，或先前的 `dataDir`、`dataLogDir`。请先停止正在运行的服务器，再挂载该卷或更正设置。',
   wouldStart: '每台服务器都能再次启动。',
+  servingWouldStart: '每个正在提供服务的成员都能再次启动。',
   notSafeToRestart: '服务已恢复，但重启不安全。',
   startUnknown: 'Muster 无法判断 {servers} 的下一次启动。{reason}',
   startNotInFiles: '证据中没有这方面的信息。请用 `muster doctor` 检查。',

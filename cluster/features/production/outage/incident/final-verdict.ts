@@ -10,7 +10,7 @@ import { memberName } from '../repair-plan/names.ts';
 import { isListed, isServing } from '../repair-plan/predicates.ts';
 import type { Site } from '../repair-plan/site.ts';
 import type { Member, RepairSituation } from '../repair-plan/situation.ts';
-import { verdictText } from '../repair-plan/verification.ts';
+import { hasUnexplainedAbsence, verdictText } from '../repair-plan/verification.ts';
 import type { ClientAccess } from '../runner/client-access.ts';
 import type { CommitResult } from '../runner/commit-test.ts';
 import { hostOf } from '../runner/step-runner.ts';
@@ -84,7 +84,8 @@ export async function finalVerdict(
   });
   const served = isRehearsal ? [] : [...servedTree(ensemble), ...formerDataDirs(ensemble)];
   const texts = [verdict, ...served, ...advice, ...unreachable];
-  if (!endState.canRestart) return { outcome: 'waiting', texts: [...texts, messages.repeatCommand] };
+  if (!endState.canRestart || hasUnexplainedAbsence(context))
+    return { outcome: 'waiting', texts: [...texts, messages.repeatCommand] };
   // A follower was started, and some programs still exceed their connection limit. The outage is over. Without a
   // repair, such a fault is the only known reason for the incident, which therefore stays open.
   const concernsOnlyClients =

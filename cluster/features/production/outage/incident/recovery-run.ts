@@ -103,9 +103,9 @@ const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]):
   texts,
 });
 
-/** An ending that needs the operator closes with the next step, so the state of the servers comes before it. */
-const withState = ({ outcome, texts }: RecoveryEnd, state: readonly DisplayText[]) =>
-  outcome === 'verified' ? [...texts, ...state] : [...state, ...texts];
+/** An ending that needs the operator closes with the next step, so the reminders come before it. */
+const withReminders = ({ outcome, texts }: RecoveryEnd, reminders: readonly DisplayText[]) =>
+  outcome === 'verified' ? [...texts, ...reminders] : [...reminders, ...texts];
 
 /** Returns a key that is equal for two plans with the same actions and the same causes. */
 const evidenceKey = (repair: ChosenRepair, { faults }: PlanContext) =>
@@ -144,7 +144,7 @@ export class RecoveryRun {
     result = {
       ...result,
       ...(needsSudo && { next: { ...result.next, sudo: true } }),
-      texts: withState(result, [...this.#servers.describeStopped(), ...temporaryTexts(incident)]),
+      texts: [...this.#servers.describeStopped(), ...withReminders(result, temporaryTexts(incident))],
     };
     incident.record('result', result);
     incident.progress.end(result);

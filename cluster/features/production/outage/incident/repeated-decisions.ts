@@ -15,6 +15,7 @@ const onlyAccepting: readonly ChosenRepair['decision'][] = [
   'changedMembership',
   'unfinishedRepair',
   'confirmAccess',
+  'olderData',
 ];
 
 const isDisruptive = ({ kind, member }: Action) =>

@@ -6,12 +6,13 @@ import { computeFacts } from './facts.ts';
 import { beforeListEdit, type ListQuestion, listQuestion } from './list-consent.ts';
 import { irreparableLoss } from './losses.ts';
 import { memberName } from './names.ts';
+import { olderDataLoss, openOlderData } from './older-data.ts';
 import { withoutRepair } from './procedures/gather-evidence.ts';
 import { findUnsafe } from './safety.ts';
 import type { RepairSituation } from './situation.ts';
 
 export interface ChosenRepair extends Repair {
-  readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess';
+  readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess' | 'olderData';
   /** The id that a person must confirm before the repair has steps. */
   readonly confirm: string | null;
   /** The transactions that a person has given up, for this repair or an earlier one. */
@@ -20,19 +21,20 @@ export interface ChosenRepair extends Repair {
   readonly confirmed: RepairSituation['confirmed'];
 }
 
-type Proposed = ReturnType<typeof decide> & { readonly question?: ListQuestion };
+type Decided = Repair & Pick<ChosenRepair, 'decision'>;
+type Proposed = Decided & { readonly question?: ListQuestion };
 
 export async function chooseRepair(given: RepairSituation, propose = decide): Promise<ChosenRepair> {
   const situation = withoutDiscardedCopies(given);
   const facts = await computeFacts(situation);
-  const { question, ...repair } = withListConsent(propose(facts), situation);
+  const { question, ...repair } = withListConsent(withOlderData(propose(facts), given), situation);
   const { loss, decision, actions } = repair;
   const ids = [
     ...given.confirmed,
     ...(facts.isRecoveryConfirmed && facts.recovery ? [facts.recovery.plan.id] : []),
   ];
-  const accepted = [loss, facts.memoryLoss, irreparableLoss(situation).loss].flatMap((it) =>
-    it !== undefined && ids.includes(it.id) ? it : [],
+  const accepted = [loss, facts.memoryLoss, irreparableLoss(situation).loss, olderDataLoss(given)].flatMap(
+    (it) => (it !== undefined && ids.includes(it.id) ? it : []),
   );
   const decided = {
     givenUp: [...situation.givenUp, ...accepted.flatMap(({ ranges }) => ranges)],
@@ -61,8 +63,28 @@ export async function chooseRepair(given: RepairSituation, propose = decide): Pr
   return { ...withoutRepair('blocked', situation, reason), ...decided, decision: 'unsafe', confirm: null };
 }
 
+/** Keeps a repair from starting or verifying data that is older than the evidence, until a person has accepted that. */
+function withOlderData(repair: Decided, situation: RepairSituation): Decided {
+  const older = openOlderData(situation);
+  const { kind, loss, actions, stopsAll } = repair;
+  // The consent to a stop of all servers includes the recovery that follows.
+  const leadsToStart = stopsAll || actions.some((it) => it.kind === 'start');
+  if (older === undefined || kind === 'blocked' || (kind === 'evidence' && !leadsToStart)) return repair;
+  if (loss === undefined)
+    return { ...withoutRepair('blocked', situation), decision: 'olderData', loss: older };
+  // A repair that loses something anyway, such as the restore of a backup, needs one decision for both.
+  const both = {
+    ...loss,
+    texts: [...older.texts, ...loss.texts],
+    ranges: [...loss.ranges, ...older.ranges],
+    remedy: loss.remedy ?? older.remedy,
+    covers: [...(loss.covers ?? []), ...(older.covers ?? [])],
+  };
+  return { ...repair, loss: both };
+}
+
 /** Postpones an edit of a server list that the quorum does not need, or else adds the question about it. */
-function withListConsent(repair: ReturnType<typeof decide>, situation: RepairSituation): Proposed {
+function withListConsent(repair: Decided, situation: RepairSituation): Proposed {
   const question = listQuestion(repair.actions, situation);
   if (question === null) return repair;
   const part = beforeListEdit(repair.actions, situation);

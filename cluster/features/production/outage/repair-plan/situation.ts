@@ -115,6 +115,20 @@ export interface Fault {
   readonly advice: readonly AdviceStep[];
 }
 
+/** A sign, other than its files and its memory, that a server or its ensemble has reached a zxid. */
+export interface ReachedZxid {
+  /** `client`: the server has refused a client that had seen the zxid. */
+  readonly kind: 'log' | 'client' | 'collection';
+  readonly zxid: number;
+  readonly atMs: number | null;
+  /** The text log, or the time of the collection. */
+  readonly source: string;
+  /** The folder that the entry names. */
+  readonly dataDir?: string | undefined;
+  /** The server has since taken the history of a leader. */
+  readonly isResynchronized: boolean;
+}
+
 export interface Member {
   /** The id that it should have. Null for a standalone server, or if the evidence does not show it. */
   readonly id: number | null;
@@ -146,6 +160,7 @@ export interface Member {
   }[];
   /** The last transaction in its memory, if it has reported one. */
   readonly memoryZxid: number | null;
+  readonly reached?: readonly ReachedZxid[];
   /** The server's process has a tree that its files cannot produce. */
   readonly hasUnsavedTree: boolean;
   readonly data: MemberData;
@@ -250,7 +265,15 @@ export interface RepairSituation extends Decisions {
   readonly members: readonly Member[];
   readonly omitted: readonly Member[];
   /** The sources that the newest list omits, and that have no write of their own. No plan concerns them. */
-  readonly retired: readonly { readonly id: number | null; readonly name: string }[];
+  readonly retired: readonly {
+    readonly id: number | null;
+    readonly name: string;
+    /**
+     * `retired`: it is shown to be a former member, or a person has left it out. Otherwise it may be a new server,
+     * which is `notYetListed` if the members will list it after their restart.
+     */
+    readonly standing: 'retired' | 'notListed' | 'notYetListed';
+  }[];
   /** The list of the newest data. Null for a standalone server, or if it is unknown. */
   readonly serverList: NamedList | null;
   /** Another list that may be the right one, until a person has chosen. */

@@ -130,7 +130,7 @@ export function briefSummary(repair: ChosenRepair, situation: RepairSituation): 
     ...situation.members.flatMap((it) =>
       it.isStalled ? messages.isStalled({ server: memberName(it) }) : [],
     ),
-    ...dataTexts(repair, situation).slice(0, 1),
+    ...(repair.decision === 'olderData' ? [] : dataTexts(repair, situation).slice(0, 1)),
     ...reasons,
     ...proposalNotes(repair, situation),
     ...retiredTexts(situation),

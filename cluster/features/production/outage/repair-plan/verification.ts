@@ -7,9 +7,11 @@ import { hex } from '../../../../base/ids.ts';
 import { type DisplayText, joinText } from '../../../../i18n/message.ts';
 import { membershipPlanMessages } from '../../../../i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '../../../../i18n/messages/plan.en.ts';
+import { verdictMessages } from '../../../../i18n/messages/verdict.en.ts';
 import { membershipChange } from './list-consent.ts';
 import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
+import { olderDataLoss, openOlderData } from './older-data.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
 import { refusedClientsTexts } from './refused-clients.ts';
 import { shortfallText } from './shortfall.ts';
@@ -24,6 +26,7 @@ export function verificationFailures(situation: RepairSituation): readonly Displ
   const [leader, rival] = members.filter(({ isLeader }) => isLeader);
   const discrepancies = [
     ...differenceTexts(members, { losesSecurity: true }),
+    ...(openOlderData(situation)?.texts ?? []),
     ...openDiscrepancies(situation).map(({ what }) => what),
     ...openRepairs(situation).map(describeRepair),
     ...(membershipChange(situation)?.texts ?? []),
@@ -67,6 +70,7 @@ export function givenUpTexts(situation: RepairSituation): readonly DisplayText[]
   const { earlier, givenUp, omitted } = situation;
   return [
     ...abandonedRepairTexts(situation),
+    ...(olderDataLoss(situation)?.texts ?? []),
     ...(earlier?.discrepancies ?? []).map(({ what }) => what),
     ...(givenUp.length === 0
       ? []
@@ -99,15 +103,33 @@ export function savedProposals(
   );
 }
 
-export function retiredTexts({ retired, members }: RepairSituation): readonly DisplayText[] {
-  const names = [
-    ...retired.map(({ id, name }) => memberName({ id, site: { name } })),
-    ...members.filter((member) => !isListed(member) && isServing(member)).map(memberName),
-  ];
-  return names.length === 0
-    ? []
-    : [membershipPlanMessages.retired({ count: names.length, servers: joinText(names, ', ') })];
+/** A named server stays down, and may be a new one that cannot join. */
+export const hasUnexplainedAbsence = ({ retired }: RepairSituation): boolean =>
+  retired.some(({ standing }) => standing !== 'retired');
+
+/** The named servers that the newest list omits and that do not serve. A verdict begins with them. */
+function absenceTexts({ retired }: RepairSituation): readonly DisplayText[] {
+  return (['notListed', 'notYetListed', 'retired'] as const).flatMap((kind) => {
+    const names = retired.flatMap(({ id, name, standing }) =>
+      standing === kind ? memberName({ id, site: { name } }) : [],
+    );
+    return names.length === 0
+      ? []
+      : membershipPlanMessages[kind]({ count: names.length, servers: joinText(names, ', ') });
+  });
 }
+
+function unlistedTexts({ members }: RepairSituation): readonly DisplayText[] {
+  const unlisted = members.filter((member) => !isListed(member) && isServing(member));
+  return unlisted.length === 0
+    ? []
+    : [membershipPlanMessages.servesUnlisted({ servers: memberNames(unlisted) })];
+}
+
+export const retiredTexts = (situation: RepairSituation): readonly DisplayText[] => [
+  ...absenceTexts(situation),
+  ...unlistedTexts(situation),
+];
 
 export interface EndState {
   /** Whether every server would start again. Otherwise the state is not verified. */
@@ -135,15 +157,23 @@ export function verdictText(
 ): DisplayText {
   const { members, omitted, majority, earlier, confirmed } = situation;
   const failures = verificationFailures(situation);
-  if (failures.length > 0) return joinText([messages.notVerified, ...failures], ' ');
+  if (failures.length > 0)
+    return joinText([...absenceTexts(situation), messages.notVerified, ...failures], ' ');
   assert(endState !== undefined, 'a verdict on verified data includes the next starts');
   const exceptions = givenUpTexts(situation);
   const verified = exceptions.length === 0 ? (heading ?? messages.verified) : messages.verifiedExcept;
   const isFragile = omitted.length > 0 && members.filter(isVoter).length === majority;
   const copies = earlier?.copies ?? [];
+  // The start of a server that stays down was not judged.
+  const hasAbsent = situation.retired.length + omitted.length > 0;
+  const ofServing = (text: DisplayText) =>
+    hasAbsent && text === verdictMessages.wouldStart ? verdictMessages.servingWouldStart : text;
   return joinText(
     [
-      ...(endState.canRestart ? [hasCause ? messages.causeRemains : verified] : endState.texts),
+      ...absenceTexts(situation),
+      ...(endState.canRestart
+        ? [hasCause || hasUnexplainedAbsence(situation) ? messages.causeRemains : verified]
+        : endState.texts),
       ...exceptions,
       ...(isFragile ? [messages.noSpareVoter] : []),
       ...copies.flatMap((it) =>
@@ -152,8 +182,8 @@ export function verdictText(
       ...savedProposals(copies, situation),
       ...refusedClientsTexts(situation),
       commits,
-      ...(endState.canRestart ? endState.texts : []),
-      ...retiredTexts(situation),
+      ...(endState.canRestart ? endState.texts.map(ofServing) : []),
+      ...unlistedTexts(situation),
       ...differenceTexts(members, { losesSecurity: false }),
     ],
     ' ',

@@ -14,6 +14,7 @@ import {
   diagnosisTitles as titles,
 } from '../../../../../i18n/messages/diagnosis.en.ts';
 import { type ChosenRepair, chooseRepair } from '../../repair-plan/choose-repair.ts';
+import { openOlderData } from '../../repair-plan/older-data.ts';
 import {
   adviceSteps,
   evidenceSteps,
@@ -23,7 +24,7 @@ import {
 } from '../../repair-plan/plan.ts';
 import { hasFaultWithoutCause, needsRepair } from '../../repair-plan/predicates.ts';
 import type { Fault } from '../../repair-plan/situation.ts';
-import { verdictText, verificationFailures } from '../../repair-plan/verification.ts';
+import { hasUnexplainedAbsence, verdictText, verificationFailures } from '../../repair-plan/verification.ts';
 import { containerRisks } from '../containers/check-containers.ts';
 import { withVariables } from '../containers/name-variables.ts';
 import { declaredServers } from '../containers/translate.ts';
@@ -73,7 +74,8 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
   const findings = found.filter((finding) => !isPlanned(finding)).slice(0, causesMax);
   const active = findings.filter(({ isActive }) => isActive);
   const { context: given, faultOf } = planContext(current, evidence, active, options);
-  const isDataVerified = given.earlier === null && !isMixed ? null : verificationFailures(given).length === 0;
+  const isCompared = given.earlier !== null || isMixed || openOlderData(given) !== undefined;
+  const isDataVerified = isCompared ? verificationFailures(given).length === 0 : null;
   const needsPlan = active.length > 0 || isDataVerified === false || hasFaultWithoutCause(given);
   const repair = needsPlan ? await chooseRepair(given) : null;
   const context = { ...given, confirmed: (repair ?? given).confirmed };
@@ -86,7 +88,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
         : adviceSteps(fault, context);
   const causes = findings.map((finding) => describeCause(finding, stepsOf(faultOf.get(finding)), ensemble));
   const endState = isDataVerified ? judgeEndState(startsInFiles(ensemble, context.members)) : undefined;
-  const isVerified = isDataVerified && endState?.canRestart === true;
+  const isVerified = isDataVerified && endState?.canRestart === true && !hasUnexplainedAbsence(given);
   const verification = isDataVerified === null ? null : verdictText(given, endState);
   const [first] = causes;
   const verdict = first?.state ?? 'unknown';

@@ -175,10 +175,27 @@ function retiredServers(membership: Membership, ensemble: Ensemble): readonly Pa
     if (unreached.includes(server)) return !mayHaveSuccessor;
     // A new server that runs without data is trying to join, and the diagnosis says why it cannot.
     const isJoining = collected(server, 'process') !== 'stopped' && !dataOf(server)?.lastZxid;
-    const isIncluded =
-      collected(server, 'behind') !== undefined || members.some((member) => hasWritesOf(member, server));
+    const isIncluded = members.some((member) => hasWritesOf(member, server));
     return isIncluded && !isJoining && !hasResponded(server);
   });
+}
+
+/**
+ * Whether an omitted server is shown to be a former member, and not a new one. A new server has no data, or has a copy
+ * without being in its own list, or has followed the present leader before the members have listed it.
+ */
+function wasMember(server: Participant, { servers }: Ensemble): boolean {
+  if (!dataOf(server)?.lastZxid) return false;
+  if (usesReconfig(server)) return true;
+  const hasRun = linesOf(server).some(({ id }) => id === server.id) || server.history.recoveries.length > 0;
+  // The members have restarted to read the list without it.
+  return hasRun && servers.some((member) => epochOfServer(member) > epochOfServer(server));
+}
+
+export function standingOf(server: Participant, ensemble: Ensemble) {
+  if (wasMember(server, ensemble)) return 'retired';
+  const listsIt = (member: Participant) => linesOf(member).some(({ id }) => id === server.id);
+  return [server, ...ensemble.servers].every(listsIt) ? 'notYetListed' : 'notListed';
 }
 
 /** Returns the membership, or null if the evidence leaves the list open, or if the caller judges every source. */

@@ -182,7 +182,10 @@ export const signs: readonly Sign[] = [
   facts('Server environment:os.memory.max', /max=(?<heap>\d+M)B/),
   facts('ACL checks will be skipped', /(?<skipsAcl>skipACL)/),
   facts('Non-optim', /(?<evenVoters>consider an odd number of servers)/),
-  facts('Snapshotting: 0x', / to (?<dataDir>\/.+?)\/version-2\/snapshot\./),
+  facts(
+    'Snapshotting: 0x',
+    /ting: (?<snapshotZxid>0x[\da-f]+)(?: to (?<dataDir>\/.+?)\/version-2\/snapshot\.)?/,
+  ),
   facts('jute.maxbuffer value is', /value is (?<maxBuffer>\d+)/),
   facts('Server environment:host.name', /host\.name=(?<hostName>[\w.-]+)/),
   facts('election bind port', /election bind port: \S*?\/(?<bound>\S+):(?<electionPort>\d+)/),
@@ -195,7 +198,7 @@ export const signs: readonly Sign[] = [
   facts('Server environment:user.name', /user\.name=(?<userName>[\w.-]+)/),
   facts('Server environment:user.dir', /user\.dir=(?<userDir>.+)/),
   facts('Server environment:java.class.path', /class\.path=(?<classPath>.{0,2000})/),
-  facts('Creating new log file', /log\.(?<zxid>[\da-f]+)/),
+  facts('Creating new log file', /file: log\.(?<createdLog>(?<zxid>[\da-f]+))/),
   facts('Got zxid 0x', /Got zxid 0x(?<zxid>[\da-f]+) expected 0x1\b/),
   facts('Set the current epoch to', /epoch to (?<epoch>\d+)/),
 ];

@@ -20,6 +20,7 @@ import { toFault } from './faults.ts';
 import { configOf, locate, type SiteOptions } from './locate.ts';
 import { compareOwnList } from './own-list.ts';
 import { isFrozen, lacksElectionListener } from './process-facts.ts';
+import { type CollectedZxid, reachedZxids } from './reached-zxids.ts';
 
 type Members = Pick<
   RepairSituation,
@@ -38,6 +39,8 @@ export interface MemberOptions extends SiteOptions {
   readonly previous?: string | undefined;
   /** The names of the servers that report a role, but have not committed a test transaction. */
   readonly stalled?: readonly string[] | undefined;
+  /** What Muster has last found on each host, by its name. */
+  readonly collectedZxids?: ReadonlyMap<string, CollectedZxid> | undefined;
   /** The caller needs no repair. It judges every source, each by the list that its next start reads. */
   readonly isCheck?: boolean | undefined;
 }
@@ -200,6 +203,12 @@ function observe(slot: Slot, list: KnownList, evidence: Evidence) {
   } as const;
 }
 
+/** The engine's folders cannot be unmounted, and its user resets them on purpose. */
+const reachedBy = ({ server, site }: Slot, state: Member['state'], { collectedZxids }: MemberOptions) =>
+  server === undefined || site.supervisor === 'engine'
+    ? []
+    : reachedZxids(server, { isStopped: state === 'stopped', collected: collectedZxids?.get(site.name) });
+
 function topologyOf(servers: readonly Participant[], list: KnownList): Members['topology'] {
   if (groupsOf(servers).length > 0) return 'hierarchical';
   if (list === null) return 'unknown';
@@ -309,6 +318,7 @@ export function assembleMembers(
     const observed = observe(slot, list, evidence);
     return {
       ...observed,
+      reached: reachedBy(slot, observed.state, options),
       isStalled: options.stalled?.includes(slot.site.name) === true,
       isKeptStopped: observed.state === 'stopped' && hasStoppedAll(options.previous),
       ...compareOwnList(slot, isUnlisted ? null : membership, ensemble),

@@ -7,7 +7,7 @@ import type { PlanContext } from '../../repair-plan/plan.ts';
 import type { PreviewRecovery, RepairSituation } from '../../repair-plan/situation.ts';
 import type { Evidence } from '../input/evidence.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
-import { type CurrentEnsemble, idOfList } from '../servers/membership.ts';
+import { type CurrentEnsemble, idOfList, standingOf } from '../servers/membership.ts';
 import { collected } from '../servers/running-state.ts';
 import { rolesIn, type ServerList } from '../servers/server-list.ts';
 import { locate } from './locate.ts';
@@ -81,6 +81,7 @@ export function planContext(
     retired: retired.map((server) => ({
       id: server.id,
       name: collected(server, 'name') ?? escapeControls(server.name),
+      standing: options.without?.includes(server.id ?? -1) ? 'retired' : standingOf(server, ensemble),
     })),
     serverList: namedList(membership?.lines),
     rivalList: namedList(membership?.rival),

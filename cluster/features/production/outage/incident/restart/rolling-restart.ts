@@ -9,6 +9,7 @@ import { incidentMessages } from '../../../../../i18n/messages/incident.en.ts';
 import { restartMessages as messages } from '../../../../../i18n/messages/restart.en.ts';
 import { type Action, act } from '../../repair-plan/actions.ts';
 import { shortId } from '../../repair-plan/losses.ts';
+import { openOlderData } from '../../repair-plan/older-data.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/predicates.ts';
 import { mayOpenSession, shortfallText } from '../../repair-plan/shortfall.ts';
@@ -291,21 +292,21 @@ export class RollingRestart {
   #conclude({ members }: PlanContext): RestartEnd {
     const { selection } = this.#environment;
     const { done } = this.#state;
+    const absent = members.filter((member) => !isServing(member));
+    const absence = absent.length === 0 ? [] : [messages.leftOut({ servers: namesOf(absent) })];
     if (done.length === 0)
       return selection.onlyPending
-        ? end('verified', messages.nothingPending)
+        ? end('verified', ...absence, messages.nothingPending)
         : end('blocked', messages.noneSelected);
-    const servers = done.join(', ');
-    const absent = members.filter((member) => !isServing(member));
-    const verdict =
-      absent.length === 0
-        ? messages.done({ servers })
-        : messages.doneWithout({ servers, absent: namesOf(absent) });
+    const verdict = (absent.length === 0 ? messages.done : messages.doneWithout)({
+      servers: done.join(', '),
+    });
     const access = done.flatMap((name) => this.#state.versions?.[name]?.expected.access ?? []);
     const unread = access.filter(({ port }) => !access.some((it) => it.port === port && it.stage === 'read'));
     const ports = [...new Set(unread.map(({ port }) => port))].join(', ');
     return end(
       'verified',
+      ...absence,
       ...this.#describeVersions(),
       verdict,
       ...(ports ? [messages.readUntested({ ports })] : []),
@@ -398,6 +399,9 @@ export class RollingRestart {
     const canJoin =
       member.isIntact && (leader === undefined ? isComplete(member, context) : holds(leader, member));
     if (!canJoin) return end('blocked', messages.refused({ servers: member.site.name }));
+    const older = leader === undefined ? openOlderData(context) : undefined;
+    if (older !== undefined)
+      return end('blocked', ...older.texts, messages.refused({ servers: member.site.name }));
     const actions = member.state === 'stopped' ? startOf(member) : act('wait', [member]);
     const plan = messages.resume({ server: member.site.name });
     const refusal = await this.#approve(plan, actions, context);

@@ -14,6 +14,7 @@ import { collectHosts, type HostFailure } from '../../hosts/collect-hosts.ts';
 import type { Host } from '../../hosts/host.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
 import type { Credentials } from '../../runner/member-client.ts';
+import { recordZxids } from '../collected-zxids.ts';
 import { processesOf } from '../restart/compare-processes.ts';
 import { saveCheck } from '../restart/last-check.ts';
 import type { CheckedEnsemble } from '../restart/rolling-restart.ts';
@@ -64,6 +65,7 @@ export async function checkHosts(hosts: readonly Host[], request: CheckRequest):
     result = await checkOnce(hosts, request, fallbackSnapshots);
   if (finds(hasDataProblem) || finds(needsHistory)) result = await checkOnce(hosts, request);
   if (!result.ok || request.signal.aborted) return result;
+  recordZxids(result.value.context, { ...request, hosts }, { isVerified: false });
   const check = await saveCheck(result.value.check, {
     ...request,
     backupKeys: hosts.flatMap(({ id, identity }) => [id, identity ?? id]),

@@ -14,6 +14,7 @@ import { probeAccess } from '../../runner/client-access.ts';
 import { testCommit } from '../../runner/commit-test.ts';
 import { namedHost } from '../../runner/step-runner.ts';
 import { collectForStart } from '../collect-for-start.ts';
+import { withCollectedZxids } from '../collected-zxids.ts';
 import { leftoverFolderOf, withLeftovers } from '../judge-leftovers.ts';
 import { withBackupOffer, withdrawBackupOffer } from '../offer-backup.ts';
 import { type RecoveryEnd, type RecoveryEnvironment, RecoveryRun } from '../recovery-run.ts';
@@ -48,9 +49,8 @@ export function recoverSources(
       entered.hosts,
       session,
     );
-    return ok(
-      await runOnHosts(session, entered, session.ignoresBackups ? examine : withBackupOffer(examine, offer)),
-    );
+    const withBackups = session.ignoresBackups ? examine : withBackupOffer(examine, offer);
+    return ok(await runOnHosts(session, entered, withCollectedZxids(withBackups, offer)));
   });
 }
 
