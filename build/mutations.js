@@ -29,16 +29,21 @@ function run(args, env) {
  * @param {string} commit
  */
 function changedRanges(commit) {
-  const diff = execFileSync('git', ['diff', '--unified=0', '--find-renames', '-l0', commit, '--', 'cluster'], {
-    cwd: repositoryRoot,
-    encoding: 'utf8',
-    maxBuffer: 2 ** 30,
-  });
+  const diff = execFileSync(
+    'git',
+    ['diff', '--unified=0', '--find-renames', '-l0', commit, '--', 'cluster'],
+    {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 30,
+    },
+  );
   return new Map(
     diff.split(/^diff --git /m).map((part) => {
       const file = /^\+\+\+ b\/(.+)$/m.exec(part)?.[1];
-      const ranges = [...part.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm)].flatMap(([, first, count = '1']) =>
-        count === '0' ? [] : `${file}:${first}-${Number(first) + Number(count) - 1}`,
+      const ranges = [...part.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm)].flatMap(
+        ([, first, count = '1']) =>
+          count === '0' ? [] : `${file}:${first}-${Number(first) + Number(count) - 1}`,
       );
       return [file, ranges];
     }),

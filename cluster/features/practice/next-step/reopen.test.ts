@@ -13,16 +13,25 @@ it.each([
   ['none without a quorum of intact ones', [absent, absent, intact], []],
 ])('starts, of the servers of a reopened ensemble, %s', async (_, directories, expected) => {
   const started: number[] = [];
-  const members = directories.map((directory, index) => ({ member: index + 1, standing: 'voter', directory }));
+  const members = directories.map((directory, index) => ({
+    member: index + 1,
+    standing: 'voter',
+    directory,
+  }));
   const health = { ...emptyView.health, level: 'noQuorum', total: 3 } as const;
-  const processOf = (id: number) => ({ launches: 0, state: { kind: 'stopped' }, start: () => started.push(id) });
+  const processOf = (id: number) => ({
+    launches: 0,
+    state: { kind: 'stopped' },
+    start: () => started.push(id),
+  });
   await startInspected({
     view: () => ({ ...emptyView, engine: 'zookeeper', health }),
     ensembleStore: { engine: 'zookeeper', path: '/absent' },
     memberProcesses: new Map(members.map(({ member }) => [member, processOf(member)])),
     recovery: {
       survey: async () => ok({ members, majority: null, recommended: null }),
-      recoverServers: async () => ok({ plan: { id: 'plan', znodes: 1, zxid: '9', isComplete: true, warnings: [] } }),
+      recoverServers: async () =>
+        ok({ plan: { id: 'plan', znodes: 1, zxid: '9', isComplete: true, warnings: [] } }),
     },
   } as unknown as Parameters<typeof startInspected>[0]);
   expect(started).toEqual(expected);

@@ -20,12 +20,15 @@ describe('the collection', { tags: ['linux'] }, () => {
 
   it('reports a changed file that only a setting names', () => {
     const folder = writeEvidence({ store: '', oracle: '' });
-    const config = configWith(`future.location=${folder}/store\noraclePath=${folder}/oracle\ndataDir=${folder}`);
+    const config = configWith(
+      `future.location=${folder}/store\noraclePath=${folder}/oracle\ndataDir=${folder}`,
+    );
     expect(credentialFacts({ config })['changedFiles']).toBe(`${folder}/store`);
   });
 
   it('reports the super user of an edited configuration, unless an earlier check has seen that value', () => {
-    const withDigest = (digest: string) => configWith(`DigestAuthenticationProvider.superDigest=super:${digest}`);
+    const withDigest = (digest: string) =>
+      configWith(`DigestAuthenticationProvider.superDigest=super:${digest}`);
     const { fingerprints: known = '', changedSecrets } = credentialFacts({ config: withDigest('a') });
     const afterEdit = (digest: string) =>
       credentialFacts({ config: withDigest(digest), known, setup: 'edited=yes' })['changedSecrets'];

@@ -13,7 +13,9 @@ const scripts = textsIn('.', '.sh').join('\n');
 const printedFact = /(?:^|echo "?|printf '|['"] "|print_list )(?:\$1)?([A-Za-z]+)(?:=(?!')| "\$)/gm;
 
 it('prints no fact that nothing reads', () => {
-  const sources = [...textsIn('..', '.ts'), ...textsIn('../../../../zookeeper-files/input', '.ts')].join('\n');
+  const sources = [...textsIn('..', '.ts'), ...textsIn('../../../../zookeeper-files/input', '.ts')].join(
+    '\n',
+  );
   const names = [...sources.matchAll(/['}](\w+)(?=['`])|\{([^{}]+)\} = [^;]*values/g)].flatMap(
     ([, quoted, destructured]) => quoted ?? destructured?.match(/\w+/g) ?? [],
   );

@@ -18,7 +18,9 @@ function incidents() {
       const earlier: ReachedZxid[] = found
         ? [{ ...found, kind: 'collection', source: '', isResynchronized: false }]
         : [];
-      const members = sketchMembers([{ epoch: 0, ...sketch, reached: [...(sketch.reached ?? []), ...earlier] }]);
+      const members = sketchMembers([
+        { epoch: 0, ...sketch, reached: [...(sketch.reached ?? []), ...earlier] },
+      ]);
       return ok({ context: sampleSituation(members, { confirmed: choices.confirm ?? [] }) } as Examination);
     }, store);
     const examined = await examine('', { confirm });

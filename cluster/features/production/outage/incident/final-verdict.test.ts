@@ -8,7 +8,8 @@ import { finalVerdict, type LiveChecks } from './final-verdict.ts';
 
 const early = { ...snapshot(0), ...log(create(first + 1, 1)), ...epochs('1', '1') };
 const late = { ...early, ...log(create(second + 1, 2)), ...epochs('2', '2') };
-const configOf = (...lines: string[]) => ['dataDir=/data', 'initLimit=10', 'syncLimit=5', ...lines, ''].join('\n');
+const configOf = (...lines: string[]) =>
+  ['dataDir=/data', 'initLimit=10', 'syncLimit=5', ...lines, ''].join('\n');
 const [two, three] = [serverLines(1, 2), serverLines(1, 2, 3)];
 
 it('asks only for the restarts once every configuration lists a new server', async () => {
@@ -32,22 +33,31 @@ it.each<[string, string, Server, readonly string[], number[]?]>([
   ['has run before the members were restarted', 'verified', { files: early }, three],
   ['was removed by a reconfiguration', 'verified', { files: late }, ['reconfigEnabled=true', ...two]],
   ['is left out', 'verified', {}, two, [3]],
-])('begins with a stopped server outside the list that %s, and is %s', async (_, expected, third, lines, without) => {
-  const folder = writeEvidence({
-    ...collected([{ files: late, mode: 'follower' }, { files: late, mode: 'leader' }, third]),
-    'zk-1/conf/zoo.cfg': configOf(...two),
-    'zk-2/conf/zoo.cfg': configOf(...two),
-    'zk-3/conf/zoo.cfg': configOf(...lines),
-  });
-  const examined = await examinePaths([folder], { without });
-  assert(examined.ok);
-  const checks = { judgeStarts: async () => [] } as Partial<LiveChecks> as LiveChecks;
-  const { outcome, texts } = await finalVerdict(examined.value, { commits: '', advice: [], hasChanges: true }, checks);
-  const text = texts.join(' ');
-  expect(text).toMatch(/^The newest server list omits server 3 \(zk-3\), which does not serve.*Every serving member would/);
-  expect([outcome, text.includes('Verified'), text.includes('add its `server.N` line')]).toEqual([
-    expected,
-    expected === 'verified',
-    expected === 'waiting',
-  ]);
-});
+])(
+  'begins with a stopped server outside the list that %s, and is %s',
+  async (_, expected, third, lines, without) => {
+    const folder = writeEvidence({
+      ...collected([{ files: late, mode: 'follower' }, { files: late, mode: 'leader' }, third]),
+      'zk-1/conf/zoo.cfg': configOf(...two),
+      'zk-2/conf/zoo.cfg': configOf(...two),
+      'zk-3/conf/zoo.cfg': configOf(...lines),
+    });
+    const examined = await examinePaths([folder], { without });
+    assert(examined.ok);
+    const checks = { judgeStarts: async () => [] } as Partial<LiveChecks> as LiveChecks;
+    const { outcome, texts } = await finalVerdict(
+      examined.value,
+      { commits: '', advice: [], hasChanges: true },
+      checks,
+    );
+    const text = texts.join(' ');
+    expect(text).toMatch(
+      /^The newest server list omits server 3 \(zk-3\), which does not serve.*Every serving member would/,
+    );
+    expect([outcome, text.includes('Verified'), text.includes('add its `server.N` line')]).toEqual([
+      expected,
+      expected === 'verified',
+      expected === 'waiting',
+    ]);
+  },
+);

@@ -29,11 +29,19 @@ const withSign = [{ ...stale, ...later }, stale, stale];
 it.each<[string, readonly Sketch[], string]>([
   ['its log', withSign, 'According to zookeeper.log, that server had reached zxid 0x100000014'],
   ['a refused client', [follower, { ...leader, ...refusal(first + 20) }], 'had seen zxid 0x100000014'],
-  ['a client of a later epoch', [{ ...follower, ...refusal(second + 1) }, leader], 'had seen zxid 0x200000001'],
+  [
+    'a client of a later epoch',
+    [{ ...follower, ...refusal(second + 1) }, leader],
+    'had seen zxid 0x200000001',
+  ],
   ['a refusal before the stop', [{ ...stale, ...refusal(first + 20) }, stale], 'had seen zxid 0x100000014'],
   ['a collection', [{ ...stale, reached: [sign(first + 20, { kind: 'collection' })] }], 'earlier collection'],
   ['a log beside a leader', [{ ...stale, ...later }, leader, {}], '0x100000014'],
-  ['the highest of several signs', [{ ...stale, reached: [sign(first + 30), sign(first + 20)] }], '0x10000001e'],
+  [
+    'the highest of several signs',
+    [{ ...stale, reached: [sign(first + 30), sign(first + 20)] }],
+    '0x10000001e',
+  ],
   [
     'the logs of a resynchronized majority',
     [{ ...follower, ...resynchronized }, { ...follower, ...resynchronized }, leader],
@@ -48,12 +56,33 @@ it.each<[string, readonly Sketch[], string]>([
 it.each<[string, readonly Sketch[], Partial<RepairSituation>?]>([
   ['the last transaction of the files', [{ ...stale, reached: [sign(first + 9)] }]],
   ['a transaction that another server has', [{ ...stale, ...later }, { zxid: first + 20 }]],
-  ['a proposal that a later leader has truncated', [{ ...stale, ...later }, { ...stale, epoch: 2 }]],
+  [
+    'a proposal that a later leader has truncated',
+    [
+      { ...stale, ...later },
+      { ...stale, epoch: 2 },
+    ],
+  ],
   ['the start of an epoch', [{ ...stale, reached: [sign(second)] }]],
-  ['a file that exists', [{ ...stale, ...later, files: { listing: { names: ['log.100000014'], checksums: {} } } }]],
-  ['a transaction in a memory', [{ ...stale, ...later }, { ...stale, memoryZxid: first + 20 }]],
+  [
+    'a file that exists',
+    [{ ...stale, ...later, files: { listing: { names: ['log.100000014'], checksums: {} } } }],
+  ],
+  [
+    'a transaction in a memory',
+    [
+      { ...stale, ...later },
+      { ...stale, memoryZxid: first + 20 },
+    ],
+  ],
   ['a server whose data is unknown', [{ ...stale, ...later }, {}]],
-  ['a leader whose data is unknown', [{ ...stale, ...later }, { state: 'serving', isLeader: true }]],
+  [
+    'a leader whose data is unknown',
+    [
+      { ...stale, ...later },
+      { state: 'serving', isLeader: true },
+    ],
+  ],
   ['one server that was resynchronized', [{ ...follower, ...resynchronized }, follower, leader]],
   ['a follower that lags', [{ ...follower, ...refusal(first + 20) }, leader]],
   ['an earlier copy', withSign, { earlier: { copies: [sampleFiles(first + 20, 1)], discrepancies: [] } }],
@@ -63,7 +92,11 @@ it.each<[string, readonly Sketch[], Partial<RepairSituation>?]>([
     { earlier: { copies: [], discrepancies: [{ kind: 'served', zxid: first + 20, what: '' }] } },
   ],
   ['transactions that were given up', withSign, { givenUp: [{ from: first + 10, to: first + 20 }] }],
-  ['a refusal after an accepted loss', [{ ...leader, ...refusal(first + 20) }], { givenUp: [{ from: 1, to: 1 }] }],
+  [
+    'a refusal after an accepted loss',
+    [{ ...leader, ...refusal(first + 20) }],
+    { givenUp: [{ from: 1, to: 1 }] },
+  ],
 ])('raises no alarm for %s', (_, sketches, rest) => {
   expect(olderDataLoss(situationOf(sketches, rest))).toBeUndefined();
 });
@@ -107,8 +140,9 @@ it('does not verify serving servers until the loss is confirmed, and then names 
 it('keeps a confirmation while the servers write and refuse clients, but not after another loss', () => {
   const confirmed = olderDataLoss(situationOf([{ ...stale, ...later }]))?.covers ?? [];
   const isOpen = (...added: readonly ReachedZxid[]) =>
-    openOlderData(situationOf([{ zxid: first + 12, reached: [...added, ...later.reached] }], { confirmed })) !==
-    undefined;
+    openOlderData(
+      situationOf([{ zxid: first + 12, reached: [...added, ...later.reached] }], { confirmed }),
+    ) !== undefined;
   expect([
     isOpen(),
     isOpen(...refusal(first + 30).reached),

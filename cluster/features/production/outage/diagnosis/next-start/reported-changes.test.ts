@@ -16,7 +16,11 @@ it.each<[string, readonly string[], RegExp]>([
   ['the key store for clients', changed('client'), /^unknown: The key store \/conf\/file.*no longer connect/],
   ['the trust store for clients', changed('clientTrust'), /^unknown: The trust store.*no longer connect/],
   ['a kind of file without a rule', changed('future'), /^unknown.*no check.*\/conf\/file/],
-  ['a list without a rule', ['changedFiles=/conf/file\t/conf/other'], /^unknown.*\/conf\/file, \/conf\/other/],
+  [
+    'a list without a rule',
+    ['changedFiles=/conf/file\t/conf/other'],
+    /^unknown.*\/conf\/file, \/conf\/other/,
+  ],
   ['a quorum store, which another check judges', changed('quorum'), /^yes/],
   ['a password file, which another check judges', changed('clientPassword'), /^yes/],
   ['a script, which another check judges', ['editedFiles=/conf/file', 'changedJars=yes'], /^yes/],
@@ -45,7 +49,9 @@ it('finds nothing in unchanged files and empty facts', () => {
 it('notices from an earlier check that the configuration names another store, if TLS uses it', () => {
   const config = ['ssl.trustStore.location=/conf/file'];
   const facts = ['clientTrustFile=/conf/file', 'recordedSettings=ssl.trustStore.location=/conf/old'];
-  expect(judge({ config, facts: [...facts, 'clientTrustInUse=yes'] })[0]).toMatch(/^unknown: The trust store/);
+  expect(judge({ config, facts: [...facts, 'clientTrustInUse=yes'] })[0]).toMatch(
+    /^unknown: The trust store/,
+  );
   expect(judge({ config, facts })[0]).toBe('yes');
 });
 

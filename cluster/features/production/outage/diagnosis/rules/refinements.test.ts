@@ -98,7 +98,7 @@ const afterError = (error: string, ...facts: readonly string[]) =>
     ...manifest('zk-1', 'process=stopped', 'user=zookeeper', ...facts),
     'zk-1/logs/zookeeper.log': failure(error),
   });
-const unresolved = "java.net.SocketException: Unresolved address zk-1:2888";
+const unresolved = 'java.net.SocketException: Unresolved address zk-1:2888';
 const inUse = 'java.net.BindException: Address already in use: address zk-1:2888';
 
 it.each([
@@ -119,6 +119,9 @@ it.each([
   [['touchedAfterLog=yes', 'deniedPath=/data'], true],
   [['touchedAfterLog=yes', 'user=root'], true],
 ])('with the facts %j, takes a denied folder to be a cause: %s', async (facts, expected) => {
-  const diagnosis = await afterError('DatadirException: Cannot write to data directory /data/version-2', ...facts);
+  const diagnosis = await afterError(
+    'DatadirException: Cannot write to data directory /data/version-2',
+    ...facts,
+  );
   expect(String(activeCauses(diagnosis)).includes('permissionDenied')).toBe(expected);
 });

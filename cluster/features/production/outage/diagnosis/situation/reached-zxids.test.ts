@@ -9,7 +9,8 @@ const line = (second: number, text: string, level = 'INFO ') =>
 const start = (second: number) => line(second, 'Reading configuration from: /opt/zk/conf/zoo.cfg');
 const snapshotting = line(1, 'Snapshotting: 0x100000172 to /old/version-2/snapshot.100000172');
 const created = line(1, 'Creating new log file: log.100000002');
-const exit = (second: number) => line(second, 'Severe unrecoverable error, from thread : SyncThread:1', 'ERROR');
+const exit = (second: number) =>
+  line(second, 'Severe unrecoverable error, from thread : SyncThread:1', 'ERROR');
 const emptyLog = [
   line(31, 'Unable to load database on disk', 'ERROR'),
   'java.io.EOFException',
@@ -32,13 +33,26 @@ it.each<[string, readonly string[], string, (readonly Server[])?]>([
   ['a log before a failed start', [created, start(2), exit(3)], '0x100000002'],
   ['a log that was never written', [created, exit(2)], 'none'],
   ['an empty log that someone has removed', [created, start(30), emptyLog], 'none'],
-  ['a log before an empty one', [created, line(20, 'Creating new log file: log.100000009'), emptyLog], '0x100000002'],
-  ['a history before a resynchronization', [snapshotting, line(2, 'Getting a snapshot from leader 0x100000001')], 'none'],
+  [
+    'a log before an empty one',
+    [created, line(20, 'Creating new log file: log.100000009'), emptyLog],
+    '0x100000002',
+  ],
+  [
+    'a history before a resynchronization',
+    [snapshotting, line(2, 'Getting a snapshot from leader 0x100000001')],
+    'none',
+  ],
   ['an earlier process of a serving server', [snapshotting, start(5)], '0x100000172', serving],
   ['what a serving process has logged since its files were copied', [snapshotting], 'none', serving],
   [
     'a refused client',
-    [line(1, 'Refusing session request for client /10.0.0.9:5 as it has seen zxid 0x100000194 our last zxid is 0x100000001 client must try another server')],
+    [
+      line(
+        1,
+        'Refusing session request for client /10.0.0.9:5 as it has seen zxid 0x100000194 our last zxid is 0x100000001 client must try another server',
+      ),
+    ],
     '0x100000194',
     serving,
   ],
