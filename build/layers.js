@@ -380,6 +380,7 @@ export const layers = [
     filesOnly: true,
     runtime: 'tools',
     imports: [
+      'build/compile-modules.js',
       'build/electron-binary.js',
       'build/mutation-pool.ts',
       'build/seeded-bugs/mutation.js',
