@@ -27,10 +27,11 @@ const exactImports: Plugin = {
   resolveId: (source, importer) =>
     importer !== undefined && /^\.\.?\/.*\.tsx?$/.test(source) ? posix.join(importer, '..', source) : null,
 };
-const plugins = [
-  seededEdits === undefined ? compiledModulesPlugin() : mutationPlugin(JSON.parse(seededEdits)),
+const vitePlugins = [
   exactImports,
+  ...(seededEdits === undefined ? [] : [mutationPlugin(JSON.parse(seededEdits))]),
 ];
+const plugins = seededEdits === undefined ? [compiledModulesPlugin(), ...vitePlugins] : vitePlugins;
 
 /** The measurement comes first, so that it includes the other hooks. */
 const setup = ['build/measure-file.ts', 'build/seed-tests.ts'];
@@ -171,7 +172,8 @@ const configuration = defineConfig({
         },
       },
       {
-        plugins,
+        // These tests expect a lazy screen within one task, which Node's own loader does not guarantee.
+        plugins: vitePlugins,
         test: {
           ...inProcess,
           name: 'dom',
