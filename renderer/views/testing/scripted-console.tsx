@@ -17,6 +17,7 @@ import { stubCanvas } from './blank-canvas.ts';
 import '../backups/backups-screen.tsx';
 import '../cluster-list/cluster-alerts.tsx';
 import '../cluster-list/clusters-screen.tsx';
+import '../drills/drill-clock.tsx';
 import '../drills/panel/drill-panel.tsx';
 import '../drills/drills-screen.tsx';
 import '../drills/evidence-bar.tsx';
