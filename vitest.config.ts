@@ -27,11 +27,10 @@ const exactImports: Plugin = {
   resolveId: (source, importer) =>
     importer !== undefined && /^\.\.?\/.*\.tsx?$/.test(source) ? posix.join(importer, '..', source) : null,
 };
-const vitePlugins = [
+const plugins = [
+  seededEdits === undefined ? compiledModulesPlugin() : mutationPlugin(JSON.parse(seededEdits)),
   exactImports,
-  ...(seededEdits === undefined ? [] : [mutationPlugin(JSON.parse(seededEdits))]),
 ];
-const plugins = seededEdits === undefined ? [compiledModulesPlugin(), ...vitePlugins] : vitePlugins;
 
 /** The measurement comes first, so that it includes the other hooks. */
 const setup = ['build/measure-file.ts', 'build/seed-tests.ts'];
@@ -61,8 +60,8 @@ const tags = [
   },
   { name: 'linux', description: 'Needs Linux. `npm test` omits it on other systems.' },
 ];
-/** The number of test files that each group runs at once. */
-const workers = { inProcess: '100%', process: 3, browser: 2 };
+/** The number of test files that each group runs at once. The slow unit tests often wait for a shell or a timer. */
+const workers = { inProcess: process.env['TEST_SLOW'] === 'true' ? '150%' : '100%', process: 3, browser: 2 };
 /** Node reads these certificates at every start, which can triple its start time. Only npm needs them. */
 const env = { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '' };
 /** Tests are short, so V8 saves time by collecting garbage less often and, in Node 20, by optimizing later. */
@@ -103,12 +102,14 @@ const shortProcesses =
   process.version.startsWith('v20.') && excludedElectronTests.length > 0 && process.platform === 'linux'
     ? { ...env, NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${preload}` }
     : env;
-const slow = { ...withProcesses, testTimeout: 360_000, hookTimeout: 240_000 };
+/** Loading the supervisor and the CLI costs a file seconds, so these workers also load each module once. */
+const sharedWorkers = { ...withProcesses, isolate: false, setupFiles: [...setup, 'build/end-test-file.ts'] };
+const slow = { ...sharedWorkers, testTimeout: 360_000, hookTimeout: 240_000 };
 /** React logs its warnings only in a development build, which is slower. These tests reach every screen with it. */
 const warningTests = ['renderer/e2e/{random-walk,screens}.browser.test.ts'];
 const inBrowser = {
   ...slow,
-  setupFiles: [...setup, 'renderer/testing/browser-setup.ts'],
+  setupFiles: [...slow.setupFiles, 'renderer/testing/browser-setup.ts'],
   // Electron windows share the display's keyboard focus.
   maxWorkers: excludedElectronTests.length > 0 ? workers.browser : 1,
   sequence: { groupOrder: 3 },
@@ -120,7 +121,14 @@ const deploymentTests = process.env['MUSTER_TEST_TARGET'] === undefined ? [] : [
 const otherPlatforms = process.env['MUSTER_TEST_TARGET']?.startsWith('k8s:') ? [] : ['**/*.k8s.*'];
 
 /** Vitest starts the largest files first. These are small but long, and would leave a core idle at the end of their group. */
-const longFiles = /(?:seeded-bugs|regression-seeds)\.process|random-walk\.browser|repair-plan\/model\./;
+const longFiles = new RegExp(
+  [
+    '/(?:seeded-bugs|regression-seeds|docs-tutorial|drills|next-step)\\.process',
+    '/(?:repairs|effects|recover-sample|zookeeper-drills|drill-doctor|compatibility)\\.interop',
+    '/(?:random-walk|incident|restart)\\.browser',
+    'repair-plan/model\\.',
+  ].join('|'),
+);
 
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -172,8 +180,7 @@ const configuration = defineConfig({
         },
       },
       {
-        // These tests expect a lazy screen within one task, which Node's own loader does not guarantee.
-        plugins: vitePlugins,
+        plugins,
         test: {
           ...inProcess,
           name: 'dom',
@@ -200,7 +207,7 @@ const configuration = defineConfig({
       {
         plugins,
         test: {
-          ...withProcesses,
+          ...sharedWorkers,
           name: 'process',
           env: shortProcesses,
           maxWorkers: workers.process,
@@ -256,6 +263,7 @@ const configuration = defineConfig({
         test: {
           ...slow,
           name: 'bench',
+          isolate: true,
           maxWorkers: 1,
           include: benchmarks,
           exclude: ignored,
