@@ -6,6 +6,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { RestoreRequest } from '../../api/recovery/backups.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inProcessJobs } from '../../app/testing/in-process-jobs.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
@@ -24,6 +25,7 @@ async function startWithFrequentCompaction(members = 3): Promise<{
   readonly client: ZkClient;
 }> {
   const supervisor = await ensembles.startHealthy({
+    spawn: inProcessJobs,
     members,
     settings: { snapshots: { everyEntries: 100, kept: 1, logEntriesKept: 0 } },
   });

@@ -16,6 +16,7 @@ import {
   waitForHealth,
 } from './testing/instance-console.ts';
 import { isAlive, MusterHome, type ReadyLine, type StartedInstance } from './testing/muster-process.ts';
+import { runSourceCli } from './testing/source-cli.ts';
 
 let home: MusterHome;
 beforeEach(() => {
@@ -272,8 +273,8 @@ describe('instance discovery and usage', () => {
   it.each(['up', 'status', 'kill', 'partition', 'create', 'get', 'log', 'transfer', 'recover'])(
     'includes an example in the help for %s',
     async (name) => {
-      const { code, stdout } = await home.run([name, '--help']);
-      expect([code, String(stdout).includes(`$ muster ${name}`)]).toEqual([0, true]);
+      const { code, stdout } = await runSourceCli([name, '--help']);
+      expect([code, stdout.includes(`$ muster ${name}`)]).toEqual([0, true]);
     },
   );
 });

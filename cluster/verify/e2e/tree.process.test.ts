@@ -10,6 +10,7 @@ import type {
   TreeOperationView,
 } from '../../api/tree/tree-operations.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inProcessJobs } from '../../app/testing/in-process-jobs.ts';
 import type { Result } from '../../base/result.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
@@ -21,7 +22,7 @@ const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/n
 let supervisor: Supervisor;
 let client: ZkClient;
 beforeAll(async () => {
-  supervisor = await ensembles.startHealthy();
+  supervisor = await ensembles.startHealthy({ spawn: inProcessJobs });
   client = createZkClient({ servers: supervisor.view().connect, sessionTimeoutMs: 30_000 });
 });
 afterAll(async () => {

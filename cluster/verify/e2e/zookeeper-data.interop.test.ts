@@ -11,6 +11,7 @@ import type { RestoreRequest } from '../../api/recovery/backups.ts';
 import { directoryState } from '../../api/recovery/recovery.ts';
 import type { TreeOperationRequest } from '../../api/tree/tree-operations.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inProcessJobs } from '../../app/testing/in-process-jobs.ts';
 import type { Result } from '../../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
@@ -63,7 +64,7 @@ const serverPath = (member: number, path: string) =>
 
 describe.skipIf(isZooKeeperMissing || !findKazoo().ok)('the data of Apache ZooKeeper servers', () => {
   beforeAll(async () => {
-    supervisor = await startZooKeeperEnsemble(ensembles);
+    supervisor = await startZooKeeperEnsemble(ensembles, { spawn: inProcessJobs });
     const timeouts = { sessionTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
     client = createZkClient({ servers: supervisor.view().connect, onExpiry: 'renew', ...timeouts });
   });

@@ -5,34 +5,20 @@
 import { join } from 'node:path';
 import { make, repositoryRoot } from '../../../../build/make.js';
 import { type RunningInstance, startInstance } from '../../../app/instance.ts';
-import { executeJob } from '../../../app/worker/jobs.ts';
-import { ok } from '../../../base/result.ts';
+import { inProcessJobs } from '../../../app/testing/in-process-jobs.ts';
 import { untilReady } from '../../../cli/ensemble/up.ts';
 import { ensembleDrills, instanceContext } from '../../../cli/shared/instance-context.ts';
-import type { JobRequest } from '../../../control/jobs/jobs.ts';
-import { childProcessSpawn } from '../../../control/supervisor/child-process-spawn.ts';
-import type { SpawnPort } from '../../../control/supervisor/spawn-port.ts';
 import { unwrap } from '../../../features/production/remote/tree/testing/store-sessions.ts';
 import { runSourceCli } from './source-cli.ts';
-
-const spawn: SpawnPort = {
-  async spawn(request, listener) {
-    if (!request.modulePath.endsWith('offline.js')) return childProcessSpawn.spawn(request, listener);
-    const send = async (job: object) => {
-      const result = await executeJob(job as JobRequest, async () => true);
-      listener.message(
-        result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error },
-      );
-      listener.exited({ code: 0, signal: null });
-    };
-    return ok({ pid: process.pid, send: (job) => void send(job), signal: () => false });
-  },
-};
 
 /** The caller sets MUSTER_HOME and closes the instance. */
 export async function startSourceInstance(dataFolder: string): Promise<RunningInstance> {
   await make({ only: ['node'] });
-  const context = { ...instanceContext(), spawn, memberModule: join(repositoryRoot, 'dist/node/member.js') };
+  const context = {
+    ...instanceContext(),
+    spawn: inProcessJobs,
+    memberModule: join(repositoryRoot, 'dist/node/member.js'),
+  };
   const started = await startInstance({
     ...context,
     dataFolder,

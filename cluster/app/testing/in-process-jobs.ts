@@ -1,0 +1,20 @@
+/** Runs a supervisor's file jobs in the test's own process, which saves the start of Node. A job cannot be cancelled. */
+import { ok } from '../../base/result.ts';
+import type { JobRequest } from '../../control/jobs/jobs.ts';
+import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
+import type { SpawnPort } from '../../control/supervisor/spawn-port.ts';
+import { executeJob } from '../worker/jobs.ts';
+
+export const inProcessJobs: SpawnPort = {
+  async spawn(request, listener) {
+    if (!request.modulePath.endsWith('offline.js')) return childProcessSpawn.spawn(request, listener);
+    const send = async (job: object) => {
+      const result = await executeJob(job as JobRequest, async () => true);
+      listener.message(
+        result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error },
+      );
+      listener.exited({ code: 0, signal: null });
+    };
+    return ok({ pid: process.pid, send: (job) => void send(job), signal: () => false });
+  },
+};
