@@ -74,7 +74,9 @@ function launcher(
   return { start, outputOf };
 }
 
-async function expectWorking({ start, outputOf }: ReturnType<typeof launcher>): Promise<void> {
+type Launcher = ReturnType<typeof launcher>;
+
+async function expectServing({ start, outputOf }: Launcher): Promise<void> {
   const up = start('up', '--no-open', '--json', '--client-port', '0');
   await expect.poll(up.output, { timeout: 60_000 }).toContain('"ready":true');
   const address = /"console":"([^"]+)/.exec(up.output())?.[1] ?? '';
@@ -83,8 +85,13 @@ async function expectWorking({ start, outputOf }: ReturnType<typeof launcher>): 
   await outputOf('create', '/config', 'value');
   expect(await outputOf('get', '/config')).toBe('value');
   expect(await outputOf('backup', 'take', '--json')).toContain('"ok":true');
+  expect(await outputOf('drill', 'list')).toContain('D01');
+}
+
+async function expectWorking(muster: Launcher): Promise<void> {
+  await expectServing(muster);
   expect(
-    await outputOf('drill', 'run', 'D01', '--operator', 'reference', '--hold', '1s', '--json'),
+    await muster.outputOf('drill', 'run', 'D01', '--operator', 'reference', '--hold', '1s', '--json'),
   ).toContain('"result":"passed"');
 }
 
@@ -127,10 +134,10 @@ function expectOnlyProduct(target: string): void {
   for (const name of ['react', 'ws', 'commander', 'tailwindcss']) expect(licences).toContain(`\n${name} `);
 }
 
-async function expectWorkingFromPath(target: string): Promise<void> {
+async function launcherFromPath(target: string): Promise<Launcher> {
   const muster = launcher(['muster'], { PATH: join(target, 'bin') + delimiter + env['PATH'] });
   expect(await muster.outputOf('status')).toContain('`muster up');
-  await expectWorking(muster);
+  return muster;
 }
 
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
@@ -140,7 +147,8 @@ describe('npm package', { timeout: 600_000 }, () => {
 
   it('contains only the product and its licences', () => expectOnlyProduct(prefix));
 
-  it('works when installed globally from npm pack', () => expectWorkingFromPath(prefix));
+  it('works when installed globally from npm pack', async () =>
+    expectServing(await launcherFromPath(prefix)));
 
   it('has a terminal, and starts without its optional library', { tags: ['exhaustive'] }, async () => {
     const connect = async (script: string) => {
@@ -221,7 +229,7 @@ describe('npm package from a clean clone', { tags: ['exhaustive'], timeout: 600_
     const target = join(folder, 'global-clone');
     await packAndInstall(clone, target);
     expectOnlyProduct(target);
-    await expectWorkingFromPath(target);
+    await expectWorking(await launcherFromPath(target));
   });
 
   it('works when installed into a project from a git URL', async () => {

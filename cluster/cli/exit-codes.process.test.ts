@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command, Option } from 'commander';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { freePorts } from '../control/supervisor/testing/free-ports.ts';
 import { MusterHome } from '../verify/e2e/testing/muster-process.ts';
@@ -36,15 +36,13 @@ const withoutSession = [
   'workload status',
 ];
 
-it('gives 4 in every command if no server accepts a connection', {
-  tags: ['alone'],
-  timeout: 300_000,
-}, async () => {
+const file = join(home.folder, 'tree.txt');
+const id = '20260301-140500-3f9c';
+
+beforeAll(async () => {
   const servers = `127.0.0.1:${(await freePorts(1))[0]}`;
-  const file = join(home.folder, 'tree.txt');
   writeFileSync(file, '/app=key=value\n');
   await home.json('connect', servers, '--name', 'down', '--environment', 'development', '--save-only');
-  const id = '20260301-140500-3f9c';
   const header = {
     format: 'muster-undo',
     version: 1,
@@ -56,6 +54,10 @@ it('gives 4 in every command if no server accepts a connection', {
   };
   mkdirSync(join(home.folder, 'undo'));
   writeFileSync(join(home.folder, 'undo', `${id}.jsonl`), JSON.stringify(header));
+});
+
+/** The command lines that need a session. */
+function linesWithSession(): readonly (readonly string[])[] {
   const samples: Readonly<Record<string, string>> = {
     to: '/b',
     entries: 'world:anyone:r',
@@ -72,7 +74,7 @@ it('gives 4 in every command if no server accepts a connection', {
   };
   // These commands have the option only to refuse it, which is a usage error.
   const localOnly = ['explain', 'session expire', 'fault inject'];
-  const lines = commands
+  return commands
     .filter(({ name }) => !localOnly.includes(name))
     .filter(({ name, command }) => has(command, '--connection') && !withoutSession.includes(name))
     .flatMap(({ name, command }) => {
@@ -83,19 +85,33 @@ it('gives 4 in every command if no server accepts a connection', {
       ];
       return has(command, '--recursive') ? [words, [...words, '--recursive']] : [words];
     });
+}
+
+async function expectCannotServe(lines: readonly (readonly string[])[]): Promise<void> {
   const results = await Promise.all(
     lines.map(async (words) => ({
       words: words.join(' '),
       ...(await home.run([...words, '--connection', 'down'])),
     })),
   );
-  expect(lines.length).toBeGreaterThan(20);
   expect(
     results.flatMap(({ words, code, stderr }) =>
       code === exitCodes.cannotServe ? [] : `${words}: ${code} ${stderr}`,
     ),
   ).toEqual([]);
+}
+
+it('gives 4 in every fourth command if no server accepts a connection', async () => {
+  const lines = linesWithSession();
+  expect(lines.length).toBeGreaterThan(20);
+  await expectCannotServe(lines.filter((_, index) => index % 4 === 0));
 });
+
+it(
+  'gives 4 in every command if no server accepts a connection',
+  { tags: ['alone', 'exhaustive'], timeout: 300_000 },
+  () => expectCannotServe(linesWithSession()),
+);
 
 /** Without any argument, these start servers, or print files of the built program. */
 const selfSufficient = ['up', 'rehearse', 'recover', 'drill run', 'drill list', 'collect', 'runbook'];

@@ -26,22 +26,14 @@ async function sweep(
   return table;
 }
 
-it('gets the expected result for the wrong operators of one drill, the autopilot and no operator', {
-  timeout: sweepTimeoutMs,
-}, async () => {
-  const table = await sweep(
-    ['D13'],
-    'wrong,autopilot,idle',
-    '--hold',
-    '1',
-    '--watch',
-    '3',
-    '--parallel',
-    '3',
-  );
-  for (const operator of ['wrong:cuts-the-log', 'autopilot', 'idle'])
-    expect(table).toMatch(new RegExp(`^D13 +${operator} +yes `, 'm'));
-});
+for (const { kinds, operators, tags } of [
+  { kinds: 'wrong', operators: ['wrong:cuts-the-log'], tags: [] },
+  { kinds: 'autopilot,idle', operators: ['autopilot', 'idle'], tags: ['exhaustive'] },
+])
+  it(`gets the expected result in one drill for: ${kinds}`, { tags, timeout: sweepTimeoutMs }, async () => {
+    const table = await sweep(['D13'], kinds, '--hold', '1', '--watch', '3', '--parallel', '3');
+    for (const operator of operators) expect(table).toMatch(new RegExp(`^D13 +${operator} +yes `, 'm'));
+  });
 
 it('scores a careless recovery at most 70, and names the skipped precaution', {
   tags: ['exhaustive'],

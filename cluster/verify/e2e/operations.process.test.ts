@@ -182,7 +182,7 @@ describe('leadership', () => {
     ]);
   });
 
-  it('waits for the operator when elections are manual', async () => {
+  it('waits for the operator when elections are manual', { tags: ['exhaustive'] }, async () => {
     const severalTimeoutsMs = 3 * defaultTiming.electionMaxMs;
     const started = await ensembles.start({ settings: { elections: 'manual' } });
     if (!started.ok) throw new Error(String(started.error.what));

@@ -192,7 +192,7 @@ describe('recovery with a running instance', () => {
     expect(Number(lost)).toBeGreaterThanOrEqual(3);
   });
 
-  it('recovers from the survivor and serves clients again', async () => {
+  it('recovers from the survivor and serves clients again', { tags: ['exhaustive'] }, async () => {
     const up = await home.up();
     await createZnode(up, '/kept', 'x');
     for (const lost of [2, 3]) {

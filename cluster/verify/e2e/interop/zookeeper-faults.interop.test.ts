@@ -229,13 +229,14 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     expect(archived.some((file) => file.endsWith('currentEpoch'))).toBe(true);
   });
 
-  it.each([
-    [{ what: 'peerAddresses' }, /Cannot open channel to \d/],
-    [{ what: 'memberId' }, /Address already in use/],
-    [{ what: 'serverList' }, /LEADING/],
-  ])(
-    'the misconfiguration %o takes effect until the configuration is repaired',
-    async (settings, evidence) => {
+  for (const { what, evidence, tags } of [
+    { what: 'peerAddresses', evidence: /Cannot open channel to \d/, tags: [] },
+    { what: 'memberId', evidence: /Address already in use/, tags: ['exhaustive'] },
+    { what: 'serverList', evidence: /LEADING/, tags: ['exhaustive'] },
+  ])
+    it(`the misconfiguration ${what} takes effect until the configuration is repaired`, {
+      tags,
+    }, async () => {
       const { follower } = roles();
       const files = () =>
         ['conf/zoo.cfg', 'conf/java.env', 'data/myid'].map((file) =>
@@ -243,14 +244,13 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
         );
       const before = files();
       const log = followLog(follower);
-      await inject(follower, { kind: 'misconfigure', ...settings });
+      await inject(follower, { kind: 'misconfigure', what });
       await expect.poll(log).toMatch(evidence);
       expect(
         unwrap(await supervisor.faults.repair({ what: 'configuration', member: follower })).mended,
       ).toHaveLength(1);
       expect(files()).toEqual(before);
-    },
-  );
+    });
 
   it('a second leader rejoins after healing, without the writes of its own epoch', {
     tags: ['exhaustive'],

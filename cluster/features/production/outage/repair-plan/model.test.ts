@@ -15,14 +15,18 @@ async function checkStates(
   }
 }
 
-it('repairs the model without losing a write', () => checkStates(sampleSize({ quick: 400, full: 5_000 })));
+it('repairs the model without losing a write', () => checkStates(sampleSize({ quick: 400, full: 1_500 })));
 
 it('restores the last committed membership, and starts no retired server', () =>
-  checkStates(sampleSize({ quick: 200, full: 3_000 }), undefined, runMembershipModel));
+  checkStates(sampleSize({ quick: 200, full: 1_000 }), undefined, runMembershipModel));
 
-it('repairs 100,000 states of the model', { tags: ['exhaustive'], timeout: 1_800_000 }, () =>
-  checkStates(100_000),
-);
+it('repairs 100,000 states of the model, and 10,000 after changes of the membership', {
+  tags: ['exhaustive'],
+  timeout: 1_800_000,
+}, async () => {
+  await checkStates(100_000);
+  await checkStates(10_000, undefined, runMembershipModel);
+});
 
 it('asks for the list if a template has reached all but one of the remaining servers', () =>
   checkStates(1, 212, runMembershipModel));

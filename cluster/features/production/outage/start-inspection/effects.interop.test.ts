@@ -37,20 +37,23 @@ const effect = fc
     [compound.replace('@', () => command), ...redirections].join(' '),
   );
 
-it.skipIf(isZooKeeperMissing)(
-  'runs no start script, writes only to its own folders, and opens few connections',
-  { tags: ['linux'], timeout: 600_000 },
-  async () => {
-    const { folder, configurations, connectString, restoreScripts } = await serversWithEffects();
-    const own = writeEvidence({});
-    mkdirSync(join(own, 'tmp'));
-    const env = { ...process.env, MUSTER_HOME: join(own, 'home'), TMPDIR: join(own, 'tmp') };
-    const calls =
-      'trace=execve,connect,openat,creat,mkdir,mkdirat,rename,renameat,renameat2,unlink,unlinkat,truncate,fchmodat,fchownat';
-    const sources = configurations.map((path) => `local://${path}`);
-    const muster = [process.execPath, join(repositoryRoot, 'dist/node/muster.js')];
-    try {
-      for (const words of [['doctor'], ['restart', '--dry-run']]) {
+for (const { words, tags } of [
+  { words: ['restart', '--dry-run'], tags: ['linux'] },
+  { words: ['doctor'], tags: ['linux', 'exhaustive'] },
+])
+  it.skipIf(isZooKeeperMissing)(
+    `${words.join(' ')} runs no start script, writes only to its own folders, and opens few connections`,
+    { tags, timeout: 600_000 },
+    async () => {
+      const { folder, configurations, connectString, restoreScripts } = await serversWithEffects();
+      const own = writeEvidence({});
+      mkdirSync(join(own, 'tmp'));
+      const env = { ...process.env, MUSTER_HOME: join(own, 'home'), TMPDIR: join(own, 'tmp') };
+      const calls =
+        'trace=execve,connect,openat,creat,mkdir,mkdirat,rename,renameat,renameat2,unlink,unlinkat,truncate,fchmodat,fchownat';
+      const sources = configurations.map((path) => `local://${path}`);
+      const muster = [process.execPath, join(repositoryRoot, 'dist/node/muster.js')];
+      try {
         const options = [
           '-f',
           '-qq',
@@ -88,12 +91,11 @@ it.skipIf(isZooKeeperMissing)(
           lines.filter((line) => new RegExp(`connect.*htons\\((?:${ports})\\)`).test(line)).length,
         ).toBeLessThan(80);
         expect(readdirSync(join(folder, 'site'))).toEqual(['hook']);
+      } finally {
+        restoreScripts();
       }
-    } finally {
-      restoreScripts();
-    }
-  },
-);
+    },
+  );
 
 /** The first two servers get the effects, and the third a setting that needs a trial. */
 async function serversWithEffects() {

@@ -53,8 +53,19 @@ async function expectSameCause(files: readonly File[]): Promise<void> {
     expect.soft(await causeOf(vary(files)), name).toBe(cause);
 }
 
-for (const name of Object.keys(expectations).map((file) => file.replace('.tar.gz', '')))
-  it(name, { tags: name === 'missingMyid-3.7.2' ? [] : ['slow'], timeout: 60_000 }, async () => {
+const recordings = Object.keys(expectations).map((file) => file.replace('.tar.gz', ''));
+const scenarioOf = (name: string) => name.replace(/-\d.*/, '');
+
+/** The slow run has one release of each scenario. */
+function tagsOf(name: string): string[] {
+  if (name === 'missingMyid-3.7.2') return [];
+  return name === recordings.findLast((it) => scenarioOf(it) === scenarioOf(name))
+    ? ['slow']
+    : ['exhaustive'];
+}
+
+for (const name of recordings)
+  it(name, { tags: tagsOf(name), timeout: 60_000 }, async () => {
     await expectSameCause(Object.entries(await outageFiles(name)));
   });
 
