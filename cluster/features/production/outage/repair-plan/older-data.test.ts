@@ -51,6 +51,7 @@ it.each<[string, readonly Sketch[], string]>([
   const { texts, remedy } = openOlderData(situationOf(sketches)) ?? {};
   expect(String(texts)).toContain(text);
   expect(`${texts} ${remedy}`).toMatch(/end at 0x100000009\. .* mounted at \/data, \/logs,/);
+  expect(String(remedy).includes('restart the clients')).toBe(text.startsWith('had seen'));
 });
 
 it.each<[string, readonly Sketch[], Partial<RepairSituation>?]>([

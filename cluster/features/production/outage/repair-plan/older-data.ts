@@ -6,6 +6,8 @@ import { epochOf, epochZxids } from '../../../../api/history/log-ranges.ts';
 import { escapeControls } from '../../../../base/command-text.ts';
 import { parseDataFileName } from '../../../../base/data-file-name.ts';
 import { hex } from '../../../../base/ids.ts';
+import { concatText } from '../../../../i18n/message.ts';
+import { diagnosisSteps } from '../../../../i18n/messages/diagnosis.en.ts';
 import { verdictMessages as messages } from '../../../../i18n/messages/verdict.en.ts';
 import type { Loss } from './actions.ts';
 import { confirmationId } from './losses.ts';
@@ -100,6 +102,9 @@ export function olderDataLoss(
   if (latest === undefined) return undefined;
   const end = highest(copiesIn(situation).map(({ lastZxid }) => lastZxid));
   const folders = signs.flatMap(({ member: { site }, dataDir }) => [site.dataDir, site.dataLogDir, dataDir]);
+  const search = messages.findNewerData({
+    folders: escapeControls([...new Set(folders)].filter(Boolean).join(', ')),
+  });
   const { required, covers } = idsOf(all, situation);
   const id = confirmationId(situation, ...required);
   const { confirmed } = situation;
@@ -108,9 +113,9 @@ export function olderDataLoss(
     isAccepted: confirmed.includes(id) || required.every((it) => confirmed.includes(it)),
     texts: [signText(latest, end)],
     ranges: [{ from: explainedZxid(situation) + 1, to: latest.zxid }],
-    remedy: messages.findNewerData({
-      folders: escapeControls([...new Set(folders)].filter(Boolean).join(', ')),
-    }),
+    remedy: signs.some(({ kind }) => kind === 'client')
+      ? concatText`${search} ${diagnosisSteps.restartClients}`
+      : search,
     covers,
   };
 }
