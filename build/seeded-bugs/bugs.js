@@ -2,6 +2,7 @@
 import { assertions } from './assertions.js';
 import { elections } from './elections.js';
 import { bugs as access } from './guards/access.js';
+import { bugs as clients } from './guards/clients.js';
 import { bugs as copies } from './guards/copies.js';
 import { bugs as dataLoss } from './guards/data-loss.js';
 import { bugs as hosts } from './guards/hosts.js';
@@ -28,4 +29,4 @@ export const seededBugs = [
 ];
 
 /** The bugs that `npm test` must catch. @type {readonly import('./mutation.js').GuardBug[]} */
-export const guardBugs = [...access, ...copies, ...dataLoss, ...hosts, ...repair, ...secrets, ...terminal];
+export const guardBugs = [...access, ...clients, ...copies, ...dataLoss, ...hosts, ...repair, ...secrets, ...terminal];
