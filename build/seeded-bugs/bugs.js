@@ -29,4 +29,13 @@ export const seededBugs = [
 ];
 
 /** The bugs that `npm test` must catch. @type {readonly import('./mutation.js').GuardBug[]} */
-export const guardBugs = [...access, ...clients, ...copies, ...dataLoss, ...hosts, ...repair, ...secrets, ...terminal];
+export const guardBugs = [
+  ...access,
+  ...clients,
+  ...copies,
+  ...dataLoss,
+  ...hosts,
+  ...repair,
+  ...secrets,
+  ...terminal,
+];

@@ -333,15 +333,15 @@ export const bugs = [
     tests: ['electron/main/passwords.test.ts'],
   },
   {
- name: "any-confirmation-accepts-lockout",
- breaks: "only its own id accepts that clients are locked out",
- edits: [
- {
- file: "cluster/features/production/outage/incident/access-guard.ts",
- original: "!confirmed.includes(id)",
- replacement: "confirmed.length === 0",
- },
- ],
- tests: ["cluster/features/production/outage/incident/access-guard.test.ts"],
- },
+    name: 'any-confirmation-accepts-lockout',
+    breaks: 'only its own id accepts that clients are locked out',
+    edits: [
+      {
+        file: 'cluster/features/production/outage/incident/access-guard.ts',
+        original: '!confirmed.includes(id)',
+        replacement: 'confirmed.length === 0',
+      },
+    ],
+    tests: ['cluster/features/production/outage/incident/access-guard.test.ts'],
+  },
 ];

@@ -338,27 +338,27 @@ export const bugs = [
     tests: ['cluster/features/practice/server-files/server-file-service.test.ts'],
   },
   {
- name: "reopening-starts-every-server",
- breaks: "a reopened ensemble starts only the servers whose directories allow it",
- edits: [
- {
- file: "cluster/features/practice/next-step/reopen.ts",
- original: " && mayStartOn(directory, { isServing, hasQuorum })",
- replacement: "",
- },
- ],
- tests: ["cluster/features/practice/next-step/reopen.test.ts"],
- },
+    name: 'reopening-starts-every-server',
+    breaks: 'a reopened ensemble starts only the servers whose directories allow it',
+    edits: [
+      {
+        file: 'cluster/features/practice/next-step/reopen.ts',
+        original: ' && mayStartOn(directory, { isServing, hasQuorum })',
+        replacement: '',
+      },
+    ],
+    tests: ['cluster/features/practice/next-step/reopen.test.ts'],
+  },
   {
- name: "undo-overwrites-foreign-ephemeral",
- breaks: "an undo leaves another session's ephemeral znode alone",
- edits: [
- {
- file: "cluster/features/shared/znodes/undo/select-znodes.ts",
- original: "stat.ephemeralOwner !== 0 && (isReplaced || saved.change !== 'changed')",
- replacement: "false",
- },
- ],
- tests: ["cluster/features/shared/znodes/undo/undo.test.ts"],
- },
+    name: 'undo-overwrites-foreign-ephemeral',
+    breaks: "an undo leaves another session's ephemeral znode alone",
+    edits: [
+      {
+        file: 'cluster/features/shared/znodes/undo/select-znodes.ts',
+        original: "stat.ephemeralOwner !== 0 && (isReplaced || saved.change !== 'changed')",
+        replacement: 'false',
+      },
+    ],
+    tests: ['cluster/features/shared/znodes/undo/undo.test.ts'],
+  },
 ];

@@ -122,6 +122,15 @@ describe('a repair', () => {
     expect(openOlderData(situationOf(sketches, { confirmed: accepted.confirmed }))).toBeUndefined();
   });
 
+  it('includes the loss in the consent to a stop of all servers', async () => {
+    const { decision, loss } = await chooseRepair(situationOf([{ ...leader, ...later }, leader, follower]));
+    expect([decision, String(loss?.texts[0])]).toEqual([
+      'stopSplitBrain',
+      expect.stringContaining('older than the log'),
+    ]);
+    expect(String(loss?.remedy)).toContain('not mounted');
+  });
+
   it('does not offer the loss instead of an obstacle, or before a step that starts nothing', async () => {
     const empty = await chooseRepair(situationOf([{ zxid: 0, ...later }, { zxid: 0 }, { zxid: 0 }]));
     expect([empty.decision, empty.confirm]).toEqual(['noTransactions', null]);

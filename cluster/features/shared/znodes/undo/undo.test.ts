@@ -125,6 +125,15 @@ describe('an undo', () => {
     expect(await content()).toEqual(original);
   });
 
+  it("keeps a client's value although a later write of the same znode has a file", async () => {
+    const first = await write();
+    await set('/from/a', 'second');
+    await write();
+    await set('/to/a', '/from/a');
+    await undo(target, first.id);
+    expect(await textAt('/to/a')).toBe('/from/a');
+  });
+
   it('names an earlier undo of its file, unless that was undone or had another place', async () => {
     const id = await removed('/to');
     const warning = async () => textsOf((await preview({ id })).difference)['undoRepeated'];

@@ -30,4 +30,7 @@ it.each([
 it('lists the settings that were added or removed since an earlier check', () => {
   const changes = pendingChanges(participantOf(1, edited([line], 'tickTime=2000\tsnapCount=9')));
   expect(changes.join(' ')).toMatch(/newOption=a` is added.*snapCount=9` is removed/);
+  expect(pendingChanges(participantOf(1, edited([line], `tickTime=2000\t${line}`))).join(' ')).not.toMatch(
+    /is added|is removed/,
+  );
 });

@@ -203,6 +203,7 @@ it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
     withClients,
     client('client', leaf({ years: [2020, 2021] })),
   ],
+  ['a client key store that is no longer set', /^no.*ssl\.keyStore\.location/, {}, changed('client')],
   [
     'new cipher suites',
     /^unknown.*ciphersuites/,

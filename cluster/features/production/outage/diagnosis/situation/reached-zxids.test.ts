@@ -31,6 +31,11 @@ it.each<[string, readonly string[], string, (readonly Server[])?]>([
   ['a log that no server has', [created], '0x100000002'],
   ['a log that failed long after its creation', [created, exit(30)], '0x100000002'],
   ['a log before a failed start', [created, start(2), exit(3)], '0x100000002'],
+  [
+    'a log before another error',
+    [created, line(2, 'Unexpected exception causing shutdown while sock still open', 'ERROR')],
+    '0x100000002',
+  ],
   ['a log that was never written', [created, exit(2)], 'none'],
   ['an empty log that someone has removed', [created, start(30), emptyLog], 'none'],
   [

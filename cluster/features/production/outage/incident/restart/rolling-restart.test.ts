@@ -238,17 +238,26 @@ it.each<[string, (id: number) => Sketch, Partial<RestartEnvironment>]>([
 );
 
 it.each([
-  { logged: 9, changes: ['stop 1'] },
+  { logged: 2 ** 32 + 9, changes: ['stop 1'] },
   { logged: 5, changes: ['stop 1', 'start 1'] },
-])('without a leader, starts the stopped server only if its files reach its logged zxid $logged', async (row) => {
-  const servers = new Servers();
-  servers.callsLeft = 2;
-  await servers.restart();
-  const sign = { kind: 'log', zxid: row.logged, atMs: 1, source: 'zk.log', isResynchronized: false } as const;
-  servers.sketchOf = (id) => (id === 1 ? { reached: [sign] } : { state: 'running', isLeader: false });
-  await servers.restart();
-  expect(servers.changes.slice(0, 2)).toEqual(row.changes);
-});
+])(
+  'without a leader, starts the stopped server only if its files reach its logged zxid $logged',
+  async (row) => {
+    const servers = new Servers();
+    servers.callsLeft = 2;
+    await servers.restart();
+    const sign = {
+      kind: 'log',
+      zxid: row.logged,
+      atMs: 1,
+      source: 'zk.log',
+      isResynchronized: false,
+    } as const;
+    servers.sketchOf = (id) => (id === 1 ? { reached: [sign] } : { state: 'running', isLeader: false });
+    await servers.restart();
+    expect(servers.changes.slice(0, 2)).toEqual(row.changes);
+  },
+);
 
 it('ends if a restarted server stops serving, and then only waits for its process', async () => {
   const servers = new Servers();
