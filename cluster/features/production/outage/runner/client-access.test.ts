@@ -2,7 +2,13 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../../../base/result.ts';
+import { fail, ok } from '../../../../base/result.ts';
+import { apiFailure } from '../../../../control/console-server/failures.ts';
+import { connectionsFile, hostContext } from '../../../../control/console-server/state-folder.ts';
+import { freePorts } from '../../../../control/supervisor/testing/free-ports.ts';
+import { ConnectionStore } from '../../connections/connection-store.ts';
+import { defaultSettings } from '../../connections/connection-target.ts';
+import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { issueIdentity } from '../../../../control/supervisor/certificates/issue.ts';
 import { sampleMember } from '../repair-plan/testing/sample-situation.ts';
 import { findLostAccess, probeAccess } from './client-access.ts';
@@ -50,4 +56,29 @@ it('takes one failed probe for no loss', async () => {
   expect(
     await findLostAccess('zk-1', before, vi.fn().mockResolvedValueOnce(ok([])).mockResolvedValue(ok(before))),
   ).toEqual([]);
+});
+
+it('takes a probe that cannot be sent for a loss', async () => {
+  const before = [{ port: '2181', isSaved: false, stage: 'read' } as const];
+  const host = { forward: async () => fail(apiFailure('operationFailed', 'Connection refused.')) };
+  const probe = () => probeAccess({ site: sampleMember(1).site, connection: undefined, host });
+  expect(await findLostAccess('zk-1', before, probe)).toMatchObject([{ key: 'probe zk-1' }]);
+});
+
+it('probes with the login of a saved connection too, and goes on without its password', async () => {
+  vi.stubEnv('MUSTER_HOME', writeEvidence({}));
+  const login = { scheme: 'digest', user: 'ann' } as const;
+  const settings = { ...defaultSettings('zk-1:2181'), name: 'shop', login };
+  expect(new ConnectionStore(connectionsFile(hostContext())).save(null, settings).ok).toBe(true);
+  const address = `127.0.0.1:${(await freePorts(1))[0]}`;
+  const probesWith = async (connection: string | undefined) => {
+    const forward = vi.fn(async () => ok({ address, close: vi.fn() }));
+    const probed = await probeAccess({ site: sampleMember(1).site, connection, host: { forward } });
+    return probed.ok ? forward.mock.calls.length : 'failed';
+  };
+  expect([await probesWith(undefined), await probesWith('shop'), await probesWith('removed')]).toEqual([
+    1,
+    2,
+    'failed',
+  ]);
 });
