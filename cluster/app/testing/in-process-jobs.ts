@@ -9,7 +9,10 @@ export const inProcessJobs: SpawnPort = {
   async spawn(request, listener) {
     if (!request.modulePath.endsWith('offline.js')) return childProcessSpawn.spawn(request, listener);
     const send = async (job: object) => {
-      const result = await executeJob(job as JobRequest, async () => true);
+      const result = await executeJob(job as JobRequest, async (progress) => {
+        listener.message({ kind: 'progress', ...progress });
+        return true;
+      });
       listener.message(
         result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error },
       );
