@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../../../base/result.ts';
+import { fail, ok } from '../../../../base/result.ts';
+import { apiFailure } from '../../../../control/console-server/failures.ts';
 import { temporaryFolder } from '../../../../control/supervisor/testing/temporary-folder.ts';
 import { sampleMember } from '../repair-plan/testing/sample-situation.ts';
 import type { ClientAccess } from '../runner/client-access.ts';
@@ -26,4 +27,9 @@ it('stops the next server only if the restarted one has kept its clients, and re
   const guard = guardAfterRestart(before);
   expect(await guardStop(next, [restarted], guard)).toBeNull();
   expect(guard.incident.state.accessBefore).toEqual({ 'zk-2': before });
+});
+
+it('stops no server whose access it cannot record', async () => {
+  const probeAccess = async () => fail(apiFailure('operationFailed', 'Connection refused.'));
+  expect(await guardStop(next, [], { ...guardAfterRestart(before), probeAccess })).not.toBeNull();
 });

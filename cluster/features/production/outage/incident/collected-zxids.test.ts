@@ -40,6 +40,21 @@ it('remembers the highest zxid until a lower one is confirmed and verified', asy
   expect(await examine({ zxid: 9 })).toBeUndefined();
 });
 
+it('keeps the zxid of each host apart', async () => {
+  const hosts = ['zk-1', 'zk-2'].map((name) => ({ id: `ssh://${name}`, name }));
+  const context = sampleSituation(sketchMembers([{ zxid: 10 }, { zxid: 20 }]));
+  let recorded: readonly number[] = [];
+  const examine = withCollectedZxids(
+    async (_, { collectedZxids }) => {
+      recorded = [...(collectedZxids?.values() ?? [])].map(({ zxid }) => zxid);
+      return ok({ context } as Examination);
+    },
+    { home: temporaryFolder(), hosts },
+  );
+  for (const _ of ['records', 'reads']) await examine('', {});
+  expect(recorded).toEqual([10, 20]);
+});
+
 it('does not ask again about a verified restore that the log still shows', async () => {
   const examine = incidents();
   const reached = [{ kind: 'log', zxid: 20, atMs: 1, source: '', isResynchronized: false }] as const;

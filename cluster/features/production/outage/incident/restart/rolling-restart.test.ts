@@ -489,6 +489,20 @@ it.each<Sketch>([{ state: 'stopped' }, { state: 'unknown' }, { state: 'running' 
   },
 );
 
+it('stops no server whose access it cannot record', async () => {
+  const servers = new Servers();
+  const probeAccess = async () => fail(apiFailure('operationFailed', 'Connection refused.'));
+  expect([(await servers.restart({ probeAccess })).outcome, servers.changes]).toEqual(['failed', []]);
+});
+
+it('begins its ending with a server that was left out and does not serve', async () => {
+  const servers = new Servers();
+  servers.ids = [1, 2, 3, 4, 5];
+  servers.sketchOf = (id) => (id === 4 ? { state: 'stopped' } : {});
+  const { texts } = await servers.restart({ selection: { without: [4] } });
+  expect(String(texts[0]).match(/zk-\d/g)).toEqual(['zk-4']);
+});
+
 it('stops no second server after the first has locked clients out, until that is accepted', async () => {
   const servers = new Servers();
   const probeAccess: RestartEnvironment['probeAccess'] = async ({ id }) =>
