@@ -15,6 +15,7 @@ import { terminalCommands } from './ensemble/terminal.ts';
 import { faultCommands } from './faults/fault-commands.ts';
 import { explanationCommands } from './history/explanations.ts';
 import { historyCommands } from './history/history-commands.ts';
+import { laneCommands } from './history/lanes.ts';
 import { observedSessionCommands } from './history/observed-sessions.ts';
 import { processLogCommands } from './history/process-logs.ts';
 import { recordingCommands } from './history/recording.ts';
@@ -79,6 +80,7 @@ export const commands = {
   ...sessionCommands,
   ...recordingCommands,
   ...explanationCommands,
+  ...laneCommands,
   ...observedSessionCommands,
   ...drillCommands,
   ...instanceCommands,

@@ -26,6 +26,8 @@ export const view = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('log'),
     members: z.array(member).min(1).max(copiesMax),
+    /** Limits each page to the last entries. */
+    count: z.number().int().min(1).max(logTailEntriesMax).optional(),
   }),
   /** One znode's value and stat. */
   z.object({ kind: z.literal('znode'), path: znodePath }),

@@ -51,7 +51,7 @@ export function openFeed(
     case 'timeline':
       return openTimelineFeed(view.after, { supervisor: services.supervisor, sink });
     case 'log':
-      return openLogFeed(view.members, { supervisor: services.supervisor, sink });
+      return openLogFeed(view.members, { supervisor: services.supervisor, sink, count: view.count });
     case 'znode':
     case 'children':
     case 'changes':

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { znodePath } from '../tree/znode.ts';
+import { repairActor } from './lanes.ts';
 import { observedClient, outstandingItem, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
 
@@ -103,7 +104,39 @@ const dataChange = z.object({
 });
 export type DataChange = z.infer<typeof dataChange>;
 
+const timeToHealth = z.object({
+  failure: z.number(),
+  /** From the first cause until the ensemble was healthy again. */
+  durationMs: z.number(),
+  repairedBy: z.array(repairActor).readonly(),
+});
+export type TimeToHealth = z.infer<typeof timeToHealth>;
+
+/** What the account shows first. */
+const failureSummary = z.object({
+  /** One short sentence that names what failed. */
+  headline: displayText,
+  /** The total time in which no write could be committed. It grows while `isOngoing`. */
+  writesStopped: z.object({ durationMs: z.number(), isOngoing: z.boolean(), isLowerBound: z.boolean() }),
+  /** `count` is null while it is unknown whether an acknowledged write was lost. */
+  writesLost: z.object({ count: z.number().nullable(), isLowerBound: z.boolean() }),
+  sessionsLost: z.number(),
+  /** One short sentence for each kind of loss: writes, deleted znodes, locks and what has not come back. */
+  losses: z.array(displayText).readonly(),
+  /** What the workload's application has experienced. Null if none ran. */
+  workload: z.object({ verdict: z.enum(['ok', 'failed', 'unknown']), text: displayText }).nullable(),
+  /** One sentence that says who repaired the failure, and when. Null before the first repair. */
+  repair: displayText.nullable(),
+  /** Null until the ensemble is healthy again. */
+  timeToHealth: timeToHealth.nullable(),
+  /** The latest failures with the same causes, with the autopilot off and on. Null until both have ended. */
+  comparison: z.object({ manual: timeToHealth, autopilot: timeToHealth, text: displayText }).nullable(),
+});
+export type FailureSummary = z.infer<typeof failureSummary>;
+
 const failureAccount = z.object({
+  /** It is absent in older recordings. */
+  summary: failureSummary.optional(),
   endedAtMs: z.number().nullable(),
   answers: z.object({ service: displayText, data: displayText, clients: displayText }),
   events: z
@@ -112,6 +145,8 @@ const failureAccount = z.object({
         kind: z.enum(['cause', 'election', 'repair', 'data']),
         atMs: z.number(),
         text: displayText,
+        /** Who made a repair. */
+        by: repairActor.optional(),
       }),
     )
     .readonly(),

@@ -73,6 +73,8 @@ export const logEntryView = z.object({
   kind: z.enum(['command', 'noop', 'membership']),
   operation: logOperation,
   session: decimalId.nullable(),
+  /** The name of the session's client, if Muster has observed it. */
+  client: displayText.optional(),
   /** For a `multi`, the path of its first part. */
   path: z.string().nullable(),
   /** Set only for a `multi`. The list may be truncated. */

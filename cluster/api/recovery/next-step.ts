@@ -29,6 +29,10 @@ const nextStep = z.object({
   preview: z.array(displayText),
   /** The API commands that perform the step, in order, each with the equivalent arguments of `muster`. */
   calls: z.array(z.object({ name: z.string(), input: z.unknown(), command: z.string() })),
+  /** When the event that a `wait` is for is due, such as the expiry of a session. */
+  dueAtMs: z.number().optional(),
+  /** Present while the autopilot is on. `atMs` is when it will take the step, or null if it will not. */
+  autopilot: z.object({ atMs: z.number().nullable(), text: displayText }).optional(),
 });
 export type NextStep = z.infer<typeof nextStep>;
 

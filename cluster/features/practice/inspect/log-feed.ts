@@ -15,14 +15,18 @@ const filePollMs = 2 * consoleLogPeriodMs;
 /** The term distinguishes an overwritten tail from an unchanged one of the same length. */
 type LogProgress = Pick<MemberReport, 'last' | 'commit' | 'applied' | 'term'>;
 
+interface TailOptions {
+  readonly supervisor: ConsoleSupervisor;
+  readonly sink: FeedSink;
+  readonly count?: number | undefined;
+}
+
 /** Sends each member's page as a separate delta, so that a paused member does not delay the others. */
-export function openLogFeed(
-  members: readonly number[],
-  { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
-): Feed {
+export function openLogFeed(members: readonly number[], options: TailOptions): Feed {
+  const { supervisor, sink } = options;
   sink.snapshot({ view: 'log', pages: [] });
   const follow = followers[supervisor.view().engine];
-  const tails = [...new Set(members)].map((member) => follow(member, { supervisor, sink }));
+  const tails = [...new Set(members)].map((member) => follow(member, options));
   const unsubscribe = supervisor.onChange(() => {
     for (const tail of tails) tail.refresh();
   });
@@ -47,10 +51,7 @@ interface Tail {
 
 const followers = byImplementation<typeof followTail>({ embedded: followTail, zookeeper: pollTail });
 
-function followTail(
-  member: number,
-  { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
-): Tail {
+function followTail(member: number, { supervisor, sink, count = logTailEntriesMax }: TailOptions): Tail {
   let sent: LogProgress | null = null;
   let reading = false;
   let restarts = 0;
@@ -60,8 +61,8 @@ function followTail(
     if (reading || progress === null || (sent !== null && isSameProgress(sent, progress))) return;
     reading = true;
     const restartsBefore = restarts;
-    const from = Math.max((sent?.commit ?? 0) + 1, progress.last - logTailEntriesMax + 1);
-    const page = await supervisor.readLog({ member, from, count: logTailEntriesMax });
+    const from = Math.max((sent?.commit ?? 0) + 1, progress.last - count + 1);
+    const page = await supervisor.readLog({ member, from, count });
     reading = false;
     if (!page.ok) return;
     const isContiguous = restarts === restartsBefore;
@@ -83,10 +84,7 @@ function followTail(
 }
 
 /** Files also change while a server is down or reports nothing, so they are polled. */
-function pollTail(
-  member: number,
-  { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
-): Tail {
+function pollTail(member: number, { supervisor, sink, count = logTailEntriesMax }: TailOptions): Tail {
   /** The last page without its entries. */
   let sent: string | null = null;
   let reading = false;
@@ -94,7 +92,7 @@ function pollTail(
   async function poll(): Promise<void> {
     if (reading) return;
     reading = true;
-    const page = await supervisor.readLog({ member, from: null, count: logTailEntriesMax });
+    const page = await supervisor.readLog({ member, from: null, count });
     reading = false;
     if (!page.ok) return;
     const summary = JSON.stringify({ ...page.value, entries: page.value.entries.at(-1)?.timeMs });

@@ -1,0 +1,110 @@
+/**
+ * Schemas and the command for the lanes of a timeline: the states of the writes, of each member and of the clients
+ * during a range of time. The spans of a lane are in order and do not overlap. A lane has no span while its member
+ * or its client does not exist, and an `unknown` span while Muster did not observe it.
+ */
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+import { observedClient } from './observed-sessions.ts';
+
+export const spansPerLaneMax = 200;
+export const laneMarksMax = 200;
+const clientLanesMax = 50;
+
+const timeRange = z.object({ fromMs: z.number(), toMs: z.number() });
+export type TimeRange = z.infer<typeof timeRange>;
+
+/** `available`: a leader had a quorum, but no acknowledged write was observed, as in an idle ensemble. */
+const writeSpan = timeRange.extend({ state: z.enum(['acknowledged', 'available', 'stopped', 'unknown']) });
+export type WriteSpan = z.infer<typeof writeSpan>;
+
+const memberSpan = timeRange.extend({
+  /** A member is `electing` while it runs without a leader. A remote server that does not answer is `unreachable`. */
+  state: z.enum([
+    'leader',
+    'follower',
+    'learner',
+    'electing',
+    'starting',
+    'paused',
+    'down',
+    'unreachable',
+    'unknown',
+  ]),
+  /** The term, ballot or epoch of a leader, a follower or a learner. */
+  term: z.number().nullable(),
+  /** `cutOff`: its links reach no quorum. `impaired`: another health finding names it, such as a slow disk. */
+  condition: z.enum(['cutOff', 'catchingUp', 'impaired']).nullable(),
+});
+export type MemberSpan = z.infer<typeof memberSpan>;
+
+const clientSpan = timeRange.extend({
+  /** A `waiting` client is disconnected, cut off, or has a request that is overdue. */
+  state: z.enum(['served', 'waiting', 'expired', 'unknown']),
+  /** The number of the lane's clients that are in this state. A group shows the worst state of its clients. */
+  count: z.number(),
+  /** The member of a served client. Null in a group. */
+  member: z.number().nullable(),
+  /** The lock that the client holds, or else one for which it is queued. Null in a group. */
+  lock: z.object({ path: z.string(), isHeld: z.boolean() }).nullable(),
+});
+export type ClientSpan = z.infer<typeof clientSpan>;
+
+const clientLane = z.object({
+  /** `others` groups the applications without a lane of their own, and `muster` the workload and the loads. */
+  kind: z.enum(['client', 'others', 'muster']),
+  /** The decimal session id. Null for a group. */
+  session: observedClient.shape.session.nullable(),
+  name: displayText,
+  count: z.number(),
+  spans: z.array(clientSpan).readonly(),
+});
+export type ClientLane = z.infer<typeof clientLane>;
+
+/** `timer` is the end of a fault's duration, and `outside` a signal that Muster did not send. */
+export const repairActor = z.enum(['operator', 'autopilot', 'timer', 'outside']);
+export type RepairActor = z.infer<typeof repairActor>;
+
+const laneMark = z.object({
+  /** A `truncation` is the removal of uncommitted entries from a member's log. */
+  kind: z.enum(['fault', 'repair', 'election', 'expiry', 'truncation']),
+  atMs: z.number(),
+  members: z.array(z.number()).readonly(),
+  /** A few words, for the picture. */
+  label: displayText,
+  text: displayText,
+  /** Null unless the mark is a repair. */
+  by: repairActor.nullable(),
+  /** The indexes that a truncation has removed, both inclusive. */
+  entries: z.object({ from: z.number(), to: z.number() }).optional(),
+});
+export type LaneMark = z.infer<typeof laneMark>;
+
+export const lanes = timeRange.extend({
+  /** The range of time for which lanes are kept. It ends at the present. */
+  recorded: timeRange,
+  writes: z.array(writeSpan).readonly(),
+  members: z.array(z.object({ member: z.number(), spans: z.array(memberSpan).readonly() })).readonly(),
+  /** The worst affected client comes first, and the groups come last. A drill and a remote ensemble have none. */
+  clients: z.array(clientLane).readonly(),
+  marks: z.array(laneMark).readonly(),
+  /** A limit has merged short spans into their worst state, or has left out marks. A shorter range shows them. */
+  isCoarse: z.boolean(),
+});
+export type Lanes = z.infer<typeof lanes>;
+
+export const laneCommands = {
+  'lanes.read': {
+    description: 'Returns the states of the writes, the members and the clients over time.',
+    access: 'read',
+    input: z.object({
+      /** The range fits this failure. Without one, it is the last minute. `fromMs` and `toMs` override its ends. */
+      failure: z.number().int().nullable().default(null),
+      fromMs: z.number().nullable().default(null),
+      toMs: z.number().nullable().default(null),
+      /** The number of applications that get a lane of their own. */
+      clients: z.number().int().min(0).max(clientLanesMax).default(4),
+    }),
+    output: lanes,
+  },
+} as const;
