@@ -51,6 +51,16 @@ it.each([
   expect(member).toMatchObject(expected);
 });
 
+it('starts each idle period with a batch, although a response to the last one arrived late', () => {
+  const { member, sent, scheduler } = idleMember(true);
+  // The expiry of the last session wakes the leader in the batch to which the follower then responds.
+  member.state = 'expired';
+  vi.advanceTimersByTime(120);
+  scheduler.signalled(peer, 'idle');
+  vi.advanceTimersByTime(3_250);
+  expect(sent).toEqual(['batch', 'active', 'batch', 'batch']);
+});
+
 it("runs or skips a follower's ticks as the leader signals, and responds only to a batch", () => {
   const { member, sent, scheduler } = idleMember(false);
   for (const signal of ['batch', 'keepAlive', 'batch'] as const) {

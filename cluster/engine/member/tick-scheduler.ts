@@ -142,7 +142,6 @@ export class TickScheduler {
 
   #activate(): void {
     const { clock, tickMs, ticked } = this.#options;
-    this.#idleFollowers.clear();
     this.#tickedMs = clock.monotonicMs();
     this.#changedMs = this.#tickedMs;
     this.#recordLag(this.#tickedMs, this.#tickedMs + tickMs);
@@ -155,6 +154,9 @@ export class TickScheduler {
       if (this.#hasChanged()) this.#changedMs = nowMs;
       if (!this.#isSettled || this.#activity?.isLeader !== true) return ticked(false);
       this.#idle = this.#activity;
+      // A response to the last batch can arrive after the leader has woken. Its sender has become active since, and
+      // would ignore `keepAlive` until its election timeout.
+      this.#idleFollowers.clear();
       this.#awaitBatch();
     });
   }
