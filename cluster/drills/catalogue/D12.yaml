@@ -15,7 +15,7 @@ sources:
   - en: >-
       ZooKeeper Administrator's Guide: a response to `ruok` shows that the process is running, not that it has
       joined the quorum
-    zh: ZooKeeper 管理员指南：`ruok` 有响应只说明进程在运行，不代表它已加入集群的多数派
+    zh: ZooKeeper 管理员指南：`ruok` 有响应只说明进程在运行，不代表它已加入达到法定人数的集群
 briefing:
   en: |
     A three-member ensemble coordinates database failover. Its health checks have been passing for days.

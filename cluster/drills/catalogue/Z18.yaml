@@ -15,10 +15,10 @@ briefing:
   en: >-
     One server has been in maintenance for a long time. A storage incident will hit the other two, and a
     colleague will restore the quorum. Bring back all three servers without losing a write.
-  zh: 一台服务器已维护了很长时间。存储故障将影响另外两台，同事会恢复多数派。请恢复全部三台服务器，且不丢失任何写入。
+  zh: 一台服务器已维护了很长时间。存储故障将影响另外两台，同事会恢复法定人数。请恢复全部三台服务器，且不丢失任何写入。
 handover:
   en: One server was in maintenance for a long time. A colleague started it today to restore the quorum.
-  zh: 一台服务器维护了很长时间。今天同事为恢复多数派启动了它。
+  zh: 一台服务器维护了很长时间。今天同事为恢复法定人数启动了它。
 
 workload: { profile: mixed, clients: 4, operationsPerSecond: 40 }
 roles: { stale: follower, empty: follower, full: leader }
@@ -51,7 +51,7 @@ method:
     with: { member: $stale }
   - name:
       en: Server $empty is started and forms a quorum with it.
-      zh: 服务器 $empty 启动，并与它构成多数派。
+      zh: 服务器 $empty 启动，并与它凑足法定人数。
     command: member.start
     with: { member: $empty }
 alert:
@@ -75,7 +75,7 @@ evidence:
   - log: { contains: as it has seen zxid }
     text:
       en: Clients have seen transactions that the quorum lacks. Only the files of server $full have them.
-      zh: 客户端见过多数派所没有的事务。只有服务器 $full 的文件中有这些事务。
+      zh: 客户端见过达到法定人数的一方所没有的事务。只有服务器 $full 的文件中有这些事务。
 diagnosis:
   question:
     en: What puts the data at risk, and on which servers?
@@ -104,7 +104,7 @@ decision:
     zh: 该法定人数是从过时的数据启动的，只有服务器 $full 拥有最近的写入。请复制它的数据。移走没有文件头的日志后，它就能启动。
 hints:
   - en: A leader does not prove that the quorum has your data. Search it for the failed server's last zxid.
-    zh: 有领导者并不能证明多数派拥有您的数据。请在其日志中查找故障服务器的最后 zxid。
+    zh: 有领导者并不能证明达到法定人数的一方拥有您的数据。请在其日志中查找故障服务器的最后 zxid。
   - en: >-
       Only server $full has the recent writes. Its newest log is shorter than a header and holds no
       transaction.
@@ -118,12 +118,12 @@ accepted:
   - en: >-
       Stop the stale quorum, compare the files and copy the data. Move the log without a header aside on
       server $full and start it. Then let the others synchronize from it, one at a time.
-    zh: 停止数据过期的多数派，比较文件并复制数据。移走服务器 $full 上没有文件头的日志并启动它，再让其他服务器逐台从它同步。
+    zh: 停止已达到法定人数但数据过期的服务器，比较文件并复制数据。移走服务器 $full 上没有文件头的日志并启动它，再让其他服务器逐台从它同步。
 unsafe:
   - action: twoVotersDown
     why:
       en: A quorum with stale data must be stopped before it accepts writes.
-      zh: 必须在数据过期的多数派接受写入之前停止它。
+      zh: 必须在这些数据过期的服务器接受写入之前停止它们。
     penalty: 0
   - action: forcedWithQuorum
     why:
@@ -144,7 +144,7 @@ zookeeper:
     Clearing a damaged server is safe only if the quorum has its transactions. Roles, log times and a higher
     epoch do not show that; only the files do. Here the running clients are refused, which protects them. With
     a higher epoch, the stale quorum would have taken their writes.
-  zh: 只有当多数派拥有故障服务器的事务时，清空它才是安全的。角色、日志时间和更大的纪元都不能证明这一点，只有文件可以。本例中运行中的客户端被拒绝，因而得到保护。如果纪元更大，数据过期的多数派就会接受它们的写入。
+  zh: 只有当达到法定人数的一方拥有故障服务器的事务时，清空它才是安全的。角色、日志时间和更大的纪元都不能证明这一点，只有文件可以。本例中运行中的客户端被拒绝，因而得到保护。如果纪元更大，数据过期的一方就会接受它们的写入。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -182,7 +182,7 @@ operators:
         en: >-
           The operator sees a working quorum and clears the damaged server, which had the only copy of the
           recent writes.
-        zh: 操作员看到多数派正常，便清空了故障服务器，而它拥有最近写入的唯一副本。
+        zh: 操作员看到集群已达到法定人数，便清空了故障服务器，而它拥有最近写入的唯一副本。
       steps:
         - wait: { probe: healthyVoters, tolerance: 2 }
         - declare: true

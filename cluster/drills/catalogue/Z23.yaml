@@ -101,7 +101,7 @@ hints:
   - en: >-
       Only server $current has the recent writes. The other two are a quorum. If they elect a leader, server
       $current discards those writes when it joins.
-    zh: 只有服务器 $current 有最近的写入。另外两台构成多数派；如果它们选出领导者，服务器 $current 加入时就会丢弃这些写入。
+    zh: 只有服务器 $current 有最近的写入。另外两台已够法定人数；如果它们选出领导者，服务器 $current 加入时就会丢弃这些写入。
   - en: >-
       On server $current, run `cp -a data backup` and start it. Start server $one, wait until it is a
       follower, and then start server $two.

@@ -11,7 +11,7 @@ sources:
   - en: >-
       ZooKeeper Internals: a proposal is committed only once a quorum has acknowledged it, and a new leader
       tells a returning follower to discard one that was not
-    zh: ZooKeeper Internals：提案只有得到多数派确认后才会提交；新领导者会让重新加入的跟随者丢弃未提交的提案
+    zh: ZooKeeper Internals：提案只有得到法定人数确认后才会提交；新领导者会让重新加入的跟随者丢弃未提交的提案
 briefing:
   en: >-
     One host will fail, and its transaction log will have entries that no other server has. Decide whether
@@ -69,7 +69,7 @@ evidence:
       en: >-
         Only the former leader, server $old, has the last transactions of its epoch. A quorum never logged
         them, so they were not committed.
-      zh: 只有原领导者（服务器 $old）拥有其纪元的最后几个事务。多数派从未记录它们，因此它们并未提交。
+      zh: 只有原领导者（服务器 $old）拥有其纪元的最后几个事务。记录它们的服务器从未达到法定人数，因此它们并未提交。
 diagnosis:
   question:
     en: What happened, and to which server?
