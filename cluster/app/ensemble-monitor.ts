@@ -9,6 +9,7 @@ import type { Autopilot } from '../features/practice/autopilot/autopilot.ts';
 import { currentLeader, type ObservedState } from '../features/practice/health/context.ts';
 import { HealthMonitor } from '../features/practice/health/health-monitor.ts';
 import type { StateCollector } from '../features/practice/health/state-collector.ts';
+import type { ServerLogTerms } from '../features/practice/inspect/server-log-terms.ts';
 import { leaderViewOf } from '../features/practice/membership/leader-view.ts';
 import { reconcileMemberStatuses } from '../features/practice/membership/member-status.ts';
 import type { MembershipService } from '../features/practice/membership/membership-service.ts';
@@ -21,6 +22,8 @@ interface MonitorServices {
   readonly changes: MembershipService;
   readonly autopilot: Autopilot;
   readonly timeline: Timeline;
+  /** Null on an embedded engine, whose members report their terms themselves. */
+  readonly logTerms: ServerLogTerms | null;
 }
 
 interface Sample {
@@ -54,7 +57,7 @@ export class EnsembleMonitor {
   }
 
   #viewOf({ members, nowMs, state }: Sample): EnsembleView {
-    const { memberProcesses, ensembleStore, changes, autopilot } = this.#services;
+    const { memberProcesses, ensembleStore, changes, autopilot, logTerms } = this.#services;
     const terms = members.map(({ report }) => report?.term ?? 0);
     const { name, settings } = ensembleStore.record;
     const { version } = memberProcesses.driver;
@@ -69,7 +72,7 @@ export class EnsembleMonitor {
       term: Math.max(0, ...terms),
       health,
       settings: redactSettings(settings),
-      members: members.map((member) => this.#withVersionFolders(member, health)),
+      members: members.map((member) => this.#withVersionFolders(logTerms?.addTo(member) ?? member, health)),
       change: changes.current,
       autopilot: autopilot.view,
     };

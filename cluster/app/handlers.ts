@@ -65,8 +65,19 @@ export function createHandlers(
         ? ok(supervisor.explanations.clients.withWrites(listed.value))
         : listed;
     },
+    'log.search': async (input) => {
+      const found = await inspection.storage.searchLog(input);
+      return found.ok && supervisor.drill === null
+        ? ok(supervisor.explanations.clients.withClients(found.value))
+        : found;
+    },
     'tree.applications': ({ path }) => applications.find(path),
-    'recovery.next': async () => ok(supervisor.nextStep.next()),
+    'recovery.next': async () => {
+      const step = supervisor.nextStep.next();
+      return ok(
+        step && (supervisor.lockExperiment.postpone(step) ?? supervisor.autopilot.withIntention(step)),
+      );
+    },
     'experiment.cutLockHolder': () => supervisor.lockExperiment.start(),
     'ensemble.reset': () => supervisor.reset(),
     'settings.change': (update) => supervisor.settings.change(update),

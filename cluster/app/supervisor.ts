@@ -6,7 +6,6 @@
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/ensemble/changes.ts';
 import type { EnsembleView } from '../api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '../api/errors.ts';
-import type { FaultRecord } from '../api/faults/faults.ts';
 import type { LogPage } from '../api/history/log.ts';
 import type { ProcessLogPage, ProcessLogQuery } from '../api/history/process-logs.ts';
 import type { TimelineEvent } from '../api/history/timeline.ts';
@@ -39,6 +38,7 @@ import { FaultService } from '../features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '../features/practice/health/check-scheduler.ts';
 import { StateCollector } from '../features/practice/health/state-collector.ts';
 import { InspectionService } from '../features/practice/inspect/inspection-service.ts';
+import { ServerLogTerms } from '../features/practice/inspect/server-log-terms.ts';
 import { planAction, runMemberAction } from '../features/practice/membership/actions.ts';
 import { MembershipService } from '../features/practice/membership/membership-service.ts';
 import { reconfigure } from '../features/practice/membership/reconfigure.ts';
@@ -190,7 +190,6 @@ export class Supervisor {
       : null;
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
-    const faultChanged = (record: FaultRecord) => this.explanations.faultChanged(record);
     const sessions = () => this.explanations.clients.sessions;
     this.faults = new FaultService({
       ...context,
@@ -198,7 +197,7 @@ export class Supervisor {
       drill,
       changes,
       offline,
-      faultChanged,
+      faultChanged: (record, ending) => this.explanations.faultChanged(record, ending),
       sessions,
     });
     const { settings, backups, workload, faults, recovery, backgroundTasks } = this;
@@ -217,6 +216,7 @@ export class Supervisor {
       changes,
       autopilot: this.autopilot,
       timeline: this.#timeline,
+      logTerms: this.#serverLogTerms(),
       stateCollector: new StateCollector({ ...this.#context, changes, workload, checks: this.#checks }),
     });
   }
@@ -226,6 +226,12 @@ export class Supervisor {
     this.faults.addTraffic(report);
   }
 
+  #serverLogTerms(): ServerLogTerms | null {
+    const run = (task: () => Promise<void>) => void this.backgroundTasks.run(task);
+    const { storage } = this.inspection;
+    return this.#ensembleStore.engine === 'zookeeper' ? new ServerLogTerms({ storage, run }) : null;
+  }
+
   #explanationSource(): ExplanationSource {
     return {
       nowMs: Date.now,
@@ -233,6 +239,8 @@ export class Supervisor {
       view: () => this.view(),
       isSuspended: (pid) => isStoppedBySignal(pid) === true,
       injecting: () => this.faults.injecting,
+      isTimingOut: (member) => this.faults.isTimingOut(member),
+      workload: () => this.workload.view(),
       activeFaults: () => this.faults.open.map(({ record }) => record),
       isDrill: this.drill !== null,
       exist: async (paths) => {
@@ -370,7 +378,8 @@ export class Supervisor {
     readonly count: number;
   }): Promise<Result<LogPage, ApiError>> {
     if (this.#memberProcesses.get(input.member) === null) return fail(this.#missingMemberError(input.member));
-    return this.inspection.storage.readLog(input);
+    const page = await this.inspection.storage.readLog(input);
+    return page.ok && this.drill === null ? ok(this.explanations.clients.withClients(page.value)) : page;
   }
 
   readProcessLogs(query: ProcessLogQuery): Promise<Result<ProcessLogPage, ApiError>> {

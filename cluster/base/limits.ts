@@ -191,3 +191,6 @@ export const paddingTransactionsMax = 250;
 
 /** Entries in each list of a tree's sizes. */
 export const usageEntriesMax = 1_000;
+
+/** A member's report lists this many of the latest terms in its log. */
+export const logTermsMax = 6;

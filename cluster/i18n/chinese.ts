@@ -39,6 +39,7 @@ import { inspect } from './messages/inspect.zh.ts';
 import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
 import { kerberos } from './messages/kerberos.zh.ts';
+import { lanes } from './messages/lanes.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
@@ -52,6 +53,7 @@ import { rehearsal } from './messages/rehearsal.zh.ts';
 import { remote } from './messages/remote.zh.ts';
 import { remoteBackup } from './messages/remote-backup.zh.ts';
 import { remoteTree } from './messages/remote-tree.zh.ts';
+import { repair } from './messages/repair.zh.ts';
 import { replica } from './messages/replica.zh.ts';
 import { report } from './messages/report.zh.ts';
 import { restart } from './messages/restart.zh.ts';
@@ -119,6 +121,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   inspect,
   java,
   jobs,
+  lanes,
   logNote,
   member,
   membership,
@@ -141,6 +144,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   remote,
   remoteBackup,
   remoteTree,
+  repair,
   replica,
   report,
   endState,

@@ -34,6 +34,7 @@ function unassistedMember(member: MemberView): MemberView {
     blocked: { to: [], from: [] },
     report: report && {
       ...report,
+      logTerms: undefined,
       links: [],
       knocks: [],
       fenced: null,

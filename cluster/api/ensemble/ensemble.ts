@@ -67,6 +67,8 @@ export const memberReport = z.object({
   votedFor: z.number().nullable(),
   first: z.number(),
   last: z.number(),
+  /** The latest runs of entries with the same term, oldest first. Both indexes are inclusive. */
+  logTerms: z.array(z.object({ term: z.number(), from: z.number(), to: z.number() })).optional(),
   persisted: z.number(),
   commit: z.number(),
   applied: z.number(),

@@ -22,7 +22,7 @@ export const faultCommands = {
     output: z.null(),
   },
   heal: {
-    description: 'Heals all faults, without a report.',
+    description: 'Undoes all faults, without a report.',
     access: 'write',
     drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
@@ -59,7 +59,7 @@ export const faultCommands = {
     output: z.null(),
   },
   'fault.heal': {
-    description: 'Heals one fault, or all if the id is null, and verifies the result.',
+    description: 'Undoes one fault, or all if the id is null, and verifies the result.',
     access: 'write',
     drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
@@ -86,14 +86,14 @@ export const faultCommands = {
     output: z.object({ mended: z.array(displayText) }),
   },
   'faultSchedule.start': {
-    description: 'Injects faults one at a time until it is stopped or all faults are healed.',
+    description: 'Injects faults one at a time until it is stopped or all faults are undone.',
     access: 'write',
     drill: { isForbiddenToOperators: true },
     input: faultSchedule,
     output: scheduleView,
   },
   'faultSchedule.stop': {
-    description: 'Stops the fault schedule and heals its active fault.',
+    description: 'Stops the fault schedule and undoes its active fault.',
     access: 'write',
     drill: { isForbiddenToOperators: true },
     timeoutMinutes: 3,

@@ -41,7 +41,7 @@ export type MemberSpan = z.infer<typeof memberSpan>;
 const clientSpan = timeRange.extend({
   /** A `waiting` client is disconnected, cut off, or has a request that is overdue. */
   state: z.enum(['served', 'waiting', 'expired', 'unknown']),
-  /** The number of the lane's clients that are in this state. A group shows the worst state of its clients. */
+  /** The number of the lane's clients that are in this state. A group shows the worst state of its live clients. */
   count: z.number(),
   /** The member of a served client. Null in a group. */
   member: z.number().nullable(),

@@ -59,6 +59,8 @@ export const workloadSecond = z.object({
   expiredSessions: z.number(),
   /** Operations that were not started because the workload process stalled. */
   skipped: z.number().default(0),
+  /** The reads of all accounts at one zxid, and those of them with a wrong total. Absent if there was none. */
+  audits: z.object({ count: z.number(), wrong: z.number() }).optional(),
   /** The longest interval without an acknowledged write that ended in this second or is ongoing. */
   gap: z.object({ fromMs: z.number(), toMs: z.number() }),
 });

@@ -1,7 +1,9 @@
 /** `explain`: prints what a failure of the local ensemble did to the service, the data and the clients. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { DataChange, FailureExplanation } from '../../api/history/explanations.ts';
+import type { DataChange, FailureExplanation, FailureSummary } from '../../api/history/explanations.ts';
+import type { Lanes } from '../../api/history/lanes.ts';
+import { durationText } from '../../base/duration-text.ts';
 import { hexId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import { clockTime } from '../../base/timestamp.ts';
@@ -10,9 +12,11 @@ import { withInstance, withPracticeOptions } from '../shared/instance-client.ts'
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { type CheckOptions, checkRecovery, outstandingLines } from './explain-check.ts';
+import { laneLines } from './lanes-text.ts';
 import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.ts';
 
 const clientsListedMax = 1_000;
+const clientLanesMax = 8;
 
 const help = `
 Without a number, it prints the latest failure, and the summary of each earlier one with an undismissed loss.
@@ -61,6 +65,12 @@ function explain(id: number | undefined, options: Options): Promise<void> {
     });
     if (!listed.ok) return listed;
     const failures = listed.value;
+    const lanes = new Map<number, Lanes>();
+    for (const { id: failure } of failures) {
+      const read = await send('lanes.read', { failure, fromMs: null, toMs: null, clients: clientLanesMax });
+      if (!read.ok) return read;
+      lanes.set(failure, read.value);
+    }
     const step = await readNextStep(send, options);
     if (!step.ok) return step;
     for (const failure of options.dismiss ? failures : []) {
@@ -70,13 +80,19 @@ function explain(id: number | undefined, options: Options): Promise<void> {
     const blocks = [
       ...(failures.length === 0 ? [['Muster has observed no failure since the ensemble was started.']] : []),
       ...failures.flatMap((failure) =>
-        accountBlocks(failure, options).slice(0, options.all || failure === failures.at(-1) ? undefined : 1),
+        accountBlocks(failure, lanes.get(failure.id), options).slice(
+          0,
+          options.all || failure === failures.at(-1) ? undefined : 1,
+        ),
       ),
       step.value === null ? [] : nextStepLines(step.value),
     ];
     printResult(formatOf(options), {
       human: blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n'),
-      json: { failures, nextStep: step.value && stepJson(step.value) },
+      json: {
+        failures: failures.map((failure) => ({ ...failure, lanes: lanes.get(failure.id) })),
+        nextStep: step.value && stepJson(step.value),
+      },
     });
     return ok(null);
   });
@@ -84,10 +100,11 @@ function explain(id: number | undefined, options: Options): Promise<void> {
 
 function accountBlocks(
   { id, atMs, sentences, state, account }: FailureExplanation,
+  lanes: Lanes | undefined,
   options: Options,
 ): readonly (readonly string[])[] {
   if (account === undefined) return [];
-  const { answers, endedAtMs, data, clients, clientCount, events } = account;
+  const { summary, answers, endedAtMs, data, clients, clientCount, events } = account;
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const period =
@@ -97,7 +114,10 @@ function accountBlocks(
       `Service  ${answers.service} ${state ?? ''}`.trimEnd(),
       `Data     ${answers.data}`,
       `Clients  ${answers.clients}`,
+      ...(summary?.workload ? [`Traffic  ${summary.workload.text}`] : []),
+      ...(summary === undefined ? [] : repairLines(summary)),
     ]),
+    section('Timeline', lanes === undefined ? [] : laneLines(lanes)),
     section('Not recovered', outstandingLines(account.outstanding ?? [])),
     section(
       'Data',
@@ -117,6 +137,12 @@ function accountBlocks(
       events.map((event) => `${clockTime(event.atMs)}  ${event.text}`),
     ),
   ];
+}
+
+function repairLines({ repair, timeToHealth, comparison }: FailureSummary): readonly string[] {
+  const health =
+    comparison?.text ?? (timeToHealth && `Time to health: ${durationText(timeToHealth.durationMs)}.`);
+  return repair === null ? [] : [`Repair   ${repair} ${health ?? ''}`.trimEnd()];
 }
 
 function changeLines({ kind, text, writes, restore }: DataChange, options: Options): readonly string[] {

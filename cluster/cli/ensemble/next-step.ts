@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NextStep } from '../../api/recovery/next-step.ts';
+import { durationText } from '../../base/duration-text.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';
@@ -38,7 +39,7 @@ export function stepJson({ calls, ...step }: NextStep) {
 }
 
 export function nextStepLines(step: NextStep): readonly string[] {
-  const { title, why, preview, commands } = stepJson(step);
+  const { title, why, preview, commands, dueAtMs, autopilot } = stepJson(step);
   const labelled = (label: string, lines: readonly unknown[]) =>
     lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(7)}  ${line}`);
   return [
@@ -46,5 +47,13 @@ export function nextStepLines(step: NextStep): readonly string[] {
     ...labelled('why', [why]),
     ...labelled('preview', preview),
     ...labelled('run', commands),
+    ...labelled('due', dueAtMs === undefined ? [] : [timeLeft(dueAtMs)]),
+    ...labelled('note', autopilot === undefined ? [] : [autopilotLine(autopilot)]),
   ];
+}
+
+const timeLeft = (atMs: number) => (atMs <= Date.now() ? 'now' : `in ${durationText(atMs - Date.now())}`);
+
+function autopilotLine({ atMs, text }: NonNullable<NextStep['autopilot']>): string {
+  return atMs === null ? String(text) : `${text} That is due ${timeLeft(atMs)}.`;
 }

@@ -26,16 +26,16 @@ import { parseFault } from './fault-arguments.ts';
 import { listKinds } from './fault-kinds.ts';
 
 export function addFaultCommands(program: Command): void {
-  const command = program.command('fault').description('inject, list, heal and repair faults');
+  const command = program.command('fault').description('inject, list, undo and repair faults');
   addList(command);
   addInject(command);
   withInstanceOptions(command.command('heal'))
-    .description('heal one fault; without an id, heal all and verify the ensemble')
+    .description('undo one fault; without an id, undo all and verify the ensemble')
     .argument('[id]', 'fault id from `muster fault list`')
-    .addHelpText('after', '\nExit code 1 if healing or a check fails.\n\nExample:\n  $ muster fault heal f2')
+    .addHelpText('after', '\nExit code 1 if an undo or a check fails.\n\nExample:\n  $ muster fault heal f2')
     .action((id: string | undefined, options: InstanceOptions) => heal(id ?? null, options));
   withInstanceOptions(program.command('heal', { hidden: true }))
-    .description('heal all injected faults and verify the ensemble')
+    .description('undo all injected faults and verify the ensemble')
     .addHelpText('after', '\nExample:\n  $ muster fault heal')
     .action((options: InstanceOptions) => heal(null, options));
   addRepair(command.command('repair'));
@@ -77,7 +77,7 @@ function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] 
       id,
       standardFaultKind(request.fault.kind),
       client === undefined ? members.join(',') || '-' : `session ${hexId(client.session)}`,
-      state === 'stuck' ? 'heal failed' : state,
+      state === 'stuck' ? 'undo failed' : state,
       time(injectedAtMs),
       time(endsAtMs),
       time(healedAtMs),
@@ -93,7 +93,7 @@ interface InjectOptions extends InstanceOptions {
 
 const injectHelp = `
 The kind client has four modes. disconnect drops the client's connection, cut blocks its session on every member until
-the fault is healed, expire ends its session, and loseReply applies its next write and discards the reply.
+the fault is undone, expire ends its session, and loseReply applies its next write and discards the reply.
 
 Examples:
   $ muster fault inject delayLinks leader delayMs=200 --for 30s
@@ -110,7 +110,7 @@ function addInject(command: Command): void {
       parseTarget,
     )
     .argument('[settings...]', 'fault settings as name=value')
-    .option('--for <duration>', 'heal automatically after this time, such as 30s', parseDuration)
+    .option('--for <duration>', 'undo the fault after this time, such as 30s', parseDuration)
     .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseProbability)
     .option('--seed <seed>', 'seed for random choices (default: random)')
     .addHelpText('after', injectHelp)
@@ -185,9 +185,9 @@ function healedText({ healed, stuck, probes }: HealReport): string {
         ? [`All ${probes.length} checks of the members and their links passed.`, ...skippedCheckLines(probes)]
         : ['Failed checks:', ...failed.map(({ what, found }) => `  ${what}: ${found}`)];
   return [
-    ...(healed.length > 0 ? [`Healed: ${healed.join(', ')}.`] : []),
-    ...(healed.length === 0 && stuck.length === 0 ? ['No faults to heal.'] : []),
-    ...stuck.map(({ id, reason }) => `${id} cannot be healed yet: ${reason}`),
+    ...(healed.length > 0 ? [`Undone: ${healed.join(', ')}.`] : []),
+    ...(healed.length === 0 && stuck.length === 0 ? ['No faults to undo.'] : []),
+    ...stuck.map(({ id, reason }) => `${id} cannot be undone yet: ${reason}`),
     ...checkLines,
   ].join('\n');
 }

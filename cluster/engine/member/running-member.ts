@@ -219,6 +219,7 @@ function createRunningMember(parts: RunningParts): RunningMember {
     report: () => {
       const report = {
         ...replica.report(),
+        logTerms: replica.log.terms,
         adminPort: parts.adminPort,
         loopLagMs: scheduler.takeMaxLagMs(),
         memoryBytes: process.memoryUsage.rss(),

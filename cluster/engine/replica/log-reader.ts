@@ -1,9 +1,10 @@
 /** Reads and decodes a member's log for the console, adding each entry's zxid and result. */
+import type { MemberReport } from '../../api/ensemble/ensemble.ts';
 import type { LogEntryView, LogPage, LogResult } from '../../api/history/log.ts';
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term, type Zxid, zxidOf } from '../../base/ids.ts';
-import { logViewEntriesMax } from '../../base/limits.ts';
+import { logTermsMax, logViewEntriesMax } from '../../base/limits.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { readMembershipRecord } from '../../base/membership-codec.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
@@ -54,6 +55,28 @@ export class LogReader {
 
   entries(from: number, count: number): readonly Entry[] {
     return this.#consensus.entries(logIndex(from), count);
+  }
+
+  /** The latest runs of entries with the same term, oldest first. */
+  get terms(): NonNullable<MemberReport['logTerms']> {
+    const { first, last } = this.indexes;
+    const termAt = (index: number) => this.entries(index, 1)[0]?.term;
+    const runs = [];
+    for (let to = last; to >= Math.max(1, first) && runs.length < logTermsMax; ) {
+      const term = termAt(to);
+      if (term === undefined) break;
+      // The start of a term is recorded only when it is applied, so an uncommitted one is searched for.
+      const known = this.#termStarts.get(term);
+      let low = Math.min(to, Math.max(1, first, known ?? 0));
+      for (let high = known === undefined ? to : low; low < high; ) {
+        const middle = Math.floor((low + high) / 2);
+        if (termAt(middle) === term) high = middle;
+        else low = middle + 1;
+      }
+      runs.unshift({ term, from: low, to });
+      to = low - 1;
+    }
+    return runs;
   }
 
   /** Null if the entry is not applied yet or its result was evicted. */

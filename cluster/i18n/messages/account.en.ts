@@ -9,6 +9,7 @@ export const accountMessages = defineMessages('account', {
   load: 'Load client {id}',
   console: 'Console session {id}',
   andMore: '{list} and {count} more',
+  atLeast: 'at least {duration}',
   atMost: 'at most {duration}',
 
   expiryCause: 'a client lost its session while every member was healthy',
@@ -21,6 +22,11 @@ export const accountMessages = defineMessages('account', {
   noneExpired: 'No session expired.',
   someExpired: { one: '1 session expired.', other: '{count} sessions expired.' },
   locksLost: { one: 'The lock {paths} was lost.', other: 'The locks {paths} were lost.' },
+  holdersLost: { one: '{clients} lost the lock {paths}.', other: '{clients} lost the locks {paths}.' },
+  ephemeralsLost: {
+    one: 'The ephemeral znode {path} was lost.',
+    other: '{count} ephemeral znodes were lost, such as {path}.',
+  },
   someWaiting: { one: '1 client is without service.', other: '{count} clients are without service.' },
   someMoved: { one: '1 client moved to another member.', other: '{count} clients moved to another member.' },
   longestOfAll: 'The longest interruption of a session lasted {duration}.',
@@ -61,6 +67,22 @@ export const accountMessages = defineMessages('account', {
   restored: 'That path was restored afterwards.',
   unrestorable: 'Muster could not read the earlier tree from the logs and backups.',
   writeGroup: { one: '{client}: 1 write to {path}', other: '{client}: {count} writes in {path}' },
+
+  requestsServed: 'Every request of the traffic was served.',
+  requestsFailed: "{count} of the traffic's {total} requests failed or timed out.",
+  notMeasured: 'The traffic has not been measured since the failure.',
+  totalKept: 'The accounts still have their total.',
+  totalWrong: 'The accounts had a wrong total in {count} of {total} audits.',
+  notAudited: 'The accounts have not been audited since the failure.',
+  instances: 'service instances',
+  devices: 'devices',
+  stayedRegistered: 'All {total} {items} stayed registered.',
+  registeredAgain: '{count} of the {items} lost their registration, and all have registered again.',
+  unregistered: 'Only {count} of {total} {items} are registered.',
+  mayBeUnregistered: 'Some {items} are without service, and may lose their registration.',
+  keptWriting: '{application} kept writing.',
+  pausedWriting: '{application} wrote nothing for {duration}, and then continued.',
+  notWriting: '{application} has written nothing for {duration}.',
 
   discarded: {
     one: 'Member {member} discarded 1 uncommitted entry.',

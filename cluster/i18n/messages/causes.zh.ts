@@ -38,6 +38,6 @@ export const causes = {
   requestTooLarge: '请求或响应过大',
   deletedByClient: '客户端删除了数据',
   splitBrain: '两个领导者（脑裂）',
-  staleQuorum: '多数派提供的是过期数据',
+  staleQuorum: '达到法定人数，但数据过期',
   filesDeleted: '数据文件被删除',
 } satisfies Translation<typeof causesMessages>;

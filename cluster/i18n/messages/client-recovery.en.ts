@@ -4,12 +4,11 @@ import { defineMessages } from '../message.ts';
 
 export const clientRecoveryMessages = defineMessages('clientRecovery', {
   disconnect: 'the connection of {client} was dropped',
-  cut: 'the links of {client} to every member were cut',
+  cut: '{client} was cut off from every member',
   expire: 'the session of {client} was expired',
   loseReply: 'a fault was set to discard the reply to the next write of {client}',
   loseReplyIn: 'a fault was set to discard the reply to the next write of {client} in {path}',
   replyLost: 'The write to {path} was applied. {client} lost its connection instead of receiving the reply.',
-  healed: 'The network of {client} is repaired.',
   noReplyLost: 'The session ended before a matching write, so no reply was lost.',
   reconnectionCause: 'a client reconnected while every member was healthy',
 
@@ -30,9 +29,9 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   returned: 'Recovered: {paths}.',
 
   notHealthy: 'The ensemble is not healthy. `muster doctor` gives the reason and the next step.',
-  faultActive: 'The fault {id} ({fault}) is still active. `muster fault heal {id}` ends it.',
+  faultActive: 'The fault {id} ({fault}) is still active. `muster fault heal {id}` undoes it.',
   noWriteYet:
-    'The fault {id} still waits for a write of {client} in {path}. `muster fault heal {id}` ends it.',
+    'The fault {id} still waits for a write of {client} in {path}. `muster fault heal {id}` undoes it.',
   disconnected: 'These clients have neither reconnected nor expired yet: {clients}.',
   reacting: 'The clients have not had {duration} to react yet. Use a longer timeout.',
   unverified: 'Muster could not read the znodes of the clients: {problem}',
@@ -44,6 +43,9 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   },
   unobserved: "On Apache ZooKeeper, it cannot observe clients that use TLS or a server's own port.",
 
+  awaitExpiry: 'Wait until the session of {holder} expires',
+  awaitExpiryWhy:
+    'Only the expiry passes the lock to {waiter}. An earlier repair would let {holder} keep it.',
   holderStopped: '{holder} noticed that it had lost its connection, and stopped using the lock.',
   handedOver: 'The session of {holder} expired, its znode was deleted, and {waiter} acquired the lock.',
   holderTold: '{holder} reached a member again, and only then was told that its session had expired.',
@@ -105,7 +107,7 @@ export const clientRecoveryErrors = defineErrors('clientRecovery', {
   alreadyTargeted: {
     code: 'refused',
     what: 'The fault {id} already targets {client}.',
-    todo: 'End it first with `muster fault heal {id}`.',
+    todo: 'Undo it first with `muster fault heal {id}`.',
   },
   inDrill: {
     code: 'refused',

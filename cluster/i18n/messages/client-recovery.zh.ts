@@ -6,14 +6,13 @@ import type { clientRecoveryErrors, clientRecoveryMessages } from './client-reco
 export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   ErrorTranslation<typeof clientRecoveryErrors> = {
   disconnect: '{client} 的连接被断开',
-  cut: '{client} 与所有成员的连接被切断',
+  cut: '{client} 与所有成员断网',
   expire: '{client} 的会话被强制过期',
   loseReply: '{client} 下一次写入的响应将被丢弃',
   loseReplyIn: '{client} 在 {path} 中下一次写入的响应将被丢弃',
   replyLost: '对 {path} 的写入已应用。{client} 没有收到响应，而是失去了连接。',
-  healed: '{client} 的网络已修复。',
   noReplyLost: '会话在出现匹配的写入之前已结束，因此没有丢失响应。',
-  reconnectionCause: '所有成员均健康时，有客户端重新连接',
+  reconnectionCause: '成员均正常，但有客户端重连',
 
   ephemeral: '临时 znode {path} 已随会话 {session} 丢失，且没有后继者。',
   ephemeralAdvice: '通常是客户端只在启动时创建它；请在每个新会话中重新创建。',
@@ -31,8 +30,8 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   returned: '已恢复：{paths}。',
 
   notHealthy: '集群不健康。`muster doctor` 会给出原因和下一步。',
-  faultActive: '故障 {id}（{fault}）仍然有效。`muster fault heal {id}` 可将其结束。',
-  noWriteYet: '故障 {id} 仍在等待 {client} 在 {path} 中的写入。`muster fault heal {id}` 可将其结束。',
+  faultActive: '故障 {id}（{fault}）仍然有效。`muster fault heal {id}` 可将其撤销。',
+  noWriteYet: '故障 {id} 仍在等待 {client} 在 {path} 中的写入。`muster fault heal {id}` 可将其撤销。',
   disconnected: '这些客户端既未重连，会话也尚未过期：{clients}。',
   reacting: '客户端还没有获得 {duration} 的反应时间。请使用更长的超时。',
   unverified: 'Muster 无法读取客户端的 znode：{problem}',
@@ -41,15 +40,17 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   observed: 'Muster 正在观察 {count} 个应用会话。',
   unobserved: '在 Apache ZooKeeper 上，它无法观察使用 TLS 或服务器自身端口的客户端。',
 
+  awaitExpiry: '等待 {holder} 的会话过期',
+  awaitExpiryWhy: '会话过期后锁才会交给 {waiter}。提前修复的话，锁仍归 {holder}。',
   holderStopped: '{holder} 发现连接已丢失，于是停止使用锁。',
   handedOver: '{holder} 的会话过期，其 znode 被删除，{waiter} 获得了锁。',
   holderTold: '{holder} 重新连上成员，此时才被告知会话已过期。',
   lockAnswer:
-    '只有旧持有者等待通知时才会。{holder} 在 {stopped} 后自行停止。{acquired} 后它的会话过期，{waiter} 获得了锁。',
-  lockOverlap: '会。{waiter} 在 {acquired} 后获得了锁，而 {holder} 尚未察觉。此时只有防护令牌能保护资源。',
-  notToldYet: '在修复网络之前，没有成员能通知 {holder}。',
-  toldLate: '{holder} 在 {duration} 之后才得到通知，若它一直等待，两者就会同时使用锁这么久。',
-  lockKept: '这次不会：{holder} 在会话过期前重新连接，保住了锁。',
+    '旧持有者若坐等通知才会。{holder} 在 {stopped}后自行停用锁；{acquired}后会话过期，{waiter} 拿到锁。',
+  lockOverlap: '会。{acquired}后 {waiter} 拿到锁，{holder} 还毫不知情。这时只能靠 fencing token 保护资源。',
+  notToldYet: '网络修复前，{holder} 收不到任何通知。',
+  toldLate: '{holder} 晚了 {duration}才收到通知；若坐等通知，这段时间双方都会用锁。',
+  lockKept: '这次不会：{holder} 在会话过期前重连，锁还在。',
 
   needsClient: {
     what: '故障 `client` 的目标是客户端，而“{target}”指的是成员。',

@@ -55,7 +55,8 @@ export const client: Translation<typeof clientMessages> & ErrorTranslation<typeo
   untrustedAdvice: '请为连接指定应用程序所用的信任库（`--ca FILE`），并检查证书的有效期。',
   otherHostAdvice: '请使用服务器证书中列出的主机名进行连接，或关闭主机名检查（`--verify-host off`）。',
   notServingAdvice: '请对此连接运行 `muster doctor`，找出缺失的投票成员。多数成员运行后再重试。',
-  notZooKeeperAdvice: '请使用服务器 `zoo.cfg` 中的 `clientPort`，而不是 AdminServer、仲裁或选举端口。',
+  notZooKeeperAdvice:
+    '请使用服务器 `zoo.cfg` 中的 `clientPort`，而不是 AdminServer 端口、集群通信端口或选举端口。',
   droppedAdvice: '请在服务器日志中查看它关闭会话连接的原因，然后重试。',
   closedAdvice: '请确认这是客户端端口，且本机未达到 `maxClientCnxns`。服务器日志会给出原因。',
   localNetwork: '{problem}（在 macOS 上，请在“系统设置 > 隐私与安全性 > 本地网络”中允许 Muster 或你的终端）',

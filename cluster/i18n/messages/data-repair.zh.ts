@@ -4,9 +4,9 @@ import type { dataRepairMessages } from './data-repair.en.ts';
 
 export const dataRepair: Translation<typeof dataRepairMessages> = {
   electedWithout:
-    '{source}所在的多数派当选时不包含{servers}的最后几个事务，并继续提供服务。没有客户端见过这些事务成功，除非某个投票者丢失了数据而其文件无法体现，例如恢复了磁盘镜像。',
+    '{source}所在的一方达到法定人数完成选举时，不包含{servers}的最后几个事务，并继续提供服务。没有客户端见过这些事务成功，除非某个投票者丢失了数据而其文件无法体现，例如恢复了磁盘镜像。',
   clientsStillRefused:
-    '此前的多数派已到达 zxid {zxid}，而当前多数派会拒绝见过更高 zxid 的客户端。必须重启当时正在运行的客户端。',
+    '集群上次达到法定人数时已到达 zxid {zxid}，而当前的集群会拒绝见过更高 zxid 的客户端。必须重启当时正在运行的客户端。',
   clientsStayRefused: '见过这些缺失事务的客户端在重启之前会一直被拒绝连接。',
   importNeedsLogin: '导入需要登录，因为 {paths} 等 znode 的 ACL 只允许 {identities} 执行此操作。',
   importNeedsSuperuser: '导入需要以超级用户登录，因为 {paths} 等 znode 的 ACL 不允许任何人执行此操作。',

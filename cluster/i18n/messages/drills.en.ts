@@ -7,7 +7,7 @@ export const drillsMessages = defineMessages('drills', {
   unknownDrill: 'Drill {id} not found.',
   removeFromCampaign: 'Remove it from the campaign.',
   fileUnreadable: 'Cannot read the file: {reason}.',
-  healFailed: "Could not heal the drill's faults: {reason}",
+  healFailed: "Could not undo the drill's faults: {reason}",
   rollbackFailed: 'Rollback command {command} of drill {id} failed: {reason}',
   unknownReport: 'No report found for run {run}.',
   reportRetention: 'Only the reports of recent runs are retained.',

@@ -8,7 +8,7 @@ export const drills: Translation<typeof drillsMessages> & ErrorTranslation<typeo
   unknownDrill: '未找到演练 {id}。',
   removeFromCampaign: '请将其从演练计划中移除。',
   fileUnreadable: '无法读取文件：{reason}。',
-  healFailed: '未能恢复演练中的故障：{reason}',
+  healFailed: '未能撤销演练中的故障：{reason}',
   rollbackFailed: '演练 {id} 的回滚命令 {command} 失败：{reason}',
   unknownReport: '未找到运行 {run} 的报告。',
   reportRetention: '只保留最近的演练报告。',

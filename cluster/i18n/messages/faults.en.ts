@@ -74,7 +74,7 @@ export const faultsMessages = defineMessages('faults', {
   // Cleanup of faults left by a previous run.
   leftoverUndone: 'member {member}: {result}',
   leftoverUndoFailed: 'member {member}: {kind} could not be undone: {problem}',
-  leftoverHealed: '{kind} on member {members} healed',
+  leftoverHealed: '{kind} on member {members} undone',
   removalDeferred: 'member {member} will be removed once there is a quorum',
   loadCleanupDeferred: 'load znodes will be deleted once there is a quorum',
   processMayBeRunning: 'its process may still be running',
@@ -169,7 +169,7 @@ export const faultsErrors = defineErrors('faults', {
   },
   healIncomplete: {
     code: 'operationFailed',
-    what: 'Problems remain after healing: {problems}.',
+    what: 'Problems remain after the faults were undone: {problems}.',
     meaning: 'Either a fault could not be undone or there is an unrelated problem.',
     todo: faultsMessages.retryHealHint,
   },

@@ -64,7 +64,7 @@ export const faults: Translation<typeof faultsMessages> & ErrorTranslation<typeo
 
   leftoverUndone: '成员 {member}：{result}',
   leftoverUndoFailed: '成员 {member}：{kind} 无法撤销：{problem}',
-  leftoverHealed: '成员 {members} 的{kind}已结束',
+  leftoverHealed: '成员 {members} 的{kind}已撤销',
   removalDeferred: '成员 {member}：待多数成员正常后会被移除',
   loadCleanupDeferred: '有害客户端写入的内容会在多数成员正常后删除',
   processMayBeRunning: '其进程可能仍在运行',

@@ -4,7 +4,7 @@ import type { healthMessages } from './health.en.ts';
 
 export const health: Translation<typeof healthMessages> = {
   noQuorum: '未达到法定人数（可用的投票成员 {working} 个，需要 {needed} 个）',
-  quorumUnknown: '无法确认多数派（无响应的投票成员：{unresponsive}）',
+  quorumUnknown: '无法确认是否达到法定人数（无响应的投票成员：{unresponsive}）',
   noLeader: '没有领导者',
   electionStorm: '选举风暴：每分钟 {perMinute} 次选举',
   partitioned: '成员之间发生网络分区：{groups}',

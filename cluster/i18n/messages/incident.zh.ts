@@ -59,8 +59,8 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   notReproduced: '副本未经修复即组成了健康的集群，因此计划没有得到检验。故障原因属于预演无法重现的情况。',
   otherPlan: '副本所需的步骤与您的服务器不同。请将这些阶段与实际计划进行比较。',
   inTurn: '逐台处理：',
-  intact: '已验证：各服务器组成同一个多数派，文件完好且包含相同的事务。',
-  nothingToRepair: '已验证：各服务器组成同一个多数派，文件完好且包含相同的事务。未做任何改动。',
+  intact: '已验证：各服务器同属一个集群并达到法定人数，文件完好且包含相同的事务。',
+  nothingToRepair: '已验证：各服务器同属一个集群并达到法定人数，文件完好且包含相同的事务。未做任何改动。',
   servedTree: '正在提供 {znodes} 个 znode，zxid 为 {zxid}：{servers}。',
   onlyLocalClients:
     '{servers} 的客户端端口使用回环地址，其他主机上的客户端无法连接。除非有本地代理转发连接，否则请更正 `clientPortAddress` 或服务器列表中的客户端地址，然后运行 `muster restart`。',
@@ -69,7 +69,7 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   slowFsync:
     '它最慢的一次 fsync 耗时 {ms} 毫秒，其他服务器为 {othersMs} 毫秒。如果现在写入缓慢，请将其他负载移出它的磁盘，或为 `dataLogDir` 提供独立的设备。',
   slowQuorum:
-    '作为领导者，它等待多数派确认最长达 {ms} 毫秒，而 fsync 均未超过 {fsyncMs} 毫秒。如果现在写入缓慢，请检查服务器之间的网络、负载和垃圾回收。',
+    '作为领导者，它等待法定人数确认最长达 {ms} 毫秒，而 fsync 均未超过 {fsyncMs} 毫秒。如果现在写入缓慢，请检查服务器之间的网络、负载和垃圾回收。',
   restartToApply: '如果这些更改符合预期，请通过滚动重启使其生效。',
   lookElsewhere:
     '如果客户端仍有问题，请确认其进程正在运行，并诊断它们的日志。然后检查网络和磁盘的延迟、请求速率以及其 znode 最近的变更。',

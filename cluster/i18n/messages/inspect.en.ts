@@ -8,7 +8,7 @@ export const inspectMessages = defineMessages('inspect', {
   unknownMember: 'Member {member} does not exist.',
   wordTimeout: 'Member {member} did not respond to {word} within {timeoutMs} ms.',
   queryFailed: 'Cannot query member {member}: {problem}.',
-  noLeaderAdvice: 'Start or resume members, or heal the partition, then retry.',
+  noLeaderAdvice: 'Start or resume members, or repair the network, then retry.',
   kafkaBroker: 'Kafka broker {id}',
   kafkaController: 'Kafka broker {id}, controller',
   activeZkfc: 'HDFS {nameservice}, ZKFC of the active NameNode',

@@ -9,7 +9,7 @@ export const inspect: Translation<typeof inspectMessages> & ErrorTranslation<typ
   unknownMember: '没有成员 {member}。',
   wordTimeout: '成员 {member} 在 {timeoutMs} 毫秒内未响应 {word}。',
   queryFailed: '无法查询成员 {member}：{problem}。',
-  noLeaderAdvice: '请启动或继续成员，或恢复网络分区，然后重试。',
+  noLeaderAdvice: '请启动或继续成员，或修复网络，然后重试。',
   kafkaBroker: 'Kafka 代理 {id}',
   kafkaController: 'Kafka 代理 {id}，控制器',
   activeZkfc: 'HDFS {nameservice}，活动 NameNode 的 ZKFC',

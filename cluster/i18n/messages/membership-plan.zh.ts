@@ -13,7 +13,7 @@ export const membershipPlan: Translation<typeof membershipPlanMessages> = {
   chooseList: '为每个成员写入此列表，且不启动其他服务器：{lines}。',
   changed:
     '修复开始时的成员是服务器 {before}，但服务器列表现在包含 {after}。如果这不是有意的，请更正每台服务器上的列表。',
-  obsoleteQuorum: '正在提供服务的多数派使用的是过时的服务器列表。最新的列表包含服务器 {roles}。',
+  obsoleteQuorum: '已达到法定人数并提供服务的服务器使用的是过时的服务器列表。最新的列表包含服务器 {roles}。',
   retired:
     '最新的服务器列表不包含 {servers}，因此 Muster 不会改动它们。请将其从来源中移除；如果已经退役，请禁用其服务。',
 };

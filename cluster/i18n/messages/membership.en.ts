@@ -69,7 +69,7 @@ export const membershipErrors = defineErrors('membership', {
     code: 'noQuorum',
     what: 'The ensemble has no leader.',
     meaning: 'This operation requires a leader and a quorum of voters.',
-    todo: 'Start or resume members, or heal the partition. With manual elections, run `muster campaign N`. If quorum is permanently lost, see `muster recover`.',
+    todo: 'Start or resume members, or repair the network. With manual elections, run `muster campaign N`. If quorum is permanently lost, see `muster recover`.',
   },
   changeUnfinished: {
     code: 'refused',

@@ -63,7 +63,7 @@ export const membership: Translation<typeof membershipMessages> & ErrorTranslati
     noLeader: {
       what: '集群没有领导者。',
       meaning: '此操作需要领导者和达到法定人数的投票成员。',
-      todo: '请启动或继续成员，或恢复网络分区；若为手动选举，请执行 `muster campaign N`。若多数成员已永久丢失，请参阅 `muster recover`。',
+      todo: '请启动或继续成员，或修复网络；若为手动选举，请执行 `muster campaign N`。若多数成员已永久丢失，请参阅 `muster recover`。',
     },
     changeUnfinished: {
       what: '有一项变更尚未完成：{kind}成员 {member}。',

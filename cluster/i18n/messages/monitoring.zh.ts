@@ -18,11 +18,11 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   noQuorum: '失去法定人数：{total} 个投票成员中有 {working} 个在运行，需要 {needed} 个',
   noQuorumAdvice:
     '法定人数还需要 {count} 个投票成员。启动或清除任何服务器之前，请先通过诊断比较所有服务器的数据。本机无法观察到的服务器可能已自行形成法定人数。',
-  quorumUnknown: '{total} 个投票成员中有 {unresponsive} 个无响应，无法确认多数派',
-  quorumUnknownAdvice: '它们可能自己构成多数派。重启或清空服务器之前，请先检查其负载和网络。',
+  quorumUnknown: '{total} 个投票成员中有 {unresponsive} 个无响应，无法确认是否达到法定人数',
+  quorumUnknownAdvice: '它们可能自己达到法定人数。重启或清空服务器之前，请先检查其负载和网络。',
   noLeader: '运行中的服务器没有领导者',
   noLeaderAdvice:
-    '选举通常只需几秒。如果一直没有完成，请检查服务器之间能否访问 `zoo.cfg` 中的仲裁端口和选举端口，以及 `initLimit` 是否足够完成同步。',
+    '选举通常只需几秒。如果一直没有完成，请检查服务器之间能否访问 `zoo.cfg` 中的集群通信端口和选举端口，以及 `initLimit` 是否足够完成同步。',
   noSession: '无法建立会话：{problem}',
   noSessionAdvice:
     '请检查连接的登录和 TLS 设置以及 `maxClientCnxns`。选举或恢复之后，Muster 会自动重新连接。',
@@ -71,7 +71,7 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   memberReadOnlyAdvice: '它无法连通法定人数，数据可能已过时。条件具备时它会自动重新加入。',
   memberNotServing: '成员 {member}（{address}）正在运行，但未加入法定人数',
   memberNotServingAdvice:
-    '请等待其同步。如果一直没有完成，请查看其日志，确认它能访问领导者的仲裁端口和选举端口；快照较大时请调高 `initLimit`。',
+    '请等待其同步。如果一直没有完成，请查看其日志，确认它能访问领导者的集群通信端口和选举端口；快照较大时请调高 `initLimit`。',
   memberLagging: '成员 {member} 落后领导者 {behind} 个事务',
   memberLaggingAdvice: '请检查其磁盘延迟、垃圾回收以及与领导者之间的链路。',
   diverged: '成员 {member} 报告了摘要不一致',

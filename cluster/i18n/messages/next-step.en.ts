@@ -27,7 +27,7 @@ export const nextStepMessages = defineMessages('nextStep', {
   repairClientWhy: 'The fault affects only this client, so no member needs a repair.',
   repairDisk: 'Repair the disk of {who}',
   repairDiskWhy: 'A member may acknowledge a write only after its disk has stored it.',
-  repairClock: 'Correct the clock of {who}',
+  repairClock: 'Repair the clock of {who}',
   repairClockWhy: 'The timestamps of znodes come from the clock of whichever member leads.',
   repairLoad: 'Stop the misbehaving clients of {who}',
   repairLoadWhy: 'They compete with the other clients, and restarting a member would only add load.',

@@ -27,7 +27,7 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   repairClientWhy: '该故障只影响这个客户端，因此无需修复任何成员。',
   repairDisk: '修复{who} 的磁盘',
   repairDiskWhy: '只有磁盘存储了写入，成员才能确认它。',
-  repairClock: '校正{who} 的时钟',
+  repairClock: '修复{who} 的时钟',
   repairClockWhy: 'znode 的时间戳来自当时领导者的时钟。',
   repairLoad: '停止{who} 上行为异常的客户端',
   repairLoadWhy: '它们与其他客户端争用资源，而重启成员只会增加负载。',

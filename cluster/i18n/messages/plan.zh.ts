@@ -83,7 +83,8 @@ export const plan: Translation<typeof planMessages> = {
   unsafe:
     '证据无法证明对{server}执行 `{action}` 会保留每个事务，计划到此为止。请重新收集所有服务器，领导者最后。',
   twoLeaders: '以下服务器各自都在接受写入：{servers}。',
-  stopStandalone: '这会停止自行接受写入的{servers}。多数派继续提供服务，随后由您选择是否导入这些写入。',
+  stopStandalone:
+    '这会停止自行接受写入的{servers}。其余服务器达到法定人数，继续提供服务，随后由您选择是否导入这些写入。',
   tooFewIntact: '数据完好且正在服务的服务器太少，无法在运行期间修复其余服务器。',
   quorumBehind: '法定人数缺少其他副本拥有的事务，而且每多一次写入，合并就更困难。',
   stopWriters:
@@ -91,7 +92,7 @@ export const plan: Translation<typeof planMessages> = {
   standaloneKeepsData: '该服务器为单机模式，将使用自己的数据启动。',
   quorumHolds: '{source}的文件表明法定人数拥有{servers}的每个事务。修复期间服务不会停止。',
   electAnother: '{source}的文件包含所有事务。领导者停止后，其余服务器会选出新的领导者。',
-  keepsServing: '{source}所在的多数派继续提供服务。',
+  keepsServing: '{source}所在的一方达到法定人数，继续提供服务。',
   startFirst: '以拥有全部事务的{source}为核心形成法定人数，其余服务器随后逐台加入。',
   combine: '没有任何投票者能带着全部数据启动，因此将文件合并为一个供所有服务器使用的目录。',
   history: '历史 {history}（{copies}）在 zxid {zxid} 之后有 {count} 次自己的写入。',
@@ -165,26 +166,27 @@ export const plan: Translation<typeof planMessages> = {
   isBehind: '{server}的数据落后 {count} 次写入，将会追上。',
   differsFromLeader: '{server}的文件截至 zxid {zxid}，与领导者的文件（截至 zxid {other}）包含的事务不同。',
   noSingleLeader: '这些服务器的领导者不是恰好一个。',
-  verified: '已验证：各服务器组成同一个多数派，且每台的文件都包含先前证据中的全部内容。',
-  verifiedExcept: '已验证：各服务器组成同一个多数派，且每台的文件都包含先前证据中的全部内容，以下内容除外。',
-  causeRemains: '各服务器组成同一个多数派且文件完好，但仍存在问题。',
+  verified: '已验证：各服务器同属一个集群并达到法定人数，且每台的文件都包含先前证据中的全部内容。',
+  verifiedExcept:
+    '已验证：各服务器同属一个集群并达到法定人数，且每台的文件都包含先前证据中的全部内容，以下内容除外。',
+  causeRemains: '各服务器同属一个集群并达到法定人数且文件完好，但仍存在问题。',
   notVerified: '未通过验证。',
   givenUpRanges: '已放弃以下事务（已导入的 znode 除外）：{ranges}。',
   givenUpServers:
     '已放弃{servers}的数据。如要替换此类服务器，请使用相同的名称和 ID 以及空的 `dataDir` 安装，与其他服务器一起收集，然后重新诊断。',
-  noSpareVoter: '在此之前，再发生一次故障就会失去多数派。',
-  transactionsMissing: '多数派缺少 {file} 中的 {count} 次写入。',
+  noSpareVoter: '在此之前，再发生一次故障就会不足法定人数。',
+  transactionsMissing: '达到法定人数的一方缺少 {file} 中的 {count} 次写入。',
   znodesMissing: '先前副本中的 znode 缺失或过期（{count} 个）：{paths}。',
   deletionsUndone: '已删除的 znode 再次出现（{count} 个）：{paths}。',
   conflictsKept: '两段历史都修改过的 znode 缺少另一段历史的修改（{count} 个）：{paths}。',
   superseded: '客户端此后修改了另一段历史也曾修改的 znode（{count} 个）：{paths}。',
   servedLost: '根据 {file}，某台服务器曾达到 zxid {zxid}，但没有任何文件包含它。',
   exportedMissing:
-    '{file} 中的 znode 缺失或过期（{count} 个）：{paths}。多数派提供服务后，可用 `muster import` 从该文件恢复。',
+    '{file} 中的 znode 缺失或过期（{count} 个）：{paths}。达到法定人数并恢复服务后，可用 `muster import` 从该文件恢复。',
   earlierUnread: '部分先前的证据无法比较。{reason}',
   nothingToCompare: '没有任何服务器拥有可读的快照或事务。',
   memoryLoss:
-    '重启{servers}会丢失只存在于内存中的写入。如要保留，请在不重启的情况下恢复多数派，然后重新收集。',
+    '重启{servers}会丢失只存在于内存中的写入。如要保留，请在不重启的情况下恢复法定人数，然后重新收集。',
   mountVolumes:
     '如果 {servers} 的数据卷仍然存在，请停止这些服务器并挂载数据卷。否则请添加现有的备份或其他副本。',
   emptyMajority:
@@ -198,9 +200,10 @@ export const plan: Translation<typeof planMessages> = {
   samePlan: '上一个计划的步骤与此相同，但没有成功。重复之前，请找出失败或遗漏的步骤。证据仍显示以下情况。',
   correctFolders: '本计划更正{servers}的数据目录并重新读取。下一个计划将启动服务器。',
   resynchronizeFollowers:
-    '多数派继续提供服务。各跟随者依次从{source}接收树并写入磁盘。下一个计划会先检查这些磁盘，再修复领导者。',
+    '集群保持法定人数，继续提供服务。各跟随者依次从{source}接收树并写入磁盘。下一个计划会先检查这些磁盘，再修复领导者。',
   forceSnapshots: '无法通过重启跟随者来接收树，因此本计划让{servers}在不重启的情况下写入快照。',
-  formQuorumAroundMemory: '空服务器将与{servers}组成多数派，并把树写入各自的磁盘。下一个计划将修复其余部分。',
+  formQuorumAroundMemory:
+    '空服务器将与{servers}凑足法定人数，并把树写入各自的磁盘。下一个计划将修复其余部分。',
   snapshot: '发送不修改任何 znode 的事务，直到每台服务器都开始新的日志并写入快照。',
   prepareSnapshot: '为{server}创建缺失的 `version-2` 目录，并检查可用空间。无法写入快照的服务器会退出。',
   check: '检查下一步是否仍然安全。',

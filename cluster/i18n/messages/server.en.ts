@@ -35,7 +35,7 @@ export const serverMessages = defineMessages('server', {
   unimplementedAdvice: 'See docs/reference/compatibility.md.',
   noQuorumDetail: 'Reads and writes require a majority of the voters.',
   noQuorumAdvice:
-    'Run `muster status` to find the cause. Start or resume members, heal the partition or free disk space, then retry.',
+    'Run `muster status` to find the cause. Start or resume members, repair the network or free disk space, then retry.',
   unreachableDetail: 'Cannot connect to any server in the connection string.',
   unreachableAdvice: 'Check the addresses, the network, and the TLS and login settings.',
   timeoutDetail: 'The request timed out. A write may have been applied or may still be applied.',

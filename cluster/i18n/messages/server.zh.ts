@@ -35,7 +35,7 @@ export const server: Translation<typeof serverMessages> = {
   unimplementedDetail: '成员不支持该操作。',
   unimplementedAdvice: '请参阅 docs/reference/compatibility.md。',
   noQuorumDetail: '读写需要多数投票成员可用。',
-  noQuorumAdvice: '`muster status` 会说明受阻原因：请启动或继续成员、恢复网络分区或清理磁盘，然后重试。',
+  noQuorumAdvice: '`muster status` 会说明受阻原因：请启动或继续成员、修复网络或清理磁盘，然后重试。',
   unreachableDetail: '无法连接到连接串中的任何服务器。',
   unreachableAdvice: '请检查地址、网络，以及 TLS 和登录设置。',
   timeoutDetail: '未及时得到响应。写入仍可能发生，或可能已经发生。',

@@ -29,7 +29,7 @@ export const timeline: Translation<typeof timelineMessages> = {
   leaderElected: '选出领导者 {member}',
   healed: '所有注入的故障均已撤销',
   faultInjected: '已注入：{fault}，成员 {members}',
-  faultHealed: '已撤销：{fault}，成员 {members}',
+  faultHealed: '故障结束：{fault}，成员 {members}',
   healFailed: '暂时无法撤销：{fault}，成员 {members}',
   faultsCleared: '已撤销上次运行遗留的故障',
   healthChanged: '健康状况变化',

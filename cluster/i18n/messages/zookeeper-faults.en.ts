@@ -31,7 +31,7 @@ export const zookeeperFaultsMessages = defineMessages('zookeeperFaults', {
   permissionsIgnored:
     'File permissions would not restrict the server here. Run Muster on Linux or macOS as a user other than root.',
   unchanged: 'The fault would not change {file} of member {id}. Choose another value.',
-  alreadyChanged: 'Fault {fault} has already changed this setting in {file} of member {id}. Heal it first.',
+  alreadyChanged: 'Fault {fault} has already changed this setting in {file} of member {id}. Undo it first.',
 
   // Files that cannot be damaged.
   otherFolders:

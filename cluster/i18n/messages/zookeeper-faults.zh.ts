@@ -28,7 +28,7 @@ export const zookeeperFaults: Translation<typeof zookeeperFaultsMessages> = {
     '成员 {id} 会通过 DNS 查询这些名称。请使用 Java 9 或更高版本，在每台服务器的 conf/java.env 中添加 {option}，然后重启它们。',
   permissionsIgnored: '在此环境中，文件权限无法限制服务器。请在 Linux 或 macOS 上以非 root 用户运行 Muster。',
   unchanged: '该故障不会改变成员 {id} 的 {file}。请选择其他值。',
-  alreadyChanged: '故障 {fault} 已修改成员 {id} 的 {file} 中的这项设置。请先恢复该故障。',
+  alreadyChanged: '故障 {fault} 已修改成员 {id} 的 {file} 中的这项设置。请先撤销该故障。',
 
   otherFolders: '文件故障只修改 `data` 文件夹，但成员 {id} 的 zoo.cfg 指定了其他 dataDir 或 dataLogDir。',
   missingFile: '{file} 不存在。',

@@ -135,16 +135,16 @@ async function check(
   const injectedAtMs = Date.now();
   await each(inject);
   const explained = async () =>
-    (await list()).find(({ id, sentences }) => id > knownId && String(sentences[0]).includes(cause));
+    (await list()).find(
+      ({ id, account }) => id > knownId && account?.events.some(({ text }) => String(text).includes(cause)),
+    );
   const service = async () => String((await explained())?.sentences[1]);
   if (name === 'loseQuorum') {
-    await expect.poll(service, patiently).toMatch(/^Only 1 of 3 voters can respond/);
+    await expect.poll(service, patiently).toMatch(/^Writes have been stopped .* 1 of 3 voters can respond/);
     await sleep(1_500);
     await each(repair);
   }
-  await expect
-    .poll(service, patiently)
-    .toMatch(name === 'killFollower' ? /remained the leader/ : /elected member|was elected/);
+  await expect.poll(service, patiently).toMatch(name === 'killFollower' ? /still leads/ : /now leads/);
   const servedAtMs = Date.now();
   // The workload writes its history with a delay.
   await sleep(4_000);
@@ -167,18 +167,18 @@ async function check(
     expect
       .soft(what)
       .toMatch(
-        member === before.leader ? `leader (member ${member})` : new RegExp(`[Mm]ember ${member} was`),
+        member === before.leader
+          ? new RegExp(`leader \\(member ${member}\\)|${member} \\(the leader\\)`)
+          : new RegExp(`^Members? .*\\b${member}\\b(?! \\(the)`),
       );
   expect
     .soft(why)
-    .toMatch(
-      new RegExp(
-        `[Mm]ember ${after.id} (remained the leader |was elected )?in (term|ballot|epoch) ${after.term}\\b`,
-      ),
-    );
+    .toMatch(new RegExp(`[Mm]ember ${after.id} (still|now) leads in (term|ballot|epoch) ${after.term}\\b`));
   // While no write succeeded, some client must have waited. The history omits some writes, which lengthens its gaps.
   expect.soft(waitMs).toBeGreaterThanOrEqual(realGapMs * 0.9 - 400);
   expect.soft(waitMs).toBeLessThanOrEqual(Date.now() - injectedAtMs + 1_000);
+  const stoppedMs = failure?.account?.summary?.writesStopped.durationMs;
+  if (name !== 'killFollower') expect.soft(stoppedMs).toBeLessThanOrEqual(realGapMs + 100);
   expect.soft(String(failure?.account?.answers.data)).toBe('No acknowledged write was lost.');
   const { members = [], rows = [] } = shown?.diagram ?? {};
   expect.soft(rows.at(-1)?.roles[members.indexOf(after.id ?? 0)]).toBe('leader');

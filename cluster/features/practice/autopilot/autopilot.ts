@@ -13,6 +13,7 @@ import {
 } from '../../../api/ensemble/autopilot.ts';
 import { policyUnavailableReason } from '../../../api/ensemble/autopilot-support.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { recordSaveFailed } from '../../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
@@ -23,6 +24,7 @@ import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
 import type { NextStepService } from '../next-step/next-step-service.ts';
 import { actionsConflict } from './conflict.ts';
 import { findEscalations } from './escalations.ts';
+import { intentionOf } from './intention.ts';
 import { describeAction, executeAction, type Operations } from './operations.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
@@ -133,19 +135,25 @@ export class Autopilot {
     if (this.#timer === null) this.#escalations = [];
   }
 
-  #poll(): void {
-    const { view, isClosing, ensembleStore } = this.#options;
-    if (isClosing()) return;
+  /** Adds to a step whether and when the autopilot will take it, unless every policy is off. */
+  withIntention(step: NextStep): NextStep {
+    const enabled = [...this.#enabled].map((policy) => policies[policy]);
+    const autopilot = enabled.length === 0 ? undefined : intentionOf(step, this.#context(), enabled);
+    return autopilot === undefined ? step : { ...step, autopilot };
+  }
+
+  #context(): PolicyContext {
+    const { view, ensembleStore, nextStep } = this.#options;
     const nowMs = Date.now();
     const monotonicMs = performance.now();
     const ensemble = view();
     this.#history = pruneHistory({ ensemble, history: this.#history, nowMs: monotonicMs });
-    const context: PolicyContext = {
+    return {
       ensemble,
       nowMs,
       backups: this.#backups,
-      steps: this.#options.nextStep.applicable(),
-      memberSteps: this.#options.nextStep.forAutopilot(),
+      steps: nextStep.applicable(),
+      memberSteps: nextStep.forAutopilot(),
       history: this.#history.map((record) => ({
         ...record,
         atMs: nowMs - (monotonicMs - record.atMs),
@@ -153,6 +161,12 @@ export class Autopilot {
       })),
       readOnlyUntilRoom: ensembleStore.record.readOnlyUntilRoom === true,
     };
+  }
+
+  #poll(): void {
+    if (this.#options.isClosing()) return;
+    const monotonicMs = performance.now();
+    const context = this.#context();
     if (this.#enabled.has('backups') && monotonicMs - this.#backupsReadMs > backupsPeriodMs)
       void this.#readBackups(monotonicMs);
     const escalations: Escalation[] = [];

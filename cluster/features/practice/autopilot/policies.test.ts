@@ -14,6 +14,7 @@ import {
   stopped,
 } from '../../../control/supervisor/testing/sample-ensemble.ts';
 import { changeMembership, finishChange, inspect, operate } from '../next-step/steps.ts';
+import { intentionOf } from './intention.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
 import { takeSteps } from './policies/repairs.ts';
@@ -318,5 +319,31 @@ describe('backups', () => {
     expect(advice(60_000, newest(read, nowMs - 200_000))).toMatchObject([
       { kind: 'escalate', page: 'no-backup' },
     ]);
+  });
+});
+
+describe('the intention of the autopilot', () => {
+  const context = sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed], {
+    history: [pastAction(start, 500)],
+  });
+
+  it('gives the time at which the backoff ends', () => {
+    const intention = intentionOf(operate('start', 2, ''), context, [restartCrashed]);
+    expect(String(intention?.text)).toBe('The autopilot will start member 2.');
+    expect((intention?.atMs ?? 0) - nowMs).toSatisfy((ms: number) => ms >= 1_500 && ms <= 1_550);
+  });
+
+  it('says that no enabled policy takes a step, and nothing before the finding is raised', () => {
+    expect(intentionOf(operate('start', 2, ''), context, [resumePaused])).toMatchObject({ atMs: null });
+    expect(intentionOf(operate('resume', 3, ''), context, [resumePaused])).toBeUndefined();
+  });
+
+  it('resumes a member that another process has suspended, but does not restart a silent one', () => {
+    const silent = sampleContext(
+      [connectedLeader, follows, follows],
+      [{ kind: 'memberSilent', member: 2, silentMs: 2_000 }],
+    );
+    expect(resumePaused(silent)).toMatchObject([{ action: { kind: 'resume', member: 2 } }]);
+    expect(withSteps('resumePaused', operate('restart', 2, ''))(silent)).toEqual([]);
   });
 });

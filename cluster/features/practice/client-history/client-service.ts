@@ -2,14 +2,20 @@
 
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../api/findings/findings.ts';
-import { logFilter, logSearchResultsMax } from '../../../api/history/log.ts';
+import { type LogEntryView, logFilter, logSearchResultsMax } from '../../../api/history/log.ts';
 import type { EndedSession, MemberClients } from '../../../api/history/observed-sessions.ts';
 import type { SessionList } from '../../../api/tree/sessions.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
+import { ClientLanes } from '../lanes/client-lanes.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 import { ApplicationRecovery, type RecoveryListener } from './application-recovery.ts';
 import type { ClientSource } from './client-source.ts';
-import { type Interruption, type ObservedSession, SessionHistory } from './session-history.ts';
+import {
+  type HoldingsListener,
+  type Interruption,
+  type ObservedSession,
+  SessionHistory,
+} from './session-history.ts';
 import { endText } from './session-text.ts';
 
 /** An idle member reports more often than this. */
@@ -27,6 +33,7 @@ export const isListed = ({ role }: ObservedSession): boolean => role !== 'consol
 
 export class ClientService {
   readonly writes = new AcknowledgedWrites();
+  readonly lanes = new ClientLanes();
   readonly sessions: SessionHistory;
   readonly recovery: ApplicationRecovery;
   readonly #source: ClientSource;
@@ -40,14 +47,46 @@ export class ClientService {
     this.#listener = listener;
     this.recovery = new ApplicationRecovery(source, () => this.sessions, listener);
     this.sessions = new SessionHistory({
-      holdings: this.recovery.missing,
+      holdings: this.#holdingsListener(),
       silentSinceMs: (member) => this.#silentSinceMs(member),
+      linksCutAtMs: (member) =>
+        source
+          .activeFaults()
+          .find(
+            ({ request: { fault }, members }) =>
+              fault.kind === 'clientLinks' && fault.how === 'cut' && members.includes(member),
+          )?.injectedAtMs ?? null,
+      connected: (session) => {
+        if (isListed(session)) this.lanes.connected(session);
+      },
       interrupted: (interruption) => {
+        this.lanes.interrupted(interruption);
         if (interruption.move !== null && interruption.session.role === 'application')
           this.recovery.markDisturbed();
         if (isListed(interruption.session)) listener.interrupted(interruption);
       },
     });
+  }
+
+  #holdingsListener(): HoldingsListener {
+    const { missing } = this.recovery;
+    const { lanes } = this;
+    return {
+      created(znode) {
+        missing.created(znode);
+        lanes.locks.set(znode.path, znode.session, znode.atMs);
+      },
+      deleted(path, atMs) {
+        missing.deleted(path);
+        lanes.locks.set(path, null, atMs);
+      },
+      watched: (session, path) => missing.watched(session, path),
+      reconnected: (interruption) => missing.reconnected(interruption),
+      ended(sessions) {
+        missing.ended(sessions);
+        lanes.ended(sessions);
+      },
+    };
   }
 
   add(report: TrafficReport): void {
@@ -82,6 +121,15 @@ export class ClientService {
     return { ...list, sessions };
   }
 
+  /** Adds the name of its client to each log entry whose session was observed. */
+  withClients<Page extends { readonly entries: readonly LogEntryView[] }>(page: Page): Page {
+    const entries = page.entries.map((entry) => {
+      const client = this.sessions.get(entry.session ?? '')?.name;
+      return client === undefined ? entry : { ...entry, client };
+    });
+    return { ...page, entries };
+  }
+
   ended(count: number): { readonly total: number; readonly sessions: readonly EndedSession[] } {
     const rank = ({ end, role }: ObservedSession) =>
       2 * Number(end?.kind === 'closed') + Number(role !== 'application');
@@ -101,6 +149,7 @@ export class ClientService {
   update(view: EnsembleView): void {
     this.#view = view;
     this.recovery.update(view);
+    this.lanes.locks.flush();
     const { leader, members } = view;
     const nowMs = this.#source.nowMs();
     if (this.#isChecking || nowMs < this.#checkDueMs || leader === null || !isEnsembleServing(view)) return;

@@ -29,6 +29,8 @@ export interface ObservedSession {
   readonly watched: Map<string, number>;
   /** The start of the present time without service. */
   unserved: WaitStart | null;
+  /** When a fault has cut the links of the latest connection. The client notices that only after a timeout. */
+  cutAtMs: number | null;
   end: SessionEnd | null;
 }
 
@@ -45,7 +47,7 @@ export type IdentifySession = (id: string) => Pick<ObservedSession, 'name' | 'ro
 /** Receives the changes of what the sessions own and watch. */
 export interface HoldingsListener {
   created(znode: Ephemeral): void;
-  deleted(path: string): void;
+  deleted(path: string, atMs: number): void;
   /** The session has set a watch on the path, or that watch has fired. */
   watched(session: ObservedSession, path: string): void;
   /** The session still has the watches of its previous connection during this call. */
@@ -58,6 +60,10 @@ interface HistoryOptions {
   readonly holdings: HoldingsListener;
   /** The time of the last report of a member that has stopped responding, or null. */
   silentSinceMs(member: number): number | null;
+  /** When an active fault has cut a share of the connections of a member, or null. */
+  linksCutAtMs(member: number): number | null;
+  /** The session has a new connection. */
+  connected(session: ObservedSession): void;
   interrupted(interruption: Interruption): void;
 }
 
@@ -109,10 +115,33 @@ export class SessionHistory {
       if (write.kind === writeKinds.delete) {
         const { path } = write;
         this.ephemerals.delete(path);
-        this.#options.holdings.deleted(path);
+        this.#options.holdings.deleted(path, origin.atMs);
       } else if (write.kind === writeKinds.createEphemeral && this.#live.has(write.session))
         this.ephemerals.add({ session: write.session, path: write.path, ...origin });
     }
+  }
+
+  /** A fault has cut the session off from every member. */
+  cut(id: string, atMs: number): void {
+    const session = this.#live.get(id);
+    if (session === undefined) return;
+    session.cutAtMs ??= atMs;
+    session.unserved = sinceCut(session, session.unserved);
+  }
+
+  /** A connection that has outlived its cut is served again at once. Any other client must reconnect first. */
+  restore(id: string, toMs: number): void {
+    const session = this.#live.get(id);
+    if (session === undefined || session.cutAtMs === null || session.connection.closedAtMs !== null) return;
+    this.#options.interrupted({ session, fromMs: session.cutAtMs, toMs, isUpperBound: false, move: null });
+    session.cutAtMs = null;
+    session.unserved = session.connection.waiting;
+  }
+
+  /** Which connections a member's fault has cut shows only when they are lost. */
+  #noteLostConnection(session: ObservedSession): void {
+    const atMs = this.#options.linksCutAtMs(session.member);
+    if (atMs !== null) session.cutAtMs ??= Math.max(atMs, session.connection.openedAtMs);
   }
 
   /** A process that was killed cannot report that its connections have closed. */
@@ -136,7 +165,9 @@ export class SessionHistory {
       session.end = isClosing
         ? { kind: 'closed', atMs, loss: null }
         : { kind, atMs, loss: lossOf(session.id, watches) };
-      if (!isClosing) session.unserved ??= this.#silenceOf(session.member);
+      if (isClosing) continue;
+      this.#noteLostConnection(session);
+      session.unserved = sinceCut(session, session.unserved ?? this.#silenceOf(session.member));
     }
     const owned = new Map(open.map(({ session }) => [session, this.ephemerals.pathsOf(session.id)]));
     for (const { session } of open) {
@@ -167,9 +198,13 @@ export class SessionHistory {
         this.#options.interrupted({ ...start, session, toMs: current.openedAtMs, move: null });
       return session;
     }
-    if (member !== session.member || address !== current.address) {
-      const since = session.unserved ??
-        this.#silenceOf(session.member) ?? { fromMs: openedAtMs, isUpperBound: false };
+    const hasMoved = member !== session.member || address !== current.address;
+    if (hasMoved || (closedAtMs !== null && !connection.isClosing)) this.#noteLostConnection(session);
+    if (hasMoved) {
+      const since = sinceCut(session, session.unserved ?? this.#silenceOf(session.member)) ?? {
+        fromMs: openedAtMs,
+        isUpperBound: false,
+      };
       const interruption = {
         ...since,
         session,
@@ -179,6 +214,7 @@ export class SessionHistory {
       this.#options.interrupted(interruption);
       this.#options.holdings.reconnected(interruption);
       session.watched.clear();
+      session.cutAtMs = null;
     }
     this.#applyWatches(session, connection.watchChanges);
     if (waited !== null) this.#options.interrupted({ ...waited, session, move: null });
@@ -190,7 +226,8 @@ export class SessionHistory {
       watchChanges: [],
       lostReply: null,
     };
-    session.unserved = start;
+    session.unserved = sinceCut(session, start);
+    if (hasMoved) this.#options.connected(session);
     return session;
   }
 
@@ -221,9 +258,18 @@ export class SessionHistory {
       writes: 0,
       watched: new Map(),
       unserved: null,
+      cutAtMs: null,
       end: null,
     };
     this.#live.set(id, session);
+    this.#options.connected(session);
     return session;
   }
+}
+
+/** A time without service counts from the cut, unless it has begun earlier. */
+function sinceCut({ cutAtMs }: ObservedSession, start: WaitStart | null): WaitStart | null {
+  return cutAtMs === null || (start !== null && start.fromMs <= cutAtMs)
+    ? start
+    : { fromMs: cutAtMs, isUpperBound: false };
 }

@@ -4,6 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import { type FaultRecord, faultRequest } from '../../../api/faults/faults.ts';
+import { isEnsembleServing } from '../../../api/findings/findings.ts';
+import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { durationText } from '../../../base/duration-text.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
@@ -16,17 +18,25 @@ import {
 } from '../../../i18n/messages/client-recovery.en.ts';
 import type { ExplanationService } from '../explanation/explanation-service.ts';
 import type { FaultService } from '../faults/fault-service.ts';
+import type { InspectionService } from '../inspect/inspection-service.ts';
+import { step as buildStep } from '../next-step/steps.ts';
 
 const lockPath = '/muster-lock';
 const names = { holder: 'client-a', waiter: 'client-b' };
 const sessionTimeoutMs = 6_000;
-const requestTimeoutMs = 3_000;
+/** A busy machine can take seconds for a handshake or a write, which is no reason to give up. */
+const requestTimeoutMs = 15_000;
+const connectTimeoutMaxMs = 5_000;
+/** The repair is offered after this time, even if the session has not expired. */
+const expiryWaitMsMax = 60_000;
+const expiryPollMs = 500;
 const pollMs = 100;
 
 interface Source {
   readonly faults: FaultService;
   readonly explanations: ExplanationService;
   readonly backgroundTasks: BackgroundTasks;
+  readonly inspection: Pick<InspectionService, 'expiresInMs'>;
   readonly drill: object | null;
   view(): EnsembleView;
 }
@@ -36,6 +46,8 @@ interface Run {
   readonly waiter: ZkClient;
   /** The wall-clock times at which the clients have noticed each event. */
   readonly times: { stopped?: number; acquired?: number; told?: number; reconnected?: number };
+  /** The fault that cuts off the holder, and when the leader will expire its session, if the leader says so. */
+  cut?: { readonly fault: FaultRecord; expiresAtMs: number | null };
   isCancelled: boolean;
 }
 
@@ -58,6 +70,7 @@ export class LockExperiment {
         role: 'example',
         sessionTimeoutMs,
         requestTimeoutMs,
+        connectTimeoutMaxMs,
       });
     const run: Run = { holder: connect(), waiter: connect(), times: {}, isCancelled: false };
     this.#run = run;
@@ -65,7 +78,8 @@ export class LockExperiment {
     this.#finished = this.#source.backgroundTasks.run(async () => {
       try {
         const injected = await injecting;
-        if (injected.ok) await this.#follow(run, injected.value);
+        if (injected.ok)
+          await Promise.all([this.#follow(run, injected.value), this.#followExpiry(run, injected.value)]);
       } finally {
         await Promise.all([run.holder.close(), run.waiter.close()]);
         this.#run = null;
@@ -73,6 +87,21 @@ export class LockExperiment {
     });
     const injected = await injecting;
     return injected.ok ? ok(null) : injected;
+  }
+
+  /** Returns a wait in place of the holder's repair while its session lives, because that would end the experiment. */
+  postpone({ kind }: NextStep): NextStep | null {
+    const { cut, times } = this.#run ?? {};
+    const { faults } = this.#source;
+    const isOnlyFault = faults.open.length === 1 && faults.open[0]?.record.id === cut?.fault.id;
+    if (cut === undefined || kind !== 'repair' || !isOnlyFault || times?.acquired !== undefined) return null;
+    if (!isEnsembleServing(this.#source.view()) || Date.now() - cut.fault.injectedAtMs > expiryWaitMsMax)
+      return null;
+    return buildStep('wait', {
+      title: messages.awaitExpiry(names),
+      why: messages.awaitExpiryWhy(names),
+      ...(cut.expiresAtMs !== null && { dueAtMs: cut.expiresAtMs }),
+    });
   }
 
   async close(): Promise<void> {
@@ -109,6 +138,19 @@ export class LockExperiment {
     return this.#source.faults.inject(
       faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: held.value }),
     );
+  }
+
+  /** The leader counts a timeout in its own ticks and can renew it, so the time that is left is read repeatedly. */
+  async #followExpiry(run: Run, fault: FaultRecord): Promise<void> {
+    const { faults, inspection } = this.#source;
+    const cut: Run['cut'] = { fault, expiresAtMs: null };
+    run.cut = cut;
+    const isCut = () => faults.open.some(({ record }) => record.id === fault.id);
+    while (!run.isCancelled && run.times.acquired === undefined && isCut()) {
+      const leftMs = await inspection.expiresInMs(fault.client?.session ?? '');
+      cut.expiresAtMs = leftMs === null ? null : Date.now() + leftMs;
+      await sleep(expiryPollMs);
+    }
   }
 
   async #follow(run: Run, { injectedAtMs }: FaultRecord): Promise<void> {

@@ -5,8 +5,9 @@ import type { Fault, FaultRecord } from '../../../api/faults/faults.ts';
 import { findingText, membersOf } from '../../../api/findings/findings.ts';
 import type { HealthReason } from '../../../api/findings/health.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
-import { asTitle, type DisplayText, isDisplayText, joinText } from '../../../i18n/message.ts';
+import { asTitle, type DisplayText, isDisplayText, joinText, termText } from '../../../i18n/message.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
 import { faultEffect } from './fault-effects.ts';
 
 /**
@@ -15,6 +16,8 @@ import { faultEffect } from './fault-effects.ts';
  */
 const strengths = { exit: 2, pause: 2, fault: 2, symptom: 1, unknown: 0 } as const;
 
+type Phrase = (subject: { readonly who: DisplayText; readonly count: number }) => DisplayText;
+
 export interface Cause {
   readonly kind: keyof typeof strengths;
   readonly atMs: number;
@@ -22,19 +25,44 @@ export interface Cause {
   readonly fault?: Fault;
   /** The member that led at that time. */
   readonly leader?: number | null;
-  /** Lower case and without a period. `who` names the members. */
-  readonly text: (who: { readonly who: DisplayText }) => DisplayText;
+  /** Lower case and without a period. `who` names the members, and `count` is their number. */
+  readonly text: Phrase;
+  /** Replaces `text` outside the headline, for example to add an error message. */
+  readonly detail?: Phrase;
+  /** A few words for its mark on the timeline. */
+  readonly label?: Phrase;
 }
 
 export const isObservedCause = ({ kind }: Cause): boolean => strengths[kind] === strengths.exit;
 
+export function pauseCause(
+  members: readonly number[],
+  atMs: number,
+  detail: Phrase = messages.pausedBySignal,
+): Cause {
+  return { kind: 'pause', atMs, members, text: messages.paused, detail, label: laneMessages.paused };
+}
+
+export function stopCause(members: readonly number[], atMs: number): Cause {
+  return { kind: 'exit', atMs, members, text: messages.stopped, label: laneMessages.stopped };
+}
+
 /** Null unless the event reports that a process has exited or was paused. */
 export function processCause({ kind, member, atMs, facts }: TimelineEvent): Cause | null {
-  const subject = { atMs, members: member === null ? [] : [member] };
-  if (kind === 'memberPaused') return { ...subject, kind: 'pause', text: messages.paused };
-  if (kind === 'memberKilled') return { ...subject, kind: 'exit', text: messages.killed };
-  if (kind === 'memberStopped') return { ...subject, kind: 'exit', text: messages.stopped };
-  return kind === 'memberCrashed' ? { ...subject, kind: 'exit', text: (who) => crashText(who, facts) } : null;
+  const members = member === null ? [] : [member];
+  if (kind === 'memberPaused') return pauseCause(members, atMs);
+  if (kind === 'memberStopped') return stopCause(members, atMs);
+  if (kind !== 'memberKilled' && kind !== 'memberCrashed') return null;
+  const isKilled =
+    kind === 'memberKilled' || (facts['signal'] === 'SIGKILL' && !isDisplayText(facts['reason']));
+  return {
+    kind: 'exit',
+    atMs,
+    members,
+    text: isKilled ? messages.killed : messages.wentDown,
+    detail: kind === 'memberKilled' ? messages.killedBySignal : (who) => crashText(who, facts),
+    label: isKilled ? laneMessages.killed : laneMessages.down,
+  };
 }
 
 function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCode }: TimelineEvent['facts']) {
@@ -51,10 +79,12 @@ export function faultCause({
   injectedAtMs: atMs,
 }: FaultRecord): Cause | null {
   if (fault.kind === 'kill' || fault.kind === 'stop' || members.length === 0) return null;
-  if (client !== undefined)
-    return { kind: 'fault', atMs, members: [], fault, text: () => faultEffect(fault, client.name) };
-  if (fault.kind === 'pause') return { kind: 'pause', atMs, members, text: messages.paused };
-  return { kind: 'fault', atMs, members, fault, text: ({ who }) => faultEffect(fault, who) };
+  if (fault.kind === 'pause') return pauseCause(members, atMs);
+  const isCut = fault.kind === 'partition' || (fault.kind === 'client' && fault.how === 'cut');
+  const label: Phrase = ({ who }) =>
+    isCut ? laneMessages.cutOff({ who: client?.name ?? who }) : termText(fault.kind);
+  const text: Phrase = ({ who, count }) => faultEffect(fault, client?.name ?? who, count);
+  return { kind: 'fault', atMs, members: client === undefined ? members : [], fault, text, label };
 }
 
 export function findingCause(finding: HealthReason, atMs: number, engine: EngineName): Cause {
@@ -70,18 +100,60 @@ export function namedCauses(causes: readonly Cause[]): readonly Cause[] {
     .toSorted((a, b) => a.atMs - b.atMs);
 }
 
-/** Names two causes at most, the earliest first. */
-export function describeCauses(causes: readonly Cause[]): DisplayText {
-  const [first = '', second, ...others] = namedCauses(causes).map(({ members, text, leader = null }) =>
-    text({ who: nameMembers(members, leader) }),
-  );
-  const named = second === undefined ? first : messages.twoCauses({ first, second });
-  const cause = others.length === 0 ? named : messages.moreCauses({ causes: named, count: others.length });
-  return asTitle(messages.cause({ cause }));
+const subjectOf = ({ members, leader = null }: Cause) => ({
+  who: nameMembers(members, [leader]),
+  count: members.length,
+});
+
+const sentenceOf = (cause: DisplayText) => asTitle(messages.cause({ cause }));
+
+export function describeCause(cause: Cause): DisplayText {
+  return sentenceOf((cause.detail ?? cause.text)(subjectOf(cause)));
 }
 
-export function nameMembers(members: readonly number[], leader: number | null): DisplayText {
-  const [member] = members;
-  if (members.length !== 1) return messages.members({ members: joinText(members, ', ') });
-  return member === leader ? messages.leader({ member }) : messages.member({ member });
+export function labelOf({ label, members }: Cause): DisplayText {
+  return asTitle(label?.({ who: nameMembers(members), count: members.length }) ?? laneMessages.failure);
+}
+
+/** What has happened, without the members to which it has happened. */
+const effectOf = ({ text }: Cause) => String(text({ who: '', count: 1 }));
+
+const hitsLeader = ({ members, leader = null }: Cause) => leader !== null && members.includes(leader);
+
+/** Names each effect once, with all its members. Of more than two effects, one that has hit a leader is kept. */
+export function headlineOf(causes: readonly Cause[]): DisplayText {
+  const named = namedCauses(causes);
+  const [first = [], ...later] = [...new Set(named.map(effectOf))].map((effect) =>
+    named.filter((cause) => effectOf(cause) === effect),
+  );
+  const phraseOf = (group: readonly Cause[]) => {
+    const members = [...new Set(group.flatMap((cause) => cause.members))].sort((a, b) => a - b);
+    const leaders = group.filter(hitsLeader).map(({ leader = null }) => leader);
+    return group[0]?.text({ who: nameMembers(members, leaders), count: members.length }) ?? '';
+  };
+  const second = later.find((group) => group.some(hitsLeader)) ?? later[0];
+  if (second === undefined) return sentenceOf(phraseOf(first));
+  const both = messages.twoCauses({ first: phraseOf(first), second: phraseOf(second) });
+  return sentenceOf(
+    later.length === 1 ? both : messages.moreCauses({ causes: both, count: later.length - 1 }),
+  );
+}
+
+/** Equal for two runs of an experiment, whichever members had the roles. Empty if no cause was observed. */
+export function signatureOf(causes: readonly Cause[]): string {
+  return causes
+    .filter(isObservedCause)
+    .map((cause) => `${effectOf(cause)} ${cause.members.length} ${hitsLeader(cause)}`)
+    .sort()
+    .join();
+}
+
+export function nameMembers(
+  members: readonly number[],
+  leaders: readonly (number | null)[] = [],
+): DisplayText {
+  const [member = 0] = members;
+  if (members.length <= 1) return (leaders.includes(member) ? messages.leader : messages.member)({ member });
+  const names = members.map((id) => (leaders.includes(id) ? messages.leaderAmong({ member: id }) : id));
+  return messages.members({ members: joinText(names.slice(0, -1), ', '), last: names.at(-1) });
 }

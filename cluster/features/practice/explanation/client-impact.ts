@@ -3,8 +3,9 @@
 import type { AffectedClient } from '../../../api/history/explanations.ts';
 import { durationText } from '../../../base/duration-text.ts';
 import { notableWaitMs, type WaitStart } from '../../../engine/observation/traffic-report.ts';
-import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { type DisplayText, joinText, uniqueTexts } from '../../../i18n/message.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import { isContender } from '../../shared/inspect/session-name.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
 import { endText, shortList } from '../client-history/session-text.ts';
 
@@ -28,6 +29,28 @@ export class ClientImpact {
     return [...this.#impacts].filter(
       ([{ role }, { end }]) => role === 'application' && (end?.loss?.ephemerals.count ?? 0) > 0,
     ).length;
+  }
+
+  /** The sessions that the failure has ended. */
+  get ended(): readonly ObservedSession[] {
+    return [...this.#impacts].flatMap(([session, { end }]) => (end === null ? [] : session));
+  }
+
+  /** One sentence for the locks that were lost, and one for the other ephemeral znodes, without those of the workload. */
+  get lossTexts(): readonly DisplayText[] {
+    const ended = this.ended.filter(({ role }) => role === 'application' || role === 'example');
+    const holders = ended.filter((session) => heldLocks(session).length > 0);
+    const locks = [...new Set(holders.flatMap(heldLocks))];
+    const losses = ended.flatMap(({ end }) => end?.loss ?? []);
+    const paths = losses.flatMap(({ ephemerals }) => ephemerals.paths).filter((path) => !isContender(path));
+    const count = losses.reduce((sum, { ephemerals, locks }) => sum + ephemerals.count - locks.length, 0);
+    const clients = shortList(uniqueTexts(holders.map(({ name }) => name)));
+    return [
+      ...(locks.length === 0
+        ? []
+        : [messages.holdersLost({ clients, count: locks.length, paths: shortList(locks) })]),
+      ...(paths.length === 0 ? [] : [messages.ephemeralsLost({ count, path: paths[0] })]),
+    ];
   }
 
   add({ session, move, toMs, ...start }: Interruption): void {
@@ -105,7 +128,7 @@ function withWait(impact: Impact, start: WaitStart | null, toMs: number): Impact
   return { ...impact, withoutServiceMs: toMs - start.fromMs, isUpperBound: start.isUpperBound };
 }
 
-const heldLocks = ({ end }: Impact) =>
+const heldLocks = ({ end }: Pick<Impact, 'end'>) =>
   end?.loss?.locks.flatMap(({ path, wasHeld }) => (wasHeld ? path : [])) ?? [];
 
 /** Applications come first, and among them those that have lost most. */

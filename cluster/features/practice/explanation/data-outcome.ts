@@ -1,6 +1,6 @@
 /** What one failure did to the data: which writes were lost or discarded, and which znodes were deleted. */
 
-import type { DataChange } from '../../../api/history/explanations.ts';
+import type { DataChange, FailureSummary } from '../../../api/history/explanations.ts';
 import { shellQuote } from '../../../base/command-text.ts';
 import { hexId } from '../../../base/ids.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
@@ -44,6 +44,16 @@ export class DataOutcome {
     const loss = this.lost === null ? (this.doubt ?? kept) : this.#lostText(this.lost);
     const isDeletionOnly = deleted.length > 0 && loss === messages.noneLost;
     return joinText(isDeletionOnly ? deleted : [loss, ...deleted], ' ');
+  }
+
+  /** The count is unknown while nothing is counted and a loss is not ruled out. */
+  summarize({ isChecked }: { readonly isChecked: boolean }): Pick<FailureSummary, 'writesLost' | 'losses'> {
+    const count = this.lost?.writes.count ?? (isChecked && this.doubt === null ? 0 : null);
+    const deleted = this.deletions.filter(({ state }) => state !== 'restored').map(deletionText);
+    return {
+      writesLost: { count, isLowerBound: this.lost !== null && this.doubt !== null },
+      losses: [...(this.lost === null ? [] : [this.#lostText(this.lost)]), ...deleted],
+    };
   }
 
   /** Each change lists at most `groupsMax` groups of writes. */

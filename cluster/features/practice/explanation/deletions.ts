@@ -1,9 +1,11 @@
 /** Follows the clients that delete a subtree, and counts their acknowledged deletes. */
 
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import { parentPath } from '../../../base/path.ts';
 import { isContender } from '../../shared/inspect/session-name.ts';
 import { deletesIn, type Write } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
+import { deletedMin, deletionWindowMs } from '../health/deletions.ts';
 import type { DataOutcome, Deletion } from './data-outcome.ts';
 import type { ExplanationSource } from './explanation-source.ts';
 import { indexOfZxid } from './loss-check.ts';
@@ -17,6 +19,10 @@ export class Deletions {
   readonly #source: ExplanationSource;
   readonly #clients: ClientService;
   #lastAtMs = 0;
+  /** The last time at which the tree was seen to shrink, and its size then. */
+  #suspicion: { readonly atMs: number; readonly left: number } | null = null;
+  /** Deletes have been reported since the last search. */
+  #hasNews = false;
 
   constructor(source: ExplanationSource, clients: ClientService) {
     this.#source = source;
@@ -27,8 +33,36 @@ export class Deletions {
     return this.#source.nowMs() - this.#lastAtMs < pauseMsMax;
   }
 
+  /** The health rule has found that only `left` znodes are left. */
+  suspect(left: number, atMs: number): void {
+    this.#suspicion = { atMs, left };
+    this.#hasNews = true;
+  }
+
+  noteTraffic(writes: Uint8Array): void {
+    this.#hasNews ||=
+      this.#source.nowMs() - (this.#suspicion?.atMs ?? 0) <= deletionWindowMs && deletesIn(writes).length > 0;
+  }
+
+  /**
+   * The deletes can be reported after the tree has shrunk, so the search is repeated for a while. The finding lasts
+   * for minutes, and a further deletion in that time only lowers its count.
+   */
+  findSuspected({
+    health,
+  }: EnsembleView): { readonly atMs: number; readonly deletes: readonly Write[] } | null {
+    const nowMs = this.#source.nowMs();
+    const left = health.reasons.find((finding) => finding.kind === 'znodesGone')?.left;
+    if (left !== undefined && left <= (this.#suspicion?.left ?? 0) - deletedMin) this.suspect(left, nowMs);
+    if (this.#suspicion === null || !this.#hasNews) return null;
+    const { atMs } = this.#suspicion;
+    this.#hasNews = false;
+    const deletes = this.#findRecursive(atMs - deletionWindowMs);
+    return deletes.length === 0 ? null : { atMs, deletes };
+  }
+
   /** The recent deletes of the applications that have removed a znode together with its children. */
-  findRecursive(fromMs: number): readonly Write[] {
+  #findRecursive(fromMs: number): readonly Write[] {
     const deletes = this.since(Math.max(fromMs, this.#lastAtMs + 1), 'application').filter(
       ({ path }) => !isContender(path),
     );

@@ -132,6 +132,21 @@ describe('the account of the data', () => {
     expect(String(scene.account?.events.at(-1)?.text)).toContain('Member 1 received 1895 entries');
   });
 
+  it('finds a deletion whose deletes are reported after the finding, and a second one while the finding lasts', () => {
+    const scene = new Scene().client(1, 1);
+    const deleteAll = (root: string) =>
+      scene.write([`${root}/1`, root].map((path) => ({ session: 1, counter: 10, kind: 'delete', path })));
+    const finding = { kind: 'znodesGone', before: 200, left: 100, sinceMs: 0 } as const;
+    scene.event('troubleFound', 1, {}, { finding }).run(1);
+    deleteAll('/shop').run(60);
+    scene.view = { ...scene.view, health: { ...scene.view.health, reasons: [{ ...finding, left: 50 }] } };
+    deleteAll('/jobs').run(1);
+    expect(scene.service.list().map(({ account }) => account?.summary?.losses.map(String))).toEqual([
+      ['Session 0x1 deleted 2 znodes in /shop.'],
+      ['Session 0x1 deleted 2 znodes in /jobs.'],
+    ]);
+  });
+
   it.each(['load', 'application'] as const)(
     'names the subtree that a client (%s) has deleted',
     async (role) => {

@@ -1,16 +1,16 @@
 /** Assigns what happens to the clients and the data to the failure that it belongs to. */
 
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
-import type { FailureExplanation } from '../../../api/history/explanations.ts';
+import type { FailureExplanation, FailureSummary } from '../../../api/history/explanations.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { isWithin } from '../../../base/path.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
+import { repairMessages } from '../../../i18n/messages/repair.en.ts';
 import { ClientService, isListed } from '../client-history/client-service.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
-import { deletionWindowMs } from '../health/deletions.ts';
 import { type Cause, processCause } from './causes.ts';
 import { Deletions } from './deletions.ts';
 import type { ExplanationSource } from './explanation-source.ts';
@@ -65,7 +65,10 @@ export class Effects {
     return !this.isRecovering && !this.#deletions.isInProgress && this.#losses.isChecked(view);
   }
 
-  explain(failure: Failure, count: number): FailureExplanation {
+  explain(
+    failure: Failure,
+    { count, comparison }: { readonly count: number; readonly comparison: FailureSummary['comparison'] },
+  ): FailureExplanation {
     const waiting = this.clients.sessions.live.filter(
       (session) =>
         isListed(session) &&
@@ -78,8 +81,12 @@ export class Effects {
       waiting,
       isChecked,
       isIncomplete:
-        this.#serverReads > 0 || (failure === this.#failures.all().at(-1) && this.clients.recovery.mayChange),
+        this.#serverReads > 0 ||
+        (failure === this.#failures.all().at(-1) &&
+          (this.clients.recovery.mayChange || failure.workload.isObserving)),
       count,
+      comparison,
+      workload: failure.workload.describe(failure.clients.ended),
     });
   }
 
@@ -114,6 +121,7 @@ export class Effects {
   addTraffic(report: TrafficReport): void {
     this.clients.add(report);
     this.#losses.addTraffic(report);
+    this.#deletions.noteTraffic(report.writes);
     const open = this.#failures.open();
     if (open === null) return;
     for (const change of report.logChanges) open.synchronizations.add(report.member, change, report.atMs);
@@ -129,13 +137,20 @@ export class Effects {
     }
     if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;
     if (kind === 'workloadStopped') this.#addVerdict(event);
-    if (kind === 'troubleFound' && finding?.kind === 'znodesGone') this.#addDeletion(atMs);
+    if (kind === 'troubleFound' && finding?.kind === 'znodesGone')
+      this.#deletions.suspect(finding.left, atMs);
     if (kind === 'treeRestored') this.#markRestored(String(facts['path'] ?? '/'));
     if (kind === 'recoveryBegun' || kind === 'refoundingBegun') {
       this.isRecovering = true;
-      this.#failures
-        .addCause({ kind: 'symptom', atMs, members: [], text: () => messages.recoveryCause })
-        .outcome.forced();
+      const failure = this.#failures.addCause({
+        kind: 'symptom',
+        atMs,
+        members: [],
+        text: () => messages.recoveryCause,
+      });
+      failure.outcome.forced();
+      const action = kind === 'recoveryBegun' ? repairMessages.beganRecovery : repairMessages.beganRebuild;
+      failure.repairs.add({ atMs, members: [], by: 'operator', action });
     } else if (/^(recovery|refounding)(Finished|Failed)$/.test(kind)) this.isRecovering = false;
     const open = this.#failures.open();
     if (open !== null) this.#addRepair(open, event);
@@ -157,6 +172,13 @@ export class Effects {
     const open = this.#failures.open();
     if (open !== null && view.health.level !== 'healthy') this.clients.recovery.markDisturbed();
     this.clients.update(view);
+    this.#addDeletion(view);
+    const latest = this.#failures.all().at(-1);
+    latest?.workload.observe(this.#source.workload(), {
+      nowMs: this.#source.nowMs(),
+      failure: latest,
+      sessions: this.clients.sessions,
+    });
     if (open !== null) open.clients.hadClients ||= this.clients.sessions.live.some(isListed);
     if (this.isRecovering) return;
     this.#losses.update(view, open?.data ?? null, async ([gap]) => {
@@ -209,9 +231,10 @@ export class Effects {
     }
   }
 
-  #addDeletion(atMs: number): void {
-    const deletes = this.#deletions.findRecursive(atMs - deletionWindowMs);
-    if (deletes.length === 0) return;
+  #addDeletion(view: EnsembleView): void {
+    const found = this.#deletions.findSuspected(view);
+    if (found === null) return;
+    const { atMs, deletes } = found;
     const failure = this.#failures.addCause({
       kind: 'fault',
       atMs,

@@ -16,17 +16,17 @@ describe('the explanation of a failure', () => {
     const scene = new Scene().killLeader().run(1);
     expect(scene.texts).toEqual([
       [
-        'The leader (member 1) was killed with SIGKILL.',
-        'A majority (2 of 3 voters) was still available and elected member 2 in term 3 after 93 ms, so the service could continue.',
+        'The leader (member 1) was killed.',
+        'Writes stopped for 93 ms. Member 2 now leads in term 3.',
         'No client was connected.',
       ],
     ]);
-    expect(scene.service.list()[0]?.sentences.map(inChinese)[0]).toBe('领导者（成员 1）被 SIGKILL 终止。');
+    expect(scene.service.list()[0]?.sentences.map(inChinese)[0]).toBe('领导者（成员 1）被杀掉。');
   });
 
   it('keeps its figures while the member stays down, and is over once the ensemble is healthy', async () => {
     const scene = new Scene().killLeader().run(5);
-    expect(scene.texts[0]?.[1]).toContain('after 93 ms');
+    expect(scene.texts[0]?.[1]).toContain('stopped for 93 ms');
     expect(scene.service.list()[0]?.isOver).toBe(false);
     await scene
       .set([follows, ledIn(3), follows], 'healthy')
@@ -43,10 +43,11 @@ describe('the explanation of a failure', () => {
       .wait(50)
       .set([down, ledIn(3), follows], 'degraded')
       .event('memberCrashed', 1, { signal: 'SIGKILL' });
-    expect(scene.texts.map(([cause]) => cause)).toEqual([
+    expect(scene.texts.map(([cause]) => cause)).toEqual(['The leader (member 1) was killed.']);
+    expect(String(scene.account?.events.at(-1)?.text)).toBe(
       'The process of the leader (member 1) was ended by SIGKILL.',
-    ]);
-    expect(scene.texts[0]?.[1]).toContain('Member 2 was elected in term 3');
+    );
+    expect(scene.texts[0]?.[1]).toContain('Member 2 now leads in term 3');
   });
 
   it('has the time of the last cause that has joined a failure', () => {
@@ -58,10 +59,7 @@ describe('the explanation of a failure', () => {
   it('starts a new failure with a cause that follows the return of health', () => {
     const scene = new Scene().event('memberKilled', 2).wait(300).event('memberStarted', 2);
     scene.run(1).event('memberKilled', 3);
-    expect(scene.texts.map(([cause]) => cause)).toEqual([
-      'Member 2 was killed with SIGKILL.',
-      'Member 3 was killed with SIGKILL.',
-    ]);
+    expect(scene.texts.map(([cause]) => cause)).toEqual(['Member 2 was killed.', 'Member 3 was killed.']);
   });
 
   it('describes a lost quorum while it lasts, and then its end', () => {
@@ -72,8 +70,8 @@ describe('the explanation of a failure', () => {
     scene.run(10);
     expect(scene.texts).toEqual([
       [
-        'Member 2 was killed with SIGKILL, and member 3 was killed with SIGKILL.',
-        'Only 1 of 3 voters can respond and a write needs 2, so the service has stopped.',
+        'Members 2 and 3 were killed.',
+        'Writes have been stopped for 10 s. 1 of 3 voters can respond, and a write needs 2.',
         'No client was connected.',
       ],
     ]);
@@ -81,9 +79,7 @@ describe('the explanation of a failure', () => {
       .set([ledIn(3), follows, down], 'degraded')
       .event('memberStarted', 2)
       .event('leaderElected', 1, { term: 3 });
-    expect(scene.run(1).texts[0]?.[1]).toMatch(
-      /^Without a majority .* elected member 1 in term 3 after 10 s/,
-    );
+    expect(scene.run(1).texts[0]?.[1]).toBe('Writes stopped for 10 s. Member 1 now leads in term 3.');
   });
 
   it('does not say that an isolated leader has kept its majority', () => {
@@ -92,7 +88,9 @@ describe('the explanation of a failure', () => {
       it.id === 1 ? { ...it, blocked: { to: [2, 3], from: [2, 3] } } : it,
     );
     scene.view = { ...scene.view, members };
-    expect(scene.fault({ kind: 'partition' }, 1).texts[0]?.[1]).toContain('cannot reach a majority');
+    expect(scene.fault({ kind: 'partition' }, 1).texts[0]?.[1]).toMatch(
+      /^Writes have been stopped .* but cannot commit/,
+    );
   });
 
   it('lasts until a slow disk is healed', () => {
@@ -108,9 +106,10 @@ describe('the explanation of a failure', () => {
     scene.set([{ process: { kind: 'up', pid: 7 }, ageMs: 400 }, ledIn(3), follows], 'degraded');
     scene.event('leaderElected', 2, { term: 3 }).run(5);
     scene.event('troubleFound', 1, {}, { finding: { kind: 'memberSilent', member: 1, silentMs: 5_000 } });
-    expect(scene.texts.map(([cause]) => cause)).toEqual([
+    expect(scene.texts.map(([cause]) => cause)).toEqual(['The leader (member 1) was suspended.']);
+    expect(String(scene.account?.events[0]?.text)).toBe(
       'The process of the leader (member 1) was suspended by a signal.',
-    ]);
+    );
   });
 
   it('invents neither a cause nor a measurement', () => {
@@ -152,9 +151,7 @@ describe('the explanation of a failure', () => {
     scene.set([ledIn(2), down, follows], 'degraded').event('memberStopped', 2);
     scene.injecting = [];
     scene.fault(request.fault, 2).run(9).event('memberStopped', 2).event('leaderElected', 3, { term: 3 });
-    expect(scene.texts.map(([cause]) => cause)).toEqual([
-      'Member 2 lost all data, including the record of past elections.',
-    ]);
+    expect(scene.texts.map(([cause]) => cause)).toEqual(['Member 2 lost all data.']);
   });
 
   it.each<[string, (scene: Scene) => unknown]>([

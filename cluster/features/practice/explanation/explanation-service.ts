@@ -1,11 +1,14 @@
 /** Follows a local ensemble, groups what goes wrong into failures, and keeps the latest ones with their messages. */
 
 import type { CommandInput } from '../../../api/commands.ts';
+import { unassistedEnsemble } from '../../../api/drills/unassisted.ts';
+import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import type { FaultRecord } from '../../../api/faults/faults.ts';
 import { findingImpact } from '../../../api/findings/findings.ts';
 import { eventText } from '../../../api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '../../../api/history/explanations.ts';
+import type { LaneMark, Lanes } from '../../../api/history/lanes.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import type { PermittedRollback } from '../../../api/workload/workload.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -13,20 +16,26 @@ import type { RecordedStep } from '../../../engine/observation/observed-step.ts'
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { termText } from '../../../i18n/message.ts';
 import { accountErrors } from '../../../i18n/messages/account.en.ts';
-import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
+import { repairMessages } from '../../../i18n/messages/repair.en.ts';
 import type { ClientService } from '../client-history/client-service.ts';
-import { type Cause, describeCauses, faultCause, findingCause, processCause } from './causes.ts';
-import { buildDiagram, type Mark, markOfCause, stepEvent } from './diagram.ts';
+import type { FaultEnding } from '../faults/fault-lifecycle.ts';
+import { LocalLanes } from '../lanes/local-lanes.ts';
+import { type Cause, describeCause, faultCause, findingCause, pauseCause, processCause } from './causes.ts';
+import { Comparisons } from './comparisons.ts';
+import { buildDiagram, markOfCause, stepEvent } from './diagram.ts';
 import { Effects } from './effects.ts';
 import type { ExplanationSource } from './explanation-source.ts';
 import { Failure } from './failure.ts';
+import { faultRepair, RepairActors } from './repairs.ts';
 import { readVotes } from './zookeeper-votes.ts';
 
 const failuresKept = 10;
 /** Older failures are kept while they have a loss that is not dismissed. */
 const failuresWithLossKept = 100;
 const clientsListedMax = 20;
+const olderMarksMax = 2_000;
 /** The members can react to a cause this long before the supervisor learns of it. */
 const earlyStepsMs = 500;
 const unassignedStepsMax = 200;
@@ -56,15 +65,27 @@ export class ExplanationService {
   readonly #powerCuts = new Set<string>();
   /** The faults that were named at the exit of a member, before their injection was complete. */
   readonly #unconfirmed = new Set<string>();
+  /** The members that a signal from outside has suspended, with the time of their last report. */
+  readonly #suspended = new Map<number, number>();
+  readonly #actors: RepairActors;
+  readonly #comparisons = new Comparisons();
+  #local: LocalLanes;
+  /** The lanes that the operator of a drill may see. They know nothing that would reveal the fault. */
+  #visible: LocalLanes | null = null;
+  /** The marks of the failures that are no longer kept. */
+  #olderMarks: readonly LaneMark[] = [];
   #effects: Effects;
 
   constructor(source: ExplanationSource) {
     this.#source = source;
+    this.#actors = new RepairActors(source);
+    this.#local = new LocalLanes(source.isSuspended);
     this.#effects = this.#createEffects();
+    this.clear();
   }
 
   list(): readonly FailureExplanation[] {
-    return this.#failures.map((failure) => this.#effects.explain(failure, clientsListedMax));
+    return this.#failures.map((failure) => this.#explain(failure, clientsListedMax));
   }
 
   get clients(): ClientService {
@@ -82,7 +103,32 @@ export class ExplanationService {
         : failure.id === id,
     );
     if (id !== null && chosen.length === 0) return fail(accountErrors.unknownFailure({ id }));
-    return ok(chosen.map((failure) => this.#effects.explain(failure, count)));
+    return ok(chosen.map((failure) => this.#explain(failure, count)));
+  }
+
+  readLanes(input: CommandInput<'lanes.read'>): Result<Lanes, ApiError> {
+    const nowMs = this.#source.nowMs();
+    if (this.#visible !== null) {
+      const { lanes } = this.#visible;
+      if (input.failure !== null) return fail(accountErrors.withheld());
+      return ok(lanes.read(lanes.rangeOf(input, nowMs), nowMs, { marks: [] }));
+    }
+    const failure = this.#failures.find(({ id }) => id === input.failure);
+    if (input.failure !== null && failure === undefined)
+      return fail(accountErrors.unknownFailure({ id: input.failure }));
+    const { lanes } = this.#local;
+    const range = lanes.rangeOf(input, nowMs, failure?.range(nowMs));
+    const marks = [...this.#olderMarks, ...this.#failures.flatMap(({ laneMarks }) => laneMarks)];
+    return ok(
+      lanes.read(range, nowMs, {
+        marks,
+        readClients: () => this.clients.lanes.read(range, input.clients, lanes),
+      }),
+    );
+  }
+
+  #explain(failure: Failure, count: number): FailureExplanation {
+    return this.#effects.explain(failure, { count, comparison: this.#comparisons.of(failure) });
   }
 
   dismiss(id: number): Result<null, ApiError> {
@@ -108,7 +154,7 @@ export class ExplanationService {
     const { events, omitted } = recorded.value;
     const members = [...failure.members].toSorted((a, b) => a - b);
     const diagram = buildDiagram({ members, leaderBefore, downBefore, marks: marks.events, events, omitted });
-    return ok({ ...this.#effects.explain(failure, clientsListedMax), diagram });
+    return ok({ ...this.#explain(failure, clientsListedMax), diagram });
   }
 
   /** Every failure whose logs can be read, with its diagram. */
@@ -120,6 +166,8 @@ export class ExplanationService {
   /** Forgets the failures so far, such as those with which a drill is prepared. */
   clear(): void {
     this.#failures = [];
+    this.#olderMarks = [];
+    if (this.#source.isDrill) this.#visible = new LocalLanes(() => false);
   }
 
   /** Forgets an ensemble that has been replaced. The start of the new one is no failure. */
@@ -128,10 +176,14 @@ export class ExplanationService {
     this.#leader = null;
     this.#hasBeenHealthy = false;
     this.#lastingFaults.clear();
+    this.#suspended.clear();
+    this.#local = new LocalLanes(this.#source.isSuspended);
     this.#effects = this.#createEffects();
   }
 
   addTraffic(report: TrafficReport): void {
+    if (report.writes.length > 0)
+      for (const local of [this.#local, this.#visible]) local?.lanes.writes.acknowledge(report.atMs);
     this.#effects.addTraffic(report);
   }
 
@@ -150,58 +202,60 @@ export class ExplanationService {
     this.#addCause({ kind: 'symptom', atMs, members: [requested.member], text: messages.requested });
   }
 
-  /** Call when a fault has taken effect, and when it is healed. */
-  faultChanged(record: FaultRecord): void {
+  /** Call when a fault has taken effect, and when it has ended. */
+  faultChanged(record: FaultRecord, ending: FaultEnding = 'undone'): void {
     this.clients.recovery.markDisturbed();
     const cause = faultCause(record);
     if (cause === null) return;
-    // An injection that has failed is healed without having taken effect. It has only stopped its members.
+    const { fault } = record.request;
+    const cutSession = fault.kind === 'client' && fault.how === 'cut' ? record.client?.session : undefined;
+    // An injection that has failed is undone without having taken effect. It has only stopped its members.
     if (this.#unconfirmed.delete(record.id) && record.state === 'healed') this.open?.retract(cause);
     if (record.state !== 'healed') {
       if (this.#lastingFaults.has(record.id)) return;
       if (cause.kind === 'fault') this.#lastingFaults.add(record.id);
       this.#addCause(cause);
+      if (cutSession !== undefined) this.clients.sessions.cut(cutSession, record.injectedAtMs);
     } else if (this.#lastingFaults.delete(record.id)) {
+      const atMs = record.healedAtMs ?? this.#source.nowMs();
       this.#powerCuts.delete(record.id);
-      const { fault } = record.request;
+      if (cutSession !== undefined) this.clients.sessions.restore(cutSession, atMs);
       if (fault.kind === 'client') {
         for (const { atMs, what } of record.done) this.open?.events.add({ kind: 'data', atMs, text: what });
         // The other actions end by themselves, which is no repair.
         if (fault.how !== 'cut' && (fault.how !== 'loseReply' || record.done.length > 0)) return;
       }
-      const sentence = record.client
-        ? clientRecoveryMessages.healed({ client: record.client.name })
-        : messages.healed({ fault: termText(fault.kind) });
-      this.#addRepair({
-        kind: 'heal',
-        atMs: record.healedAtMs ?? this.#source.nowMs(),
-        member: record.members[0] ?? 0,
-        sentence,
-      });
+      const sentence = repairMessages.ended({ fault: termText(fault.kind) });
+      if (ending !== 'resolved') this.open?.addRepair(faultRepair(record, { ending, atMs }), 'heal');
+      else this.open?.addChange({ kind: 'heal', atMs, member: record.members[0] ?? 0, sentence });
     }
   }
 
   addEvent(event: TimelineEvent): void {
     const { kind, atMs, member, facts } = event;
     this.#effects.addEvent(event);
+    if (member !== null && /^member(Resumed|Killed|Crashed|Stopped)$/.test(kind))
+      this.#suspended.delete(member);
     const cause = processCause(event);
     const injection = this.#source
       .injecting()
       .find(({ members }) => member !== null && members.includes(member));
     if (cause !== null) this.#addExit(cause, { event, injection });
     else if (kind === 'memberStarted' && member !== null) {
-      const mark = { kind: 'start', atMs, member, sentence: messages.started({ member }) } as const;
-      if (injection === undefined) this.#addRepair(mark);
-      else this.open?.marks.add(mark);
-    } else if (kind === 'memberResumed' && member !== null)
-      this.#addRepair({ kind: 'resume', atMs, member, sentence: messages.continues({ member }) });
+      if (injection === undefined) this.#addRepair(event, 'start');
+      else this.open?.marks.add({ kind: 'start', atMs, member, sentence: messages.started({ member }) });
+    } else if (kind === 'memberResumed') this.#addRepair(event, 'resume');
     else this.#addSymptom(event);
+    const mitigation = this.#actors.addEvent(event);
+    if (mitigation !== null) this.open?.repairs.add(mitigation);
     if (kind !== 'leaderElected' || member === null) return;
     const text = this.open?.outcome.elected(
       { id: member, term: Number(facts['term']) },
       { atMs, engine: this.#source.view().engine },
     );
-    if (text !== undefined) this.open?.events.add({ kind: 'election', atMs, text });
+    const label = laneMessages.elected({ member });
+    if (text !== undefined)
+      this.open?.elections.add({ kind: 'election', atMs, members: [member], label, text, by: null });
     this.#leader = member;
   }
 
@@ -220,8 +274,8 @@ export class ExplanationService {
       (this.#effects.isRecovering ||
         open?.affects(member) ||
         (change?.state === 'running' && change.member === member));
-    const mark = markOfCause(cause, describeCauses([cause]));
-    if (isRepair && open !== null) open.addRepair(mark);
+    const mark = markOfCause(cause, describeCause(cause));
+    if (isRepair && open !== null) this.#addRepair(event, 'exit');
     else if (injection?.request.fault.kind === 'lieAboutSync') {
       // The members lose power together, so the first exit stands for all.
       if (!this.#powerCuts.has(injection.id))
@@ -239,6 +293,8 @@ export class ExplanationService {
   update(): void {
     const view = this.#source.view();
     const nowMs = this.#source.nowMs();
+    this.#observe(view);
+    this.#addOutsideResumptions(view);
     const { level } = view.health;
     this.#hasBeenHealthy ||= level === 'healthy';
     if (level === 'noQuorum' && this.open === null && this.#hasBeenHealthy)
@@ -251,6 +307,23 @@ export class ExplanationService {
     if (hasFault || !open.hasRegainedHealth || !this.#effects.isSettled(view)) return;
     open.endedAtMs = nowMs;
     if (open.wasHarmless) this.#failures.pop();
+    else this.#comparisons.add(open, view.autopilot);
+  }
+
+  #observe(view: EnsembleView): void {
+    const nowMs = this.#source.nowMs();
+    this.#local.update(view, nowMs);
+    this.#visible?.update(unassistedEnsemble(view), nowMs);
+  }
+
+  /** SIGCONT from outside causes no event either. The member reports again. */
+  #addOutsideResumptions({ members }: EnsembleView): void {
+    for (const { id: member, process, reportedAtMs: atMs } of members) {
+      const hasReported = atMs !== null && atMs > (this.#suspended.get(member) ?? atMs);
+      if (!hasReported || process.kind !== 'up' || this.#source.isSuspended(process.pid)) continue;
+      this.#suspended.delete(member);
+      this.#addRepair({ kind: 'memberResumed', atMs, member, facts: { external: true } }, 'resume');
+    }
   }
 
   /** The failure that has not ended yet. */
@@ -289,7 +362,8 @@ export class ExplanationService {
   #addSuspensions(): void {
     for (const { id, process, reportedAtMs } of this.#source.view().members) {
       if (process.kind !== 'up' || reportedAtMs === null || !this.#source.isSuspended(process.pid)) continue;
-      this.#addCause({ kind: 'pause', atMs: reportedAtMs, members: [id], text: messages.suspended });
+      this.#suspended.set(id, reportedAtMs);
+      this.#addCause(pauseCause([id], reportedAtMs, messages.suspended));
     }
   }
 
@@ -305,9 +379,11 @@ export class ExplanationService {
   }
 
   #record(cause: Cause): Failure {
+    const view = this.#source.view();
+    this.#observe(view);
     const failure = this.open ?? this.#begin(cause);
     failure.addCause(cause, this.#source.nowMs());
-    failure.update(this.#source.view(), this.#source.nowMs());
+    failure.update(view, this.#source.nowMs());
     return failure;
   }
 
@@ -318,9 +394,9 @@ export class ExplanationService {
     return !isKnown;
   }
 
-  #addRepair(mark: Mark): void {
-    if (mark.kind !== 'heal') this.#pausedAtMs.delete(mark.member);
-    this.open?.addRepair(mark);
+  #addRepair(event: Parameters<RepairActors['repairOf']>[0], kind: 'start' | 'resume' | 'exit'): void {
+    if (kind !== 'exit') this.#pausedAtMs.delete(event.member ?? 0);
+    this.open?.addRepair(this.#actors.repairOf(event), kind);
   }
 
   #begin(cause: Cause): Failure {
@@ -328,7 +404,7 @@ export class ExplanationService {
     const clockOffsetMs = this.#source.nowMs() - this.#source.monotonicMs();
     const { identify } = this.clients.sessions;
     const failure = new Failure(
-      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, identify },
+      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, identify, lanes: this.#local },
       this.#source.view(),
     );
     for (const step of this.#unassignedSteps.splice(0))
@@ -346,6 +422,8 @@ export class ExplanationService {
         1,
       );
     this.#failures = [...older, ...all.slice(-failuresKept)];
+    const dropped = all.filter((it) => !this.#failures.includes(it)).flatMap(({ laneMarks }) => laneMarks);
+    this.#olderMarks = [...this.#olderMarks, ...dropped].slice(-olderMarksMax);
     return failure;
   }
 }

@@ -2,6 +2,7 @@
 
 import type { FaultRecord } from '../../../api/faults/faults.ts';
 import type { BackupView } from '../../../api/recovery/backups.ts';
+import type { WorkloadView } from '../../../api/workload/workload.ts';
 import type { ClientSource } from '../client-history/client-source.ts';
 import type { ReadLogs } from './zookeeper-votes.ts';
 
@@ -11,6 +12,9 @@ export interface ExplanationSource extends ClientSource {
   isSuspended(pid: number): boolean;
   /** The faults that are being injected, which can stop and start their members. */
   injecting(): readonly FaultRecord[];
+  /** A fault of the member is ending because its duration has passed. */
+  isTimingOut(member: number): boolean;
+  workload(): WorkloadView;
   readonly readLogs: ReadLogs;
   /** The ensemble was reopened, so it has writes that this process has not observed. */
   hasEarlierData(): boolean;

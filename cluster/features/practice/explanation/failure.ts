@@ -1,20 +1,43 @@
 /** The account of one failure, from its first cause until the ensemble is healthy again. */
 
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
-import type { FailureAccount, FailureExplanation } from '../../../api/history/explanations.ts';
+import type {
+  FailureAccount,
+  FailureExplanation,
+  FailureSummary,
+  TimeToHealth,
+} from '../../../api/history/explanations.ts';
+import type { LaneMark, TimeRange } from '../../../api/history/lanes.ts';
 import type { RecordedStep } from '../../../engine/observation/observed-step.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
-import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
 import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
-import { type Cause, describeCauses, isObservedCause, namedCauses } from './causes.ts';
+import { shortList } from '../client-history/session-text.ts';
+import type { LocalLanes } from '../lanes/local-lanes.ts';
+import {
+  type Cause,
+  describeCause,
+  headlineOf,
+  isObservedCause,
+  labelOf,
+  namedCauses,
+  signatureOf,
+  stopCause,
+} from './causes.ts';
 import { ClientImpact } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
 import { RecoveryOutcome } from './recovery-outcome.ts';
+import { describeRepair, type Repair, repairMark, summarizeRepairs } from './repairs.ts';
 import { describeState, ServiceOutcome } from './service-outcome.ts';
 import { type Note, Synchronizations } from './synchronizations.ts';
+import { WorkloadOutcome } from './workload-outcome.ts';
 
 const causesMax = 50;
+/** The lanes of a failure begin and end this share of its length outside it, within these limits. */
+const margin = { share: 0.1, minMs: 1_000, maxMs: 10_000 };
+/** Sessions that expire within this time share a mark. */
+const expiriesJoinedMs = 1_000;
 
 type AccountEvent = FailureAccount['events'][number];
 
@@ -29,8 +52,11 @@ export class Failure {
   readonly synchronizations: Synchronizations;
   readonly steps = new BoundedEvents<RecordedStep>();
   readonly marks = new BoundedEvents<Mark>();
-  /** The elections and the repairs. */
+  /** What has happened to the data and to single clients. */
   readonly events = new BoundedEvents<AccountEvent>();
+  readonly elections = new BoundedEvents<LaneMark>();
+  readonly repairs = new BoundedEvents<Repair>();
+  readonly workload = new WorkloadOutcome();
   /** The members that were down before it began. */
   readonly downBefore: readonly number[];
   /** The wall clock minus the clock of the steps. */
@@ -56,6 +82,7 @@ export class Failure {
     start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & {
       readonly cause: Cause;
       readonly identify: IdentifySession;
+      readonly lanes: LocalLanes;
     },
     view: EnsembleView,
   ) {
@@ -67,13 +94,49 @@ export class Failure {
     );
     this.#affected = new Set(this.downBefore);
     this.#view = view;
-    this.outcome = new ServiceOutcome(start.leaderBefore);
+    this.outcome = new ServiceOutcome(start.leaderBefore, start.lanes);
     this.synchronizations = new Synchronizations(this.data, start.identify);
   }
 
   /** The time of the first cause. */
   get atMs(): number {
     return Math.min(...this.#causes.map(({ atMs }) => atMs));
+  }
+
+  /** Equal for failures with the same causes in ensembles of the same size. Null if no cause was observed. */
+  get signature(): string | null {
+    const causes = signatureOf(this.#causes);
+    return causes === '' ? null : `${this.#view.health.total} ${causes}`;
+  }
+
+  get timeToHealth(): TimeToHealth | null {
+    if (this.endedAtMs === null) return null;
+    const repairedBy = [...new Set(this.repairs.events.map(({ by }) => by))];
+    return { failure: this.id, durationMs: this.endedAtMs - this.atMs, repairedBy };
+  }
+
+  /** The range of its lanes. Sessions can expire after the ensemble has become healthy. */
+  range(nowMs: number): TimeRange {
+    const toMs = this.clients.ended.reduce(
+      (last, { end }) => Math.max(last, end?.atMs ?? 0),
+      this.endedAtMs ?? nowMs,
+    );
+    const marginMs = Math.min(margin.maxMs, Math.max(margin.minMs, margin.share * (toMs - this.atMs)));
+    return { fromMs: this.atMs - marginMs, toMs: toMs + marginMs };
+  }
+
+  get laneMarks(): readonly LaneMark[] {
+    const faults = namedCauses(this.#causes).map((cause): LaneMark => {
+      const { atMs, members } = cause;
+      return { kind: 'fault', atMs, members, label: labelOf(cause), text: describeCause(cause), by: null };
+    });
+    return [
+      ...faults,
+      ...this.repairs.events.map(repairMark),
+      ...this.elections.events,
+      ...expiryMarks(this.clients.ended),
+      ...this.synchronizations.truncations.events,
+    ];
   }
 
   /** A dismissal covers only the losses until then. */
@@ -115,14 +178,18 @@ export class Failure {
     /** Logs are still being read, or clients may still react. */
     readonly isIncomplete: boolean;
     readonly count: number;
+    readonly workload: FailureSummary['workload'];
+    readonly comparison: FailureSummary['comparison'];
   }): FailureExplanation {
     const { id, atMs, endedAtMs } = this;
     const isOver = endedAtMs !== null;
     const { answer: impact, ...affected } = this.clients.describe(now);
-    const { outstanding, sentences } = this.recovery.describe(now.count);
+    const { outstanding, sentences, missing } = this.recovery.describe(now.count);
     const clients = joinText([...sentences, impact], ' ');
     const answer = this.experimentAnswer ?? this.#answer;
-    const service = this.outcome.describe(this.#view, this.#causes);
+    const service = this.outcome.describe(this.#view);
+    const headline = headlineOf(this.#causes);
+    const { writesLost, losses } = this.data.summarize({ isChecked: isOver || now.isChecked });
     const data = this.data.answer({ isChecked: isOver || now.isChecked });
     const state = isOver ? null : describeState(this.#view);
     const events = this.#orderedEvents();
@@ -131,13 +198,24 @@ export class Failure {
       id,
       atMs,
       ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
-      sentences: [describeCauses(this.#causes), service, clients],
+      sentences: [headline, service, clients],
       ...(state !== null && { state }),
       ...(answer !== null && { answer }),
       recovery: events.filter(({ kind }) => kind === 'data').map(({ text }) => text),
       marks: events.flatMap(({ kind, atMs }) => (kind === 'data' ? [] : { kind, atMs })),
       isOver,
       account: {
+        summary: {
+          headline,
+          writesStopped: this.outcome.writesStopped,
+          writesLost,
+          sessionsLost: this.clients.ended.length,
+          losses: [...losses, ...this.clients.lossTexts, ...missing],
+          workload: now.workload,
+          repair: summarizeRepairs(this.repairs.events, atMs),
+          timeToHealth: this.timeToHealth,
+          comparison: now.comparison,
+        },
         endedAtMs,
         answers: { service, data, clients },
         events,
@@ -156,14 +234,23 @@ export class Failure {
 
   #orderedEvents(): readonly AccountEvent[] {
     const causes = namedCauses(this.#causes).map(
-      (cause) => ({ kind: 'cause', atMs: cause.atMs, text: describeCauses([cause]) }) as const,
+      (cause) => ({ kind: 'cause', atMs: cause.atMs, text: describeCause(cause) }) as const,
+    );
+    const elections = this.elections.events.map(
+      ({ atMs, text }) => ({ kind: 'election', atMs, text }) as const,
+    );
+    const repairs = this.repairs.events.map(
+      (repair) =>
+        ({ kind: 'repair', atMs: repair.atMs, text: describeRepair(repair), by: repair.by }) as const,
     );
     // Under load, a working follower also receives some entries late.
     const notes = this.synchronizations.notes.filter(({ member }) => this.affects(member));
     const data = [...notes, ...(this.verdict === null ? [] : [this.verdict])].map(
       ({ atMs, text }) => ({ kind: 'data', atMs, text }) as const,
     );
-    return [...causes, ...this.events.events, ...data].sort((a, b) => a.atMs - b.atMs);
+    return [...causes, ...repairs, ...elections, ...this.events.events, ...data].sort(
+      (a, b) => a.atMs - b.atMs,
+    );
   }
 
   dismiss(): void {
@@ -177,16 +264,27 @@ export class Failure {
   retract({ kind, atMs }: Cause): void {
     const index = this.#causes.findIndex((cause) => cause.kind === kind && cause.atMs === atMs);
     const members = this.#causes[index]?.members;
-    if (members !== undefined) this.#causes[index] = { kind: 'exit', atMs, members, text: messages.stopped };
+    if (members !== undefined) this.#causes[index] = stopCause(members, atMs);
   }
 
-  addRepair(mark: Mark): void {
+  /** A process or a fault has changed, so the health must be confirmed again. */
+  addChange(mark: Mark): void {
     this.#isRepaired = true;
     this.#commitAtHealth = 0;
     this.#changedAtMs = Math.max(this.#changedAtMs, mark.atMs);
     this.marks.add(mark);
-    this.events.add({ kind: 'repair', atMs: mark.atMs, text: mark.sentence });
     this.outcome.repaired();
+  }
+
+  /** `kind` selects its row in the sequence diagram. */
+  addRepair(repair: Repair, kind: Mark['kind']): void {
+    this.repairs.add(repair);
+    this.addChange({
+      kind,
+      atMs: repair.atMs,
+      member: repair.members[0] ?? 0,
+      sentence: describeRepair(repair),
+    });
   }
 
   addCause(reported: Cause, nowMs: number): void {
@@ -199,8 +297,7 @@ export class Failure {
     };
     if (isObserved) {
       for (const id of cause.members) this.#affected.add(id);
-      this.marks.add(markOfCause(cause, describeCauses([cause])));
-      this.outcome.addCause(cause);
+      this.marks.add(markOfCause(cause, describeCause(cause)));
     }
     const hasRoom = isObserved
       ? this.#causes.length < causesMax
@@ -220,9 +317,27 @@ export class Failure {
     );
     for (const finding of view.health.reasons)
       if ('member' in finding && !stopped.includes(finding.member)) this.#affected.add(finding.member);
-    this.outcome.observe(view, nowMs);
+    this.outcome.observe(view, { fromMs: this.atMs, toMs: nowMs });
     const cause = this.#causes.find(isObservedCause);
     if (cause !== undefined && !this.#isRepaired)
       this.#answer = this.outcome.answer(view, { cause, leaderBefore: this.leaderBefore });
   }
+}
+
+function expiryMarks(sessions: readonly ObservedSession[]): readonly LaneMark[] {
+  const groups: { readonly atMs: number; readonly names: DisplayText[] }[] = [];
+  for (const { end, name } of sessions.toSorted((a, b) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0))) {
+    const atMs = end?.atMs ?? 0;
+    const last = groups.at(-1);
+    if (last !== undefined && atMs - last.atMs < expiriesJoinedMs) last.names.push(name);
+    else groups.push({ atMs, names: [name] });
+  }
+  return groups.map(({ atMs, names }) => ({
+    kind: 'expiry',
+    atMs,
+    members: [],
+    label: laneMessages.expiry({ count: names.length }),
+    text: laneMessages.expired({ count: names.length, clients: shortList(names) }),
+    by: null,
+  }));
 }

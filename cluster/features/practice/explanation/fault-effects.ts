@@ -37,21 +37,21 @@ const loads = {
   deleteTree: messages.loadDeletion,
 };
 
-/** Lower case and without a period. `who` names the members, or the client. */
-export function faultEffect(fault: Fault, who: DisplayText): DisplayText {
+/** Lower case and without a period. `who` names the `count` members, or the client. */
+export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayText {
   switch (fault.kind) {
     case 'kill':
-      return messages.killed({ who });
+      return messages.killed({ who, count });
     case 'stop':
-      return messages.stopped({ who });
+      return messages.stopped({ who, count });
     case 'pause':
-      return messages.paused({ who });
+      return messages.paused({ who, count });
     case 'starve':
       return messages.starved({ who, percent: Math.round(100 * fault.cpuShare) });
     case 'crashAt':
       return messages.willCrash({ who });
     case 'partition':
-      return messages.isolated({ who });
+      return messages.isolated({ who, count });
     case 'cutOneWay':
       return (fault.direction === 'to' ? messages.cannotReceive : messages.cannotSend)({ who });
     case 'cutPartly':

@@ -23,6 +23,7 @@ export function explanationHandlers(
     'explanation.check': async ({ path }) =>
       live === null ? fail(accountErrors.withheld()) : ok(live.clients.recovery.check(path)),
     'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
+    'lanes.read': async (input) => explanations.readLanes(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),
     'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),

@@ -29,10 +29,12 @@ export class RecoveryOutcome {
   describe(count: number) {
     const paths = new Set([...this.#outstanding].map(({ description }) => description.path));
     const returned = [...this.#returned].filter((path) => !paths.has(path));
+    const missing = paths.size === 0 ? [] : [messages.notRecovered({ paths: shortList([...paths]) })];
     return {
+      missing,
       outstanding: take(this.#outstanding, count).map(({ description }) => description),
       sentences: [
-        ...(paths.size === 0 ? [] : [messages.notRecovered({ paths: shortList([...paths]) })]),
+        ...missing,
         ...(returned.length === 0 ? [] : [messages.returned({ paths: shortList(returned) })]),
       ],
     };

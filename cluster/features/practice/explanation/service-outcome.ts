@@ -1,12 +1,18 @@
-/** Why the service continued or stopped after a failure. */
+/** For how long a failure has stopped the writes, and who leads. */
 
 import type { EngineName } from '../../../api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
 import { findingImpact, findingText } from '../../../api/findings/findings.ts';
+import type { FailureSummary } from '../../../api/history/explanations.ts';
+import type { TimeRange } from '../../../api/history/lanes.ts';
 import { durationText } from '../../../base/duration-text.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { notableWaitMs } from '../../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
+import { accountMessages } from '../../../i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
+import { totalMs } from '../../shared/lanes/spans.ts';
+import type { LocalLanes } from '../lanes/local-lanes.ts';
 import { type Cause, nameMembers } from './causes.ts';
 
 interface Leader {
@@ -20,41 +26,32 @@ const termNames: Readonly<Record<EngineName, typeof messages.term>> = {
   zookeeper: messages.epoch,
 };
 
-/** The members report one by one, so a shorter outage without an election may be only a gap in their reports. */
-const outageMsMin = 250;
-
 const findingsNamedMax = 3;
 
 export class ServiceOutcome {
   /** The last leader, also while there is none. */
   leader: number | null;
-  #election: (Leader & { readonly followsRepair: boolean }) | null = null;
-  /** The start of the present outage, and the number and the total length of those that have ended. */
-  #unavailableSinceMs: number | null = null;
-  #outages = 0;
-  #outageMs = 0;
-  /** The first moment from which the leader may have been unable to work, which its reports show only later. */
-  #leaderFailedAtMs: number | null = null;
-  /** The time of an election whose leader is not yet reported to serve. */
-  #electedAtMs: number | null = null;
+  writesStopped: FailureSummary['writesStopped'] = { durationMs: 0, isOngoing: false, isLowerBound: false };
+  readonly #local: LocalLanes;
+  #stops = 0;
+  /** The voters that can respond, at the last observation. */
+  #running: readonly MemberView[] = [];
+  #hadElection = false;
   #hasLostMajority = false;
   #wasRepaired = false;
-  #recovery: 'none' | 'running' | 'done' = 'none';
+  #isRecovering = false;
   #hadTwoLeaders = false;
   /** The first election, which later repairs do not change. */
   #takeover: (Leader & { readonly atMs: number }) | null = null;
 
-  constructor(leader: number | null) {
+  constructor(leader: number | null, local: LocalLanes) {
     this.leader = leader;
+    this.#local = local;
   }
 
+  /** The members report one by one, so a short stop without an election may be only a gap in their reports. */
   get wasAffected(): boolean {
-    return this.#election !== null || this.#outages > 0;
-  }
-
-  addCause({ kind, fault, members, atMs }: Cause): void {
-    const stopsMember = kind === 'exit' || kind === 'pause' || fault?.kind === 'partition';
-    if (stopsMember && this.leader !== null && members.includes(this.leader)) this.#leaderFailedAtMs ??= atMs;
+    return this.#hadElection || this.writesStopped.durationMs >= notableWaitMs;
   }
 
   /** Returns the sentence for the election. */
@@ -63,52 +60,34 @@ export class ServiceOutcome {
     { atMs, engine }: { readonly atMs: number; readonly engine: EngineName },
   ): DisplayText {
     this.leader = leader.id;
-    this.#electedAtMs = atMs;
-    this.#election = { ...leader, followsRepair: this.#wasRepaired };
+    this.#hadElection = true;
     if (!this.#wasRepaired) this.#takeover ??= { ...leader, atMs };
-    const isForced = this.#recovery === 'running';
-    if (isForced) this.#recovery = 'done';
-    return (isForced ? messages.forcedElection : messages.election)({
-      leader: leader.id,
-      term: termNames[engine](leader),
-    });
+    const text = this.#isRecovering ? messages.forcedElection : messages.election;
+    this.#isRecovering = false;
+    return text({ leader: leader.id, term: termNames[engine](leader) });
   }
 
-  /** A member has started or resumed, or a fault was healed. */
+  /** A member has started or resumed, or a fault has ended. */
   repaired(): void {
     this.#wasRepaired = true;
-    if (this.#unavailableSinceMs === null) this.#leaderFailedAtMs = null;
   }
 
   /** A forced recovery or a rebuild has begun. */
   forced(): void {
-    this.#recovery = 'running';
+    this.#isRecovering = true;
   }
 
-  #endOutage(nowMs: number): void {
-    const toMs = this.#electedAtMs ?? nowMs;
-    const durationMs =
-      toMs - Math.min(toMs, this.#unavailableSinceMs ?? toMs, this.#leaderFailedAtMs ?? toMs);
-    if (durationMs >= (this.#electedAtMs === null ? outageMsMin : 1)) {
-      this.#outages += 1;
-      this.#outageMs += durationMs;
-    }
-    this.#unavailableSinceMs = null;
-    this.#leaderFailedAtMs = null;
-    this.#electedAtMs = null;
-  }
-
-  observe(view: EnsembleView, nowMs: number): void {
-    if (view.leader === null) this.#electedAtMs = null;
-    if (view.health.level === 'noQuorum' || view.leader === null || isLeaderCutOff(view))
-      this.#unavailableSinceMs ??= nowMs;
-    else if (
-      this.#electedAtMs !== null ||
-      (this.#unavailableSinceMs !== null && view.leader === (this.leader ?? view.leader))
-    )
-      this.#endOutage(nowMs);
-    if (runningVoters(view).length < majorityOf(view.health.total)) this.#hasLostMajority = true;
-    this.#hadTwoLeaders ||= runningVoters(view).filter(({ report }) => report?.role === 'leader').length > 1;
+  /** `range` reaches from the first cause to the present. */
+  observe(view: EnsembleView, range: TimeRange): void {
+    const { lanes } = this.#local;
+    const stops = lanes.writes.stops(range, range.toMs);
+    const isUnobserved = lanes.writes.spans(range, range.toMs).some(({ state }) => state === 'unknown');
+    const isOngoing = lanes.writes.isStopped(range.toMs);
+    this.#stops = stops.length;
+    this.writesStopped = { durationMs: Math.round(totalMs(stops)), isOngoing, isLowerBound: isUnobserved };
+    this.#running = this.#local.runningVoters(view);
+    if (this.#running.length < majorityOf(view.health.total)) this.#hasLostMajority = true;
+    this.#hadTwoLeaders ||= this.#running.filter(({ report }) => report?.role === 'leader').length > 1;
   }
 
   /** What a failure with this one kind of cause shows. Null until that has been observed. */
@@ -130,36 +109,32 @@ export class ServiceOutcome {
       : null;
   }
 
-  describe(view: EnsembleView, causes: readonly Cause[]): DisplayText {
-    const { leader, health, engine, members } = view;
-    const counts = {
-      total: health.total,
-      majority: majorityOf(health.total),
-      running: runningVoters(view).length,
-    };
-    if (counts.running === 0) return messages.noneRunning;
+  /** The measured stop of the writes, and then who leads or why nobody can commit. */
+  describe(view: EnsembleView): DisplayText {
+    return joinText([this.#stopText(), this.#leaderText(view)], ' ');
+  }
+
+  #stopText(): DisplayText {
+    const { durationMs, isOngoing, isLowerBound } = this.writesStopped;
+    const measured = durationText(durationMs);
+    const duration = isLowerBound ? accountMessages.atLeast({ duration: measured }) : measured;
+    if (isOngoing && this.#stops <= 1) return messages.writesStopping({ duration });
+    if (durationMs > 0) return messages.writesStopped({ duration, count: this.#stops });
+    return isLowerBound ? messages.writesUnobserved : messages.writesContinued;
+  }
+
+  #leaderText({ leader, health: { total }, engine, members }: EnsembleView): DisplayText {
+    const counts = { total, majority: majorityOf(total), running: this.#running.length };
     if (counts.running < counts.majority) return messages.tooFewRunning(counts);
-    if (leader === null) return messages.noLeader(counts);
-    const term = members.find(({ id }) => id === leader)?.report?.term;
-    const values = { ...counts, leader, term: termNames[engine]({ term }) };
-    if (isLeaderCutOff(view)) return messages.leaderCutOff(values);
-    if (health.level === 'noQuorum') return messages.tooFewFollowing(values);
-    const outage = { ...values, count: this.#outages, duration: durationText(this.#outageMs) };
-    if (this.#recovery === 'done') return messages.recovered(outage);
-    if (this.#outages > 1) return messages.interruptions(outage);
-    if (this.#election === null) {
-      if (this.#outages > 0) return messages.resumed(outage);
-      const removesMembers = causes.some(({ kind }) => kind === 'exit' || kind === 'pause');
-      return (removesMembers ? messages.continued : messages.unchanged)(values);
-    }
-    if (this.#outages === 0) return messages.election(values);
-    if (!this.#election.followsRepair) return messages.elected(outage);
-    return (this.#hasLostMajority ? messages.electedAfterOutage : messages.electedLater)(outage);
+    if (leader === null) return messages.noLeader;
+    const term = termNames[engine]({ term: members.find(({ id }) => id === leader)?.report?.term });
+    if (this.writesStopped.isOngoing) return messages.leaderCannotCommit({ leader, term });
+    return (this.#hadElection ? messages.nowLeads : messages.stillLeads)({ leader, term });
   }
 }
 
 function partitionText(groups: readonly (readonly number[])[]): DisplayText {
-  const [first, ...others] = groups.map((group) => nameMembers(group, null));
+  const [first, ...others] = groups.map((group) => nameMembers(group));
   return messages.partitioned({ first, others: joinText(others, '; ') });
 }
 
@@ -167,7 +142,9 @@ function partitionText(groups: readonly (readonly number[])[]): DisplayText {
 export function describeState(view: EnsembleView): DisplayText | null {
   const { health, engine, leader, settings } = view;
   const findings = health.reasons.filter((finding) => findingImpact(finding) === 'members');
-  const running = runningVoters(view);
+  const running = view.members.filter(
+    ({ standing, process }) => standing === 'voter' && process.kind === 'up',
+  );
   const lacksOnlyLeader = leader === null && running.length >= majorityOf(health.total);
   const mayLead = running.some(({ report }) => report?.repairing !== true);
   const named = findings
@@ -182,18 +159,4 @@ export function describeState(view: EnsembleView): DisplayText | null {
     ...(lacksOnlyLeader && mayLead && settings.elections === 'manual' ? [messages.manualElections] : []),
   ];
   return sentences.length === 0 ? null : joinText(sentences, ' ');
-}
-
-function runningVoters({ members }: EnsembleView): readonly MemberView[] {
-  return members.filter(({ standing, process }) => standing === 'voter' && process.kind === 'up');
-}
-
-/** An isolated leader keeps its role until a timeout, and the health follows the members' reports. */
-function isLeaderCutOff(view: EnsembleView): boolean {
-  const blocked = view.members.find(({ id }) => id === view.leader)?.blocked;
-  if (blocked === undefined) return false;
-  const reachable = runningVoters(view).filter(
-    ({ id }) => !blocked.to.includes(id) && !blocked.from.includes(id),
-  );
-  return reachable.length < majorityOf(view.health.total);
 }

@@ -1,14 +1,17 @@
 /** Counts what the members received and discarded when they rejoined the leader. */
 
+import type { LaneMark } from '../../../api/history/lanes.ts';
 import type { LogEntryView } from '../../../api/history/log.ts';
 import { clipRanges, countIndexes, epochZxids, includesIndex } from '../../../api/history/log-ranges.ts';
 import { logViewEntriesMax } from '../../../base/limits.ts';
 import type { LogChange } from '../../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
+import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
 import type { IdentifySession } from '../client-history/session-history.ts';
 import type { DataOutcome } from './data-outcome.ts';
+import { BoundedEvents } from './diagram.ts';
 import type { ExplanationSource } from './explanation-source.ts';
 import { WriteGroups } from './write-groups.ts';
 import { readVotes } from './zookeeper-votes.ts';
@@ -23,6 +26,7 @@ const notesMax = 50;
 const leaderLine = /Synchronizing with Learner sid: (\d+) .*lastProcessedZxid=(0x\w+) peerLastZxid=(0x\w+)/;
 
 export class Synchronizations {
+  readonly truncations = new BoundedEvents<LaneMark>();
   readonly #data: DataOutcome;
   readonly #identify: IdentifySession;
   readonly #notes = new Map<string, Note & { readonly member: number; readonly count?: number }>();
@@ -45,6 +49,15 @@ export class Synchronizations {
     const count = (known?.count ?? 0) + to - from + 1;
     this.#notes.set(key, { member, count, atMs, text: messages[kind]({ member, count }) });
     if (kind !== 'discarded') return;
+    this.truncations.add({
+      kind: 'truncation',
+      atMs,
+      members: [member],
+      label: laneMessages.truncation,
+      text: messages.discarded({ member, count: to - from + 1 }),
+      by: null,
+      entries: { from, to },
+    });
     const change = this.#data.discarded.get(member) ?? {
       writes: new WriteGroups(this.#identify),
       index: from,

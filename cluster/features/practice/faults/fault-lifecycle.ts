@@ -25,6 +25,9 @@ interface LifecycleOptions {
   readonly emit: (event: NewEvent) => void;
 }
 
+/** A fault is `resolved` when it no longer has an effect, for example after its member was restarted. */
+export type FaultEnding = 'undone' | 'repaired' | 'timedOut' | 'resolved';
+
 export class FaultLifecycle {
   readonly #context: FaultContext;
   readonly #journal: FaultJournal;
@@ -34,7 +37,7 @@ export class FaultLifecycle {
   readonly #timers = new Map<string, NodeJS.Timeout[]>();
   /** Undo operations are serialized, because each may depend on the result of the previous one. */
   #undoQueue: Promise<unknown> = Promise.resolve();
-  readonly #beingUndone = new Set<string>();
+  readonly #beingUndone = new Map<string, FaultEnding>();
   /** Faults already undone automatically. If that failed, they are not retried until the next `heal`. */
   readonly #autoUndone = new Set<string>();
   /** The member IDs at the last `propagate`. */
@@ -52,7 +55,7 @@ export class FaultLifecycle {
     if (!recorded.ok) return recorded;
     const handle = new FaultHandle(entry.record.id, this.#journal);
     const applied = await this.#injections.track(handle, () => this.#apply(handle));
-    if (!applied.ok || handle.isCancelled || this.#isResolved(handle)) await this.undo([handle]);
+    if (!applied.ok || handle.isCancelled || this.#isResolved(handle)) await this.undo([handle], 'resolved');
     else this.#setTimers(handle);
     return applied.ok ? ok(handle.entry.record) : applied;
   }
@@ -69,6 +72,11 @@ export class FaultLifecycle {
 
   get injecting(): readonly FaultHandle[] {
     return this.#injections.handles;
+  }
+
+  /** Why the fault is being undone, if it is. */
+  endingOf(id: string): FaultEnding | undefined {
+    return this.#beingUndone.get(id);
   }
 
   get openFaults(): readonly FaultHandle[] {
@@ -101,8 +109,11 @@ export class FaultLifecycle {
   }
 
   /** Returns the reason for each stuck fault, by fault ID. */
-  async undo(handles: readonly FaultHandle[]): Promise<ReadonlyMap<string, DisplayText>> {
-    for (const { id } of handles) this.#beingUndone.add(id);
+  async undo(
+    handles: readonly FaultHandle[],
+    ending: FaultEnding = 'undone',
+  ): Promise<ReadonlyMap<string, DisplayText>> {
+    for (const { id } of handles) this.#beingUndone.set(id, ending);
     try {
       const [injecting] = await Promise.all([this.#injections.cancel(handles), this.#clearEffects(handles)]);
       const undone = this.#undoQueue.then(() =>
@@ -152,7 +163,8 @@ export class FaultLifecycle {
     const { endsAtMs, request } = handle.entry.record;
     const after = (delayMs: number, action: () => Promise<unknown>): NodeJS.Timeout =>
       setTimeout(() => void this.#backgroundTasks.run(action), Math.max(0, delayMs));
-    const timers = endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle]))];
+    const timers =
+      endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle], 'timedOut'))];
     const { fault } = request;
     if (fault.kind === 'lieAboutSync' && fault.powerCutAfterMs !== null)
       timers.push(after(fault.powerCutAfterMs, () => this.#cutPower(handle)));
@@ -166,12 +178,12 @@ export class FaultLifecycle {
   }
 
   /** Tracks process exits and membership changes, and closes faults that no longer have any effect. */
-  reconcile(): void {
+  reconcile(ending: FaultEnding): void {
     const handles = this.openFaults;
     trackProcessExits(this.#context.memberProcesses, handles);
     const resolved = handles.filter((handle) => this.#isResolved(handle));
     for (const { id } of resolved) this.#autoUndone.add(id);
-    if (resolved.length > 0) void this.#backgroundTasks.run(() => this.undo(resolved));
+    if (resolved.length > 0) void this.#backgroundTasks.run(() => this.undo(resolved, ending));
     // The set of affected links depends on the membership.
     else if (handles.length > 0 && this.#context.memberProcesses.ids.join() !== this.#propagatedIds)
       void this.#backgroundTasks.run(() => this.propagate());

@@ -30,7 +30,7 @@ import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-reque
 import type { EngineFaults, FaultContext } from './fault-context.ts';
 import type { FaultEntry } from './fault-entry.ts';
 import { FaultJournal } from './fault-journal.ts';
-import { FaultLifecycle } from './fault-lifecycle.ts';
+import { type FaultEnding, FaultLifecycle } from './fault-lifecycle.ts';
 import { clearLeftovers } from './leftovers.ts';
 import { LoadFaults, stopLoad } from './load-faults.ts';
 import { sidesToIsolate } from './partition.ts';
@@ -56,7 +56,7 @@ export interface FaultServiceOptions
     RemovedMemberOptions {
   readonly event: (event: NewEvent) => void;
   /** Called when a fault has taken effect and when it is healed, also in a drill. */
-  readonly faultChanged: (record: FaultRecord) => void;
+  readonly faultChanged: (record: FaultRecord, ending: FaultEnding | undefined) => void;
 }
 
 export class FaultService {
@@ -66,6 +66,7 @@ export class FaultService {
   readonly #lifecycle: FaultLifecycle;
   readonly #backgroundTasks: BackgroundTasks;
   readonly schedule: ScheduledFaults;
+  #repairsRunning = 0;
 
   constructor(options: FaultServiceOptions) {
     const dataFolder = options.ensembleStore.path;
@@ -83,7 +84,8 @@ export class FaultService {
       backgroundTasks: this.#backgroundTasks,
       emit: (event) => {
         const record = this.#journal.get(String(event.facts['id']))?.record;
-        if (record !== undefined && event.kind !== 'faultStuck') options.faultChanged(record);
+        if (record !== undefined && event.kind !== 'faultStuck')
+          options.faultChanged(record, this.#lifecycle.endingOf(record.id));
         this.#emitUnlessDrill(event);
       },
     });
@@ -97,7 +99,7 @@ export class FaultService {
 
   #reconcile(connections: TrafficReport['connections']): void {
     for (const handle of this.#lifecycle.openFaults) endLostReply(this.#context, handle, connections);
-    this.#lifecycle.reconcile();
+    this.#lifecycle.reconcile(this.#repairsRunning > 0 ? 'repaired' : 'resolved');
   }
 
   /** Undoes the faults left by a killed supervisor. Call before starting any member. */
@@ -127,6 +129,14 @@ export class FaultService {
   /** The faults whose injection, or whose power cut, is in progress. */
   get injecting(): readonly FaultRecord[] {
     return this.#lifecycle.injecting.map(({ entry }) => entry.record);
+  }
+
+  /** Whether a fault of the member is being undone because its duration has passed. */
+  isTimingOut(member: number): boolean {
+    return this.open.some(
+      ({ record: { id, members } }) =>
+        members.includes(member) && this.#lifecycle.endingOf(id) === 'timedOut',
+    );
   }
 
   /** Dry run of a fault: selects the same members and links as an injection with the same seed. */
@@ -201,12 +211,15 @@ export class FaultService {
 
   async repair(request: SiteRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
     const handles = this.#lifecycle.openFaults;
+    this.#repairsRunning += 1;
     const result = await repairSite(this.#context, {
       request,
       handles,
       propagate: () => this.#lifecycle.propagate(),
+    }).finally(() => {
+      this.#repairsRunning -= 1;
     });
-    this.#lifecycle.reconcile();
+    this.#lifecycle.reconcile('repaired');
     return result;
   }
 

@@ -4,7 +4,7 @@ import type { MemberReport, MemberView } from '../../../api/ensemble/ensemble.ts
 import type { MisplacedDirectory } from '../../../api/findings/health.ts';
 
 /** Reports arrive every 200 ms. A member is unresponsive after this long without one. */
-const reportAgeMaxMs = 1_500;
+export const reportAgeMaxMs = 1_500;
 
 export interface ObservedState {
   /** Total adjustment of the wall clock, already subtracted from the report timestamps. */

@@ -6,7 +6,7 @@ import type { HealthRule } from './rule.ts';
 
 /** One client needs several seconds to delete a large subtree. */
 export const deletionWindowMs = 15_000;
-const deletedMin = 20;
+export const deletedMin = 20;
 const deletedShareMin = 0.05;
 /** Share of the deleted znodes that must reappear. Approximate, because other writes change the count. */
 const restoredShareMin = 0.5;

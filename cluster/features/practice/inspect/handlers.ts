@@ -6,7 +6,6 @@ import type { InspectionService } from './inspection-service.ts';
 export function inspectionHandlers(inspection: InspectionService, znodes: Znodes) {
   return {
     'znode.acls': (input) => inspection.readAcls(input),
-    'log.search': (input) => inspection.storage.searchLog(input),
     'log.find': (input) => inspection.storage.findInLog(input),
     'session.show': (input) => inspection.showSession(input, znodes),
     'session.expire': (input) => inspection.expireSession(input),

@@ -40,6 +40,13 @@ export class InspectionService {
     return showSession(managedSessionSource(this.#environment), { id: session, own });
   }
 
+  /** The time until the leader expires a session. Null if there is no leader, or it does not know the session. */
+  async expiresInMs(session: string): Promise<number | null> {
+    const query = { kind: 'listSessions' as const, after: null, count: 1, only: [session] };
+    const listed = await queryMember(this.#environment, null, query);
+    return listed.ok ? (listed.value.result.sessions[0]?.expiresInMs ?? null) : null;
+  }
+
   expireSession({ session }: CommandInput<'session.expire'>): CommandResult<'session.expire'> {
     return expireSession(this.#environment, session);
   }

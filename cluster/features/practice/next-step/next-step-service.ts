@@ -14,7 +14,7 @@ import type { FaultService } from '../faults/fault-service.ts';
 import { usesWrongConfiguration } from '../faults/zookeeper/configuration-file.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
-import { type InspectionSource, standingError } from './inspection.ts';
+import { filesChangedAtMs, type InspectionSource, standingError } from './inspection.ts';
 import { InspectionCache } from './inspection-cache.ts';
 import { applicableSteps, memberSteps, patienceMs } from './rules.ts';
 import type { Component, Correction, EnsembleSituation, MemberFacts } from './situation.ts';
@@ -55,13 +55,16 @@ export class NextStepService {
   #wasServing = false;
   readonly #progress = new Map<number, { readonly applied: number | undefined; readonly atMs: number }>();
   readonly #starts = new Map<number, number>();
+  /** The wall-clock time of each member's last exit. */
+  readonly #exitedAtMs = new Map<number, number>();
 
   constructor(environment: Environment) {
     this.#environment = environment;
     this.#inspections = new InspectionCache(environment);
   }
 
-  addEvent({ kind, member }: TimelineEvent): void {
+  addEvent({ kind, member, atMs }: TimelineEvent): void {
+    if (/^member(Stopped|Killed|Crashed)$/.test(kind) && member !== null) this.#exitedAtMs.set(member, atMs);
     if (changeEvents.test(kind)) this.#changedAtMs = performance.now();
     if (kind === 'memberStarted' && member !== null)
       this.#starts.set(member, (this.#starts.get(member) ?? 0) + 1);
@@ -141,6 +144,7 @@ export class NextStepService {
       ...facts,
       isWorking: isWorking(view, ensemble),
       starts: this.#starts.get(id) ?? 0,
+      isUntouched: facts.state === 'down' && this.#isUntouched(view, open),
       needsRestart: open.some(hasFaultyProcess),
       correction: this.#correctionOf(facts, { ensemble, open }),
       mayLeave:
@@ -148,6 +152,19 @@ export class NextStepService {
           ? others.filter((other) => isWorking(other, ensemble)).length >= majorityOf(ensemble.health.total)
           : plan.ok && plan.value.refusals.length === 0,
     };
+  }
+
+  /** A drill hides its faults, and lets a member start on a directory that it would otherwise refuse. */
+  #isUntouched({ id, process }: MemberView, open: readonly FaultEntry[]): boolean {
+    const { hidesFaults, ensembleStore } = this.#environment;
+    const exitedAtMs = this.#exitedAtMs.get(id);
+    const hasFailed = process.kind === 'crashed' && (process.signal === null || process.code !== null);
+    const hasOtherFault = open.some(
+      ({ record: { members, request } }) =>
+        members.includes(id) && request.fault.kind !== 'kill' && request.fault.kind !== 'stop',
+    );
+    if (hidesFaults || hasFailed || hasOtherFault || exitedAtMs === undefined) return false;
+    return Math.floor(filesChangedAtMs(ensembleStore.path, id)) <= exitedAtMs;
   }
 
   #stateOf({ id, process, standing }: MemberView, { change }: EnsembleView): MemberFacts['state'] {

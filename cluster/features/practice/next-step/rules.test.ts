@@ -36,7 +36,14 @@ function situation(
     const state = states[index] ?? 'running';
     const findings = finding === undefined ? [] : [{ ...finding, sinceMs: 0 }];
     const isWorking = serves && state === 'running';
-    const rest = { stalledMs: 0, starts: 0, needsRestart: false, correction: null, mayLeave: serves };
+    const rest = {
+      stalledMs: 0,
+      starts: 0,
+      isUntouched: false,
+      needsRestart: false,
+      correction: null,
+      mayLeave: serves,
+    };
     return { id: view.id, view, findings, state, isWorking, ...rest, ...sample };
   });
   const reasons = members.flatMap(({ findings }) => findings);
@@ -278,5 +285,27 @@ describe('the steps for the autopilot', () => {
     ['replace no member if no majority agrees', situation([up, up, diverged([])]), []],
   ])('%s', (_, facts, kinds) => {
     expect(memberSteps(facts).map(({ kind }) => kind)).toEqual(kinds);
+  });
+});
+
+describe('a member that was killed while the others serve', () => {
+  const killed = { ...down, isUntouched: true };
+  const kindsOf = (samples: readonly Sample[], options = {}) =>
+    [applicableSteps, memberSteps].map(
+      (rule) => rule(situation(samples, { inspect: () => null, ...options }))[0]?.kind,
+    );
+
+  it('is started without an inspection, by the operator and by the autopilot', () => {
+    expect(kindsOf([up, up, killed])).toEqual(['start', 'start']);
+  });
+
+  it.each<[string, readonly Sample[], object]>([
+    ['on ZooKeeper', [up, up, killed], zookeeper],
+    ['without a quorum', [up, killed, killed], {}],
+    ['if its files may have changed', [up, up, down], {}],
+    ['if it has another finding', [up, up, { ...killed, ...fenced }], {}],
+    ['after two starts', [up, up, { ...killed, starts: 2 }], {}],
+  ])('is inspected first %s', (_, samples, options) => {
+    expect(kindsOf(samples, options)).toEqual(['inspect', 'inspect']);
   });
 });

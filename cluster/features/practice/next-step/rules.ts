@@ -96,6 +96,8 @@ const waitingRules: Readonly<Record<string, Rule>> = {
 export function applicableSteps(situation: EnsembleSituation): readonly NextStep[] {
   const first = Object.values(environmentRules).flatMap((rule) => rule(situation));
   if (first.length > 0) return first;
+  const prompt = promptSteps(situation);
+  if (prompt.length > 0) return prompt;
   const inspection = needsInspection(situation) ? situation.inspect() : undefined;
   if (inspection === null) return [steps.inspect];
   if (inspection !== undefined && 'kind' in inspection) return [inspection];
@@ -116,10 +118,37 @@ export function applicableSteps(situation: EnsembleSituation): readonly NextStep
 export function memberSteps(situation: EnsembleSituation): readonly NextStep[] {
   if (situation.isBusy) return [steps.wait(messages.waitForOperation)];
   const resumes = resumeSuspended(situation);
+  const prompt = promptSteps(situation);
+  if (prompt.length > 0) return [...resumes, ...prompt];
   if (!needsInspection(situation) && !isUnfinished(situation.ensemble.change)) return resumes;
   const inspection = situation.inspect() ?? steps.inspect;
   if ('kind' in inspection) return [...resumes, inspection];
   return [...resumes, ...Object.values(dataRules).flatMap((rule) => rule({ ...situation, inspection }))];
+}
+
+/**
+ * An embedded member refuses an unusable directory itself, so its start need not wait for an inspection while the
+ * others serve. A ZooKeeper server would start on incomplete data.
+ */
+function promptSteps({ ensemble, members }: EnsembleSituation): readonly NextStep[] {
+  if (ensemble.engine === 'zookeeper' || !isEnsembleServing(ensemble) || isUnfinished(ensemble.change))
+    return [];
+  const plain = members.filter(
+    ({ view, findings, correction, starts }) =>
+      view.standing === 'voter' &&
+      !view.report?.fenced &&
+      correction === null &&
+      starts < startsMax &&
+      findings.every(({ kind }) => kind === 'memberDown'),
+  );
+  return [
+    ...plain
+      .filter(({ state, isUntouched }) => state === 'down' && isUntouched)
+      .map(({ id }) => steps.operate('start', id, messages.startWhy)),
+    ...plain
+      .filter(({ view }) => view.process.kind === 'starting')
+      .map(({ id }) => steps.wait(messages.waitForProcess({ member: id }))),
+  ];
 }
 
 function resumeSuspended({ members }: EnsembleSituation): readonly NextStep[] {

@@ -39,6 +39,8 @@ export interface MemberFacts {
   readonly stalledMs: number;
   /** How often it was started since the ensemble was last healthy. */
   readonly starts: number;
+  /** It is down after a signal or a clean stop, and nothing suggests that its files have changed since. */
+  readonly isUntouched: boolean;
   /** The process has a fault, or an outdated configuration, that ends when it exits. */
   readonly needsRestart: boolean;
   readonly correction: Correction | null;

@@ -59,6 +59,7 @@ function immediateFields(report: MemberReport): Partial<MemberReport> {
     membership,
     membershipIndex,
     clientsAway,
+    ...(report.logTerms && { logTerms: report.logTerms }),
   };
 }
 

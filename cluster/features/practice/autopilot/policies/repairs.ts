@@ -35,7 +35,8 @@ interface Permission {
 const permissions: readonly Permission[] = [
   // A start has its own backoff.
   { policy: 'restartCrashed', findings: ['memberDown', 'crashLoop'], steps: ['start'], delayMs: 0 },
-  { policy: 'resumePaused', findings: ['memberPaused'], steps: ['resume'], delayMs: 2_000 },
+  // A member that another process has suspended is only silent. It has the step `resume` once the signal is confirmed.
+  { policy: 'resumePaused', findings: ['memberPaused', 'memberSilent'], steps: ['resume'], delayMs: 2_000 },
   { policy: 'restartStalled', findings: ['applyStalled'], steps: ['restart', 'resume'], delayMs: 5_000 },
   { policy: 'restartStalled', findings: ['memberSilent'], steps: ['restart', 'resume'], delayMs: 20_000 },
   {
@@ -103,9 +104,11 @@ export function isHandled(
   const hasStep = (id: number, repair: Repair) =>
     context.memberSteps.some(({ kind, member }) => member === id && kind === repair);
   return permissions.some((permission) => {
+    // No inspection and no quorum can turn a silent member into a suspended one.
+    const isResumeOnly = finding.kind === 'memberSilent' && permission.policy === 'resumePaused';
     const own = permittedFindings(permission, context).find((it) => it === finding);
     if (own === undefined || !enabled.has(permission.policy)) return false;
-    return isPending || permission.steps.some((repair) => hasStep(own.member, repair));
+    return (isPending && !isResumeOnly) || permission.steps.some((repair) => hasStep(own.member, repair));
   });
 }
 

@@ -1,8 +1,10 @@
 /** An explanation service on a scripted ensemble. */
 
+import type { CommandInput } from '../../../../api/commands.ts';
 import type { EngineName } from '../../../../api/engine/engines.ts';
 import type { EnsembleView } from '../../../../api/ensemble/ensemble.ts';
 import { type Fault, type FaultRecord, faultRequest } from '../../../../api/faults/faults.ts';
+import { lanes, type TimeRange } from '../../../../api/history/lanes.ts';
 import { epochZxids } from '../../../../api/history/log-ranges.ts';
 import type { TimelineEvent } from '../../../../api/history/timeline.ts';
 import { FakeSupervisor } from '../../../../app/testing/fake-supervisor.ts';
@@ -17,7 +19,12 @@ import type { NewEvent } from '../../../../control/supervisor/timeline.ts';
 import type { ConnectionReport, TrafficReport } from '../../../../engine/observation/traffic-report.ts';
 import { WriteRecorder, writeKinds } from '../../../../engine/observation/write-records.ts';
 import { encodePacket } from '../../../../engine/store/wire/packet.ts';
+import { idleView } from '../../../shared/workload/workload-service.ts';
+import type { FaultEnding } from '../../faults/fault-lifecycle.ts';
 import { ExplanationService } from '../explanation-service.ts';
+import type { ExplanationSource } from '../explanation-source.ts';
+
+const startMs = 100_000;
 
 export const down = crashedWith();
 export const ledIn = (term: number): SampleMember => ({
@@ -26,12 +33,13 @@ export const ledIn = (term: number): SampleMember => ({
 
 /** An ensemble of three that member 1 leads in term 2, with a clock that the test advances. */
 export class Scene {
-  nowMs = 100_000;
+  nowMs = startMs;
   view = new FakeSupervisor().view();
   /** The last transaction of term 2 in the history of term 3. Null if the logs do not show it. */
   keptCounter: number | null = 1_000;
   readonly emitted: NewEvent[] = [];
   suspendedPid = 0;
+  isTimingOut = false;
   injecting: readonly FaultRecord[] = [];
   logLines: readonly (readonly [member: number, text: string])[] = [];
   activeFaults: readonly FaultRecord[] = [];
@@ -39,13 +47,17 @@ export class Scene {
   readonly znodes = new Map<string, number>();
   readonly #expiries = new Map<string, number>();
   readonly #tasks: Promise<void>[] = [];
-  readonly service = new ExplanationService({
+  workload = idleView;
+  readonly service: ExplanationService;
+
+  readonly #source: Omit<ExplanationSource, 'isDrill'> = {
     nowMs: () => this.nowMs,
     monotonicMs: () => this.nowMs,
     view: () => this.view,
     event: (event) => this.emitted.push(event),
     run: (task) => this.#tasks.push(task()),
-    isDrill: false,
+    isTimingOut: () => this.isTimingOut,
+    workload: () => this.workload,
     activeFaults: () => this.activeFaults,
     exist: async (paths) => ok(paths.map((path) => this.znodes.has(path))),
     hasEarlierData: () => false,
@@ -83,9 +95,10 @@ export class Scene {
       }));
       return ok({ entries, older: {}, newer: {}, hasMore: false, members: [1, 2, 3] });
     },
-  });
+  };
 
-  constructor(engine: EngineName = 'raft') {
+  constructor(engine: EngineName = 'raft', { isDrill = false } = {}) {
+    this.service = new ExplanationService({ ...this.#source, isDrill });
     this.view = { ...this.view, engine, term: 2 };
     this.set([ledIn(2), follows, follows], 'healthy');
     this.event('leaderElected', 1, { term: 2 });
@@ -104,10 +117,13 @@ export class Scene {
     return this;
   }
 
-  fault(fault: Fault, member: number, state: 'active' | 'healed' = 'active'): this {
+  fault(fault: Fault, member: number, state: 'active' | 'healed' = 'active', ending?: FaultEnding): this {
     const request = faultRequest.parse({ fault, target: `${member}` });
     const times = { injectedAtMs: this.nowMs, endsAtMs: null, healedAtMs: null };
-    this.service.faultChanged({ id: 'f1', request, members: [member], state, done: [], undo: [], ...times });
+    this.service.faultChanged(
+      { id: 'f1', request, members: [member], state, done: [], undo: [], ...times },
+      ending,
+    );
     return this;
   }
 
@@ -205,6 +221,31 @@ export class Scene {
 
   get account() {
     return this.service.list().at(-1)?.account;
+  }
+
+  /** The times are relative to the start of the scene. */
+  lanes(input: Partial<CommandInput<'lanes.read'>> = {}) {
+    const read = this.service.readLanes({ failure: null, fromMs: null, toMs: null, clients: 4, ...input });
+    if (!read.ok) throw new Error(String(read.error.what));
+    const { writes, members, clients, marks } = lanes.parse(read.value);
+    const line = <Span extends TimeRange>(
+      spans: readonly Span[],
+      words: (span: Span) => readonly unknown[],
+    ) =>
+      spans
+        .map((span) => [span.fromMs - startMs, ...words(span).filter((word) => word !== null)].join(' '))
+        .join(', ');
+    return {
+      writes: line(writes, ({ state }) => [state]),
+      members: members.map(({ spans }) =>
+        line(spans, ({ state, term, condition }) => [state, term, condition]),
+      ),
+      clients: clients.map(
+        ({ name, spans }) =>
+          `${name}: ${line(spans, ({ state, count, member, lock }) => [state, count > 1 ? `x${count}` : member, lock && (lock.isHeld ? 'holds' : 'queued')])}`,
+      ),
+      marks: marks.map(({ atMs, label }) => `${atMs - startMs} ${label}`),
+    };
   }
 
   killLeader(): this {

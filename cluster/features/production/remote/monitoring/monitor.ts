@@ -21,6 +21,7 @@ import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
 import type { LocalNetwork } from './local-network.ts';
 import { MetricSampler } from './metrics.ts';
+import { PolledLanes } from './polled-lanes.ts';
 import { Prober } from './prober.ts';
 
 /** Polling is infrequent because servers log every four-letter word. */
@@ -35,6 +36,7 @@ export class EnsembleMonitor {
   readonly poller: ServerPoller;
   readonly timeline = new Timeline({ nowMs: Date.now });
   readonly metrics = new MetricHistory(defaultPollIntervalMs);
+  readonly lanes = new PolledLanes();
   matched: IdentifiedEnsemble;
   /** Set while the ensemble is monitored continuously. A single poll reports only what it has found. */
   network: LocalNetwork | null = null;
@@ -118,6 +120,7 @@ export class EnsembleMonitor {
       ...(changedAtMs !== undefined && { changedAtMs }),
       sinceMs: isContinued ? sinceMs : Math.max(...servers.map((it) => it.atMs ?? atMs)),
     };
+    this.lanes.update(servers, health, atMs);
     for (const event of events) this.timeline.add(event);
     // Faster polling does not add samples. The margin allows for varying response times.
     if (this.#updatedMs - this.#sampledMs < defaultPollIntervalMs * 0.9) return;

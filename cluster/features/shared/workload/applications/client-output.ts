@@ -9,7 +9,7 @@ import {
 import type { DisplayText } from '../../../../i18n/message.ts';
 import { applicationMessages } from '../../../../i18n/messages/application.en.ts';
 
-const stalledAfterMs = 3_000;
+export const stalledAfterMs = 3_000;
 const statusValidMs = 8_000;
 const lostListedMax = 10;
 /** More than a day of writes. A NameNode's heap holds this many files. */

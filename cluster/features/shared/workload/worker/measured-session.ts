@@ -82,6 +82,7 @@ export class MeasuredSession {
 
   /** `calledAt` is the history position of the request. */
   note(observed: WorkloadObservation, calledAt = this.history.events): void {
+    if (observed.f === 'audited') this.#options.meter.audited(observed);
     this.history.note(this.name, { calledAt, observed });
   }
 

@@ -43,6 +43,7 @@ export class Meter {
   #reads: Tally;
   #expired = 0;
   #skipped = 0;
+  #audits: WorkloadSecond['audits'];
   #intervalStartMs: number;
   #acknowledgedMs: number;
   #gap: WorkloadSecond['gap'];
@@ -92,6 +93,11 @@ export class Meter {
     this.#expired += 1;
   }
 
+  audited({ sum, due }: { readonly sum: number; readonly due: number }): void {
+    const { count = 0, wrong = 0 } = this.#audits ?? {};
+    this.#audits = { count: count + 1, wrong: wrong + Number(sum !== due) };
+  }
+
   /** Counts operations that were due but never started. */
   skipped(count: number): void {
     this.#skipped += count;
@@ -107,12 +113,14 @@ export class Meter {
       probe,
       expiredSessions: this.#expired,
       skipped: this.#skipped,
+      ...(this.#audits && { audits: this.#audits }),
       gap: { fromMs: Math.round(this.#gap.fromMs), toMs: Math.round(this.#gap.toMs) },
     };
     this.#writes = new Tally(this.#deadlineMs);
     this.#reads = new Tally(this.#deadlineMs);
     this.#expired = 0;
     this.#skipped = 0;
+    this.#audits = undefined;
     this.#intervalStartMs = this.#nowMs();
     this.#gap = { fromMs: this.#acknowledgedMs, toMs: this.#acknowledgedMs };
     return second;

@@ -1,0 +1,195 @@
+import { describe, expect, it } from 'vitest';
+import { faultRequest } from '../../../api/faults/faults.ts';
+import type { SampleMember } from '../../../control/supervisor/testing/sample-ensemble.ts';
+import { down, ledIn, Scene } from './testing/scene.ts';
+
+const following = (leader: number, term: number, more = {}): SampleMember => ({
+  report: { leader, term, ...more },
+});
+const electing: SampleMember = { report: { role: 'candidate', leader: null } };
+const write = [{ session: 1, counter: 1, path: '/a' }];
+const lockOf = (session: number) =>
+  ({ session, counter: session, kind: 'createEphemeral', path: `/lock/lock-000000000${session}` }) as const;
+
+function healthy(options = {}): Scene {
+  const scene = new Scene('raft', options).set([ledIn(2), following(1, 2), following(1, 2)], 'healthy');
+  scene.service.update();
+  return scene;
+}
+
+function isolateLeader(scene: Scene): Scene {
+  const members = scene.view.members.map((it) => {
+    const peers = it.id === 1 ? [2, 3] : [1];
+    return { ...it, blocked: { to: peers, from: peers } };
+  });
+  scene.view = { ...scene.view, members };
+  return scene.fault({ kind: 'partition' }, 1);
+}
+
+describe('the lanes of the members and the writes', () => {
+  it('show a kill, an election of 60 ms, the start and the catching up', () => {
+    const scene = healthy()
+      .run(1)
+      .set([down, electing, electing], 'noQuorum')
+      .event('memberKilled', 1)
+      .wait(60);
+    scene
+      .set([down, ledIn(3), following(2, 3)], 'degraded')
+      .event('leaderElected', 2, { term: 3 })
+      .run(1);
+    scene
+      .set([following(2, 3, { commit: 1 }), ledIn(3), following(2, 3)], 'healthy')
+      .event('memberStarted', 1);
+    scene.set([following(2, 3), ledIn(3), following(2, 3)], 'healthy').run(2);
+    expect(scene.lanes({ failure: 1 })).toEqual({
+      writes: '0 available, 1000 stopped, 1060 available',
+      members: [
+        '0 leader 2, 1000 down, 2060 follower 3 catchingUp, 3060 follower 3',
+        '0 follower 2, 1000 electing, 1060 leader 3',
+        '0 follower 2, 1000 electing, 1060 follower 3',
+      ],
+      clients: [],
+      marks: ['1000 Member 1 killed', '1060 Member 2 elected', '2060 Started member 1'],
+    });
+  });
+
+  it('end a stop with the first acknowledged write, although the members report later', () => {
+    const scene = healthy()
+      .write(write)
+      .wait(500)
+      .set([down, electing, electing], 'noQuorum')
+      .event('memberKilled', 1);
+    scene.wait(5).write(write).wait(300).write(write).wait(100).write(write).wait(100);
+    scene
+      .set([down, ledIn(3), following(2, 3)], 'degraded')
+      .event('leaderElected', 2, { term: 3 })
+      .write(write)
+      .wait(1);
+    expect(scene.lanes().writes).toBe('0 acknowledged, 505 stopped, 805 acknowledged');
+    expect(scene.account?.summary?.writesStopped.durationMs).toBe(300);
+  });
+
+  it('show an isolated leader as cut off, and its writes as stopped', () => {
+    expect(isolateLeader(healthy().run(1)).run(1).lanes()).toMatchObject({
+      writes: '0 available, 1000 stopped',
+      members: ['0 leader 2, 1000 leader 2 cutOff', '0 follower 2', '0 follower 2'],
+    });
+  });
+
+  it('show a stop if a leader with a quorum commits nothing of what it has', () => {
+    const stalled = { report: { ...ledIn(2).report, last: 105, commit: 100 } };
+    const scene = healthy().set([stalled, following(1, 2), following(1, 2)], 'healthy');
+    expect(scene.run(3).lanes().writes).toBe('0 available, 1000 stopped');
+  });
+
+  it('show the time in which the supervisor did not run as unknown, also at the end', () => {
+    const { writes, members, clients } = healthy().client(1, 1).run(1).wait(9_000).run(2).wait(5_000).lanes();
+    expect([writes, members[0], clients[0]]).toEqual([
+      '0 available, 1000 unknown, 11000 available, 12000 unknown',
+      '0 leader 2, 1000 unknown, 11000 leader 2, 12000 unknown',
+      'Session 0x1: 0 served 1, 1000 unknown, 11000 served 1, 12000 unknown',
+    ]);
+  });
+
+  it('show a silent member as unknown from its last report on', () => {
+    const scene = healthy().run(1).wait(2_000);
+    scene.set([ledIn(2), { ageMs: 2_000 }, following(1, 2)], 'degraded').service.update();
+    expect(scene.lanes().members[1]).toBe('0 follower 2, 1000 unknown');
+  });
+
+  it('reveal neither a cut, a suspension, a mark nor a client during a drill', () => {
+    const scene = isolateLeader(healthy({ isDrill: true }).client(1, 1).run(1));
+    scene.suspendedPid = 7;
+    const members = scene.view.members.map((it) =>
+      it.id === 3 ? { ...it, process: { kind: 'up', pid: 7 } as const } : it,
+    );
+    scene.view = { ...scene.view, members };
+    expect(scene.run(3).lanes()).toEqual({
+      writes: '0 available',
+      members: ['0 leader 2', '0 follower 2', '0 follower 2, 1000 unknown'],
+      clients: [],
+      marks: [],
+    });
+    expect(() => scene.lanes({ failure: 1 })).toThrow(/drill/);
+  });
+});
+
+describe('the lanes of the clients', () => {
+  const cutOff = (scene: Scene, state: 'active' | 'healed', injectedAtMs = scene.nowMs) => {
+    const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '/lock' });
+    const client = { session: '1', name: 'a', ephemerals: 1 };
+    const times = { injectedAtMs, endsAtMs: null, healedAtMs: null };
+    scene.service.faultChanged({
+      id: 'f1',
+      request,
+      members: [1, 2, 3],
+      client,
+      state,
+      done: [],
+      undo: [],
+      ...times,
+    });
+    return scene;
+  };
+  const contenders = () =>
+    healthy()
+      .client(1, 1, { label: 'a' })
+      .client(2, 2, { label: 'b' })
+      .write([lockOf(1), lockOf(2)])
+      .run(1);
+
+  it("count a holder's time from its cut, and pass the lock on at its expiry", async () => {
+    const scene = cutOff(contenders(), 'active').run(4);
+    await scene.client(1, 1, { closedAtMs: scene.nowMs }).run(2).expire([1]);
+    expect(scene.lanes()).toMatchObject({
+      clients: [
+        'a: 0 served 1 holds, 1000 waiting holds, 7000 expired',
+        'b: 0 served 2 queued, 7000 served 2 holds',
+      ],
+      marks: ['1000 A cut off', '7000 Session expired'],
+    });
+    expect(scene.account).toMatchObject({
+      clients: [{ withoutServiceMs: 6_000 }],
+      summary: { sessionsLost: 1 },
+    });
+    expect(scene.account?.summary?.losses.map(String)).toEqual(['a lost the lock /lock.']);
+  });
+
+  it('serve a connection again that has outlived its cut', () => {
+    const scene = cutOff(cutOff(contenders(), 'active').run(2), 'healed').run(1);
+    expect(scene.lanes().clients[0]).toBe('a: 0 served 1 holds, 1000 waiting holds, 3000 served 1 holds');
+  });
+
+  it("count from a cut of a member's client links only for a connection that is lost", () => {
+    const scene = contenders().client(3, 1);
+    const request = faultRequest.parse({ fault: { kind: 'clientLinks', how: 'cut' }, target: '1' });
+    const times = { injectedAtMs: scene.nowMs, endsAtMs: null, healedAtMs: null };
+    scene.activeFaults = [{ id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times }];
+    scene.run(3).client(1, 3, { openedAtMs: scene.nowMs }).run(1);
+    expect(scene.lanes().clients).toEqual([
+      'a: 0 served 1 holds, 1000 waiting holds, 4000 served 3 holds',
+      'b: 0 served 2 queued',
+      'Session 0x3: 0 served 1',
+    ]);
+  });
+
+  it("give the worst affected their own lanes, and group the others and Muster's", () => {
+    const scene = healthy();
+    for (let id = 1; id <= 1_000; id += 1)
+      scene.client(id, 2, { role: id > 993 ? 'workload' : 'application' });
+    scene.client(2_000, 2, { role: 'console' }).run(3);
+    for (const [id, ms] of [
+      [7, 500],
+      [8, 900],
+      [9, 300],
+      [10, 300],
+    ] as const)
+      scene.client(id, 2, { waited: { fromMs: 101_000, toMs: 101_000 + ms, isUpperBound: false } });
+    expect(scene.lanes({ clients: 2 }).clients).toEqual([
+      'Session 0x8: 0 served 2, 1000 waiting, 1900 served 2',
+      'Session 0x7: 0 served 2, 1000 waiting, 1500 served 2',
+      '991 other clients: 0 served x991, 1000 waiting x2, 1300 served x991',
+      "7 of Muster's: 0 served x7",
+    ]);
+  });
+});

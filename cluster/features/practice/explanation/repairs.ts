@@ -1,0 +1,114 @@
+/** The repairs of a failure: who has made each one, and its texts. */
+
+import type { FaultRecord } from '../../../api/faults/faults.ts';
+import type { LaneMark, RepairActor } from '../../../api/history/lanes.ts';
+import type { TimelineEvent } from '../../../api/history/timeline.ts';
+import { durationText } from '../../../base/duration-text.ts';
+import { asTitle, type DisplayText, termText } from '../../../i18n/message.ts';
+import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
+import { repairMessages as messages } from '../../../i18n/messages/repair.en.ts';
+import type { FaultEnding } from '../faults/fault-lifecycle.ts';
+import { nameMembers } from './causes.ts';
+import type { ExplanationSource } from './explanation-source.ts';
+
+type MemberAction = typeof messages.started;
+
+export interface Repair {
+  readonly atMs: number;
+  readonly members: readonly number[];
+  readonly by: RepairActor;
+  /** In the past tense, without a subject. A function receives the names of the members. */
+  readonly action: DisplayText | MemberAction;
+  /** Replaces a long `action` on the timeline. */
+  readonly label?: DisplayText;
+}
+
+/** These actions of the autopilot change no process, so no other event reports them. */
+const mitigations = new Map<unknown, MemberAction>([
+  ['transfer', messages.transferred],
+  ['sendClientsAway', messages.drained],
+]);
+
+const processActions: ReadonlySet<unknown> = new Set(['start', 'resume', 'restart']);
+
+/** The events of a process do not say who has caused them. The autopilot announces each action beforehand. */
+export class RepairActors {
+  readonly #source: Pick<ExplanationSource, 'view' | 'isTimingOut'>;
+  /** The running action of the autopilot on each member. */
+  readonly #announced = new Map<number, unknown>();
+
+  constructor(source: Pick<ExplanationSource, 'view' | 'isTimingOut'>) {
+    this.#source = source;
+  }
+
+  /** Call after `repairOf` for the same event. Returns the repair, if the event is one itself. */
+  addEvent({ kind, level, member, atMs, facts }: TimelineEvent): Repair | null {
+    if (member === null) return null;
+    const isAnnouncement = kind === 'autopilotActed' && level === 'info';
+    if (isAnnouncement && processActions.has(facts['act'])) this.#announced.set(member, facts['act']);
+    else if (/^(autopilotActed|member(Started|Resumed|Crashed))$/.test(kind)) this.#announced.delete(member);
+    const action = isAnnouncement ? mitigations.get(facts['act']) : undefined;
+    return action === undefined ? null : { atMs, members: [member], by: 'autopilot', action };
+  }
+
+  /** The event is the start, the resumption or the stop of a member. */
+  repairOf({ kind, member, atMs, facts }: Pick<TimelineEvent, 'kind' | 'member' | 'atMs' | 'facts'>): Repair {
+    const id = member ?? 0;
+    const { change } = this.#source.view();
+    const running = change?.state === 'running' && change.member === id ? change : null;
+    const announced = this.#announced.get(id);
+    const unannounced = this.#source.isTimingOut(id) ? 'timer' : 'operator';
+    const by = running?.by ?? (announced === undefined ? unannounced : 'autopilot');
+    const start = announced === 'restart' ? messages.restarted : messages.started;
+    const other = kind === 'memberResumed' ? messages.resumed : messages.stopped;
+    const action = kind !== 'memberStarted' ? other : running?.kind === 'replace' ? messages.replaced : start;
+    return { atMs, members: [id], by: facts['external'] === true ? 'outside' : by, action };
+  }
+}
+
+export function faultRepair(
+  { request, members, client }: FaultRecord,
+  { ending, atMs }: { readonly ending: Exclude<FaultEnding, 'resolved'>; readonly atMs: number },
+): Repair {
+  const fault = termText(request.fault.kind);
+  const by = ending === 'timedOut' ? 'timer' : 'operator';
+  if (ending !== 'repaired')
+    return { atMs, members, by, action: messages.undidFault({ fault }), label: messages.undoneLabel };
+  const action = client
+    ? messages.repairedClient({ client: client.name })
+    : messages.repairedFault({ fault });
+  return { atMs, members, by, action, label: messages.repairedLabel };
+}
+
+function actionOf({ action, members }: Repair): DisplayText {
+  return typeof action === 'function' ? action({ who: nameMembers(members) }) : action;
+}
+
+export function describeRepair(repair: Repair): DisplayText {
+  return asTitle(messages.done({ actor: messages[repair.by], action: actionOf(repair) }));
+}
+
+export function repairMark(repair: Repair): LaneMark {
+  const { atMs, members, by } = repair;
+  const action = repair.label ?? actionOf(repair);
+  const label = by === 'autopilot' ? laneMessages.byAutopilot({ action }) : asTitle(action);
+  return { kind: 'repair', atMs, members, label, text: describeRepair(repair), by };
+}
+
+/** Names the last repair, with all members that the same actor has repaired in the same way. */
+export function summarizeRepairs(repairs: readonly Repair[], failedAtMs: number): DisplayText | null {
+  // The starts that follow a forced recovery or a rebuild are a part of it.
+  const isRecovery = ({ action }: Repair) =>
+    action === messages.beganRecovery || action === messages.beganRebuild;
+  const last = repairs.findLast(isRecovery) ?? repairs.at(-1);
+  if (last === undefined) return null;
+  const alike = repairs.filter(({ by, action }) => by === last.by && action === last.action);
+  const members = [...new Set(alike.flatMap((repair) => repair.members))].sort((a, b) => a - b);
+  return asTitle(
+    messages.doneAfter({
+      actor: messages[last.by],
+      action: actionOf({ ...last, members }),
+      duration: durationText(last.atMs - failedAtMs),
+    }),
+  );
+}

@@ -1,0 +1,149 @@
+/** Derives the state of each member and of the writes from the views of a local ensemble. */
+
+import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
+import { findingImpact, isEnsembleServing, membersOf } from '../../../api/findings/findings.ts';
+import { majorityOf } from '../../../base/majority.ts';
+import {
+  EnsembleLanes,
+  type MemberState,
+  type Observation,
+  unknownMember,
+} from '../../shared/lanes/ensemble-lanes.ts';
+import type { Availability } from '../../shared/lanes/write-lane.ts';
+import { reportAgeMaxMs } from '../health/context.ts';
+
+/** The supervisor checks an idle ensemble once a second. */
+const gapMsMin = 2_500;
+/** A leader that has work and commits nothing for this long has stopped, although it has a quorum. */
+const stallMsMin = 1_000;
+
+const absent: ReadonlySet<MemberState['state']> = new Set(['down', 'starting', 'paused']);
+const isReported = ({ state }: MemberState) => state !== 'unknown' && !absent.has(state);
+
+export class LocalLanes {
+  readonly lanes = new EnsembleLanes(gapMsMin);
+  readonly #isSuspended: (pid: number) => boolean;
+  /** The members that have been away, with the leader's commit index at their return. Null until they follow it. */
+  readonly #returning = new Map<number, number | null>();
+  /** The position at which the leader has had uncommitted work since `sinceMs`. */
+  #pending: { readonly position: string; readonly sinceMs: number } | null = null;
+
+  constructor(isSuspended: (pid: number) => boolean) {
+    this.#isSuspended = isSuspended;
+  }
+
+  /** The voters that run and are not suspended. One that only fails to report is included. */
+  runningVoters({ members }: EnsembleView): readonly MemberView[] {
+    return members.filter(
+      ({ id, standing }) => standing === 'voter' && !absent.has(this.lanes.stateOf(id)?.state ?? 'down'),
+    );
+  }
+
+  update(view: EnsembleView, atMs: number): void {
+    const members = new Map(view.members.map((member) => [member.id, this.#observe(member, view, atMs)]));
+    const state = availabilityOf(view, members);
+    const stalledSinceMs = this.#stalledSinceMs(view);
+    const changedAtMs = Math.min(atMs, ...[...members.values()].map(({ sinceMs }) => sinceMs));
+    const isWorse = state !== 'available' && state !== this.lanes.writes.latest;
+    const writes =
+      state === 'available' && stalledSinceMs !== null
+        ? ({ state: 'stopped', sinceMs: stalledSinceMs } as const)
+        : { state, sinceMs: isWorse ? changedAtMs : atMs };
+    this.lanes.observe({ atMs, members, writes });
+  }
+
+  #observe(member: MemberView, view: EnsembleView, atMs: number) {
+    const { id, process, reportedAtMs } = member;
+    const now = (value: MemberState) => ({ value, sinceMs: atMs });
+    const before = this.lanes.stateOf(id);
+    if (before !== null && (absent.has(before.state) || before.condition === 'cutOff'))
+      this.#returning.set(id, null);
+    if (!('pid' in process)) return now({ ...unknownMember, state: 'down' });
+    if (process.kind === 'paused') return now({ ...unknownMember, state: 'paused' });
+    if (process.kind === 'starting' || reportedAtMs === null)
+      return now({ ...unknownMember, state: 'starting' });
+    const isSilent = atMs - reportedAtMs > reportAgeMaxMs;
+    // The others replace a suspended leader before it counts as silent. The check may start a process.
+    const isReplaced = member.report?.role === 'leader' && (view.leader !== id || !isEnsembleServing(view));
+    const isSuspect = isSilent || isReplaced || before?.state === 'paused';
+    const isSuspended = isSuspect && this.#isSuspended(process.pid);
+    if (!isSilent && !isSuspended)
+      return now({ ...roleOf(member), condition: this.#conditionOf(member, view) });
+    const value = isSuspended ? { ...unknownMember, state: 'paused' as const } : unknownMember;
+    return { value, sinceMs: before !== null && isReported(before) ? reportedAtMs : atMs };
+  }
+
+  #conditionOf(member: MemberView, view: EnsembleView): MemberState['condition'] {
+    const { id, report } = member;
+    if (isCutOff(member, view)) return 'cutOff';
+    const commit = view.members.find((other) => other.id === view.leader)?.report?.commit;
+    if (this.#returning.has(id) && commit !== undefined && report?.leader === view.leader) {
+      const target = this.#returning.get(id) ?? commit;
+      this.#returning.set(id, target);
+      if (report.commit < target) return 'catchingUp';
+      this.#returning.delete(id);
+    }
+    const findings = view.health.reasons.filter((finding) => findingImpact(finding) === 'members');
+    const own = findings.filter((finding) => 'member' in finding && finding.member === id);
+    if (own.some(({ kind }) => kind === 'memberLagging' || kind === 'memberRepairing')) return 'catchingUp';
+    // The faulty links of one member also name each of its peers.
+    const links = findings.filter((finding) => !('member' in finding)).map(membersOf);
+    const faulty = links.filter((ends) => ends.length > 0);
+    const common = faulty[0]?.filter((end) => faulty.every((ends) => ends.includes(end))) ?? [];
+    return own.length > 0 || (common.length > 0 ? common : faulty.flat()).includes(id) ? 'impaired' : null;
+  }
+
+  /** A ZooKeeper server does not report its uncommitted transactions, but its outstanding requests. */
+  #stalledSinceMs({ members, leader, engine }: EnsembleView): number | null {
+    const { report, reportedAtMs } = members.find(({ id }) => id === leader) ?? {};
+    const hasWork = report && (engine === 'zookeeper' ? report.outstanding > 0 : report.last > report.commit);
+    if (!hasWork || !reportedAtMs) {
+      this.#pending = null;
+      return null;
+    }
+    const position = `${leader} ${report.term} ${report.commit}`;
+    if (this.#pending?.position !== position) this.#pending = { position, sinceMs: reportedAtMs };
+    return reportedAtMs - this.#pending.sinceMs >= stallMsMin ? this.#pending.sinceMs : null;
+  }
+}
+
+function roleOf({ report, standing }: MemberView): Omit<MemberState, 'condition'> {
+  if (report?.role === 'leader') return { state: 'leader', term: report.term };
+  if (report?.role !== 'follower' || report.leader === null) return { state: 'electing', term: null };
+  return { state: standing === 'voter' ? 'follower' : 'learner', term: report.term };
+}
+
+/** Whether the member's links work in both directions to `other`. */
+function reaches({ id, blocked }: MemberView, other: number, { health }: EnsembleView): boolean {
+  const isApart = health.reasons.some(
+    (finding) =>
+      finding.kind === 'partitioned' &&
+      finding.groups.some((group) => group.includes(id)) &&
+      finding.groups.some((group) => group.includes(other) && !group.includes(id)),
+  );
+  return !isApart && !blocked.to.includes(other) && !blocked.from.includes(other);
+}
+
+function isCutOff(member: MemberView, view: EnsembleView): boolean {
+  const voters = view.members.filter(({ standing }) => standing === 'voter');
+  const reached = voters.filter(({ id }) => reaches(member, id, view)).length;
+  return reached < voters.length && reached < majorityOf(voters.length);
+}
+
+/** An isolated leader keeps its role until a timeout, and the health follows the members' reports. */
+function availabilityOf(view: EnsembleView, states: Observation['members']): Availability {
+  const stateOf = (id: number) => states.get(id)?.value ?? unknownMember;
+  const leader = view.members.find(({ id }) => id === view.leader);
+  const candidates = view.members
+    .filter(({ id, standing }) => standing === 'voter' && !absent.has(stateOf(id).state))
+    .filter(({ id }) => leader === undefined || reaches(leader, id, view))
+    .map(({ id }) => stateOf(id));
+  const needed = majorityOf(view.health.total);
+  if (candidates.length < needed || (leader !== undefined && absent.has(stateOf(leader.id).state)))
+    return 'stopped';
+  const isServing = isEnsembleServing(view);
+  const isLed = leader !== undefined && stateOf(leader.id).state === 'leader';
+  if (isServing && isLed && candidates.filter(isReported).length >= needed) return 'available';
+  const mayServe = isServing || view.health.unresponsive !== undefined;
+  return mayServe && !candidates.every(isReported) ? 'unknown' : 'stopped';
+}

@@ -1,0 +1,64 @@
+/** Follows the queues of the locks, and tells which lock each session holds or waits for. */
+
+import type { ClientSpan } from '../../../api/history/lanes.ts';
+import { lockQueue } from '../../../base/lock-recipes.ts';
+import { nameOf, parentPath } from '../../../base/path.ts';
+import { isContender } from '../../shared/inspect/session-name.ts';
+
+/** Sorting a longer queue at each of its changes would delay the supervisor, so that waits for the next `flush`. */
+const promptContendersMax = 16;
+
+export class LockHolders {
+  /** The session of each contender, by the lock's path and the znode's name. `EphemeralOwners` limits their number. */
+  readonly #queues = new Map<string, Map<string, string>>();
+  /** Whether a session holds each of its locks. */
+  readonly #locks = new Map<string, Map<string, boolean>>();
+  /** The time of the last change of each queue that has not been evaluated, and the sessions that have left it. */
+  readonly #changed = new Map<string, { readonly atMs: number; readonly left: Set<string> }>();
+  readonly #onChange: (session: string, lock: ClientSpan['lock'], atMs: number) => void;
+
+  constructor(onChange: (session: string, lock: ClientSpan['lock'], atMs: number) => void) {
+    this.#onChange = onChange;
+  }
+
+  /** `session` is null if the znode was deleted. */
+  set(path: string, session: string | null, atMs: number): void {
+    const lock = parentPath(path);
+    const known = this.#queues.get(lock);
+    const previous = known?.get(nameOf(path));
+    if (session === null ? previous === undefined : !isContender(path)) return;
+    const queue = known ?? new Map<string, string>();
+    this.#queues.set(lock, queue);
+    if (session === null) queue.delete(nameOf(path));
+    else queue.set(nameOf(path), session);
+    const left = this.#changed.get(lock)?.left ?? new Set();
+    if (previous !== undefined) left.add(previous);
+    this.#changed.set(lock, { atMs, left });
+    if (queue.size <= promptContendersMax) this.#evaluate(lock);
+  }
+
+  flush(): void {
+    for (const lock of this.#changed.keys()) this.#evaluate(lock);
+  }
+
+  #evaluate(lock: string): void {
+    const { atMs = 0, left = [] } = this.#changed.get(lock) ?? {};
+    const queue = this.#queues.get(lock) ?? new Map<string, string>();
+    this.#changed.delete(lock);
+    if (queue.size === 0) this.#queues.delete(lock);
+    const order = lockQueue(lock, [...queue.keys()]);
+    const holders = new Set(order?.contenders.slice(0, order.holders).map((name) => queue.get(name)));
+    const queued = new Set(queue.values());
+    for (const session of new Set([...left, ...queued])) {
+      const locks = this.#locks.get(session) ?? new Map<string, boolean>();
+      const isHeld = queued.has(session) ? holders.has(session) : undefined;
+      if (locks.get(lock) === isHeld) continue;
+      if (isHeld === undefined) locks.delete(lock);
+      else locks.set(lock, isHeld);
+      if (locks.size === 0) this.#locks.delete(session);
+      else this.#locks.set(session, locks);
+      const shown = [...locks].find(([, held]) => held) ?? [...locks][0];
+      this.#onChange(session, shown === undefined ? null : { path: shown[0], isHeld: shown[1] }, atMs);
+    }
+  }
+}

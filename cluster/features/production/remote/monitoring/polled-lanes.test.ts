@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import type { RemoteServerStatus } from '../../../../api/remote/remote-status.ts';
+import { parseServerState } from '../server-stats.ts';
+import { PolledLanes } from './polled-lanes.ts';
+
+const serving = (mode: string, epoch: number) =>
+  parseServerState(`Zookeeper version: 3.9.3\nZxid: 0x${epoch}00000000\nMode: ${mode}\n`, 1);
+const refused = { kind: 'unreachable', problem: 'refused', words: '' } as const;
+const servers = (...states: readonly RemoteServerStatus['state'][]) =>
+  states.map((state, index) => ({
+    number: index + 1,
+    address: '',
+    atMs: 0,
+    sinceMs: 0,
+    isObserver: false,
+    lastKnown: null,
+    state,
+  }));
+
+it('shows the time between two polls as unknown if something has changed, or if they are far apart', () => {
+  const lanes = new PolledLanes();
+  const before = servers(serving('leader', 2), serving('follower', 1), serving('follower', 2));
+  const after = servers(refused, serving('leader', 3), serving('follower', 2));
+  lanes.update(before, { level: 'healthy' }, 0);
+  lanes.update(before, { level: 'healthy' }, 5_000);
+  for (const atMs of [10_000, 15_000, 50_000]) lanes.update(after, { level: 'degraded' }, atMs);
+  const { writes, members } = lanes.read({ failure: null, fromMs: 0, toMs: null, clients: 4 }, [], 51_000);
+  expect(
+    [writes, ...members.map(({ spans }) => spans)].map((spans) =>
+      spans.map(({ fromMs, state }) => `${fromMs} ${state}`).join(', '),
+    ),
+  ).toEqual([
+    '0 available, 5000 unknown, 10000 available, 15000 unknown, 50000 available',
+    '0 leader, 5000 unknown, 10000 unreachable, 15000 unknown, 50000 unreachable',
+    '0 follower, 5000 unknown, 10000 leader, 15000 unknown, 50000 leader',
+    '0 follower, 5000 unknown, 10000 follower, 15000 unknown, 50000 follower',
+  ]);
+});

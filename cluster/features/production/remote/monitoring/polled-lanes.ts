@@ -1,0 +1,96 @@
+/** The lanes that the polls of a remote ensemble support: the state of each server, and whether writes were possible. */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { CommandInput } from '../../../../api/commands.ts';
+import { eventText } from '../../../../api/history/events.ts';
+import type { LaneMark, Lanes } from '../../../../api/history/lanes.ts';
+import type { TimelineEvent } from '../../../../api/history/timeline.ts';
+import { healthAgeMsMax } from '../../../../api/remote/connection-rules.ts';
+import type { RemoteHealth, RemoteServerStatus } from '../../../../api/remote/remote-status.ts';
+import { asSentence, asTitle } from '../../../../i18n/message.ts';
+import { EnsembleLanes, type MemberState, unknownMember } from '../../../shared/lanes/ensemble-lanes.ts';
+import type { Availability } from '../../../shared/lanes/write-lane.ts';
+import { epochOf } from '../server-stats.ts';
+
+const availabilities: Readonly<Record<RemoteHealth['level'], Availability>> = {
+  healthy: 'available',
+  degraded: 'available',
+  unverified: 'available',
+  noLeader: 'stopped',
+  noQuorum: 'stopped',
+  unreachable: 'unknown',
+  unknown: 'unknown',
+};
+
+const roles: Readonly<Record<string, MemberState['state']>> = {
+  leader: 'leader',
+  standalone: 'leader',
+  follower: 'follower',
+  observer: 'learner',
+  'read-only': 'electing',
+};
+
+const markKinds: Partial<Record<TimelineEvent['kind'], LaneMark['kind']>> = {
+  leaderElected: 'election',
+  memberUnreachable: 'fault',
+  memberRestarted: 'fault',
+};
+
+export class PolledLanes {
+  readonly #lanes = new EnsembleLanes(healthAgeMsMax);
+  #term: number | null = null;
+
+  /** A change has happened at an unknown time since the previous poll. */
+  update(
+    servers: readonly RemoteServerStatus[],
+    { level, unknownReason }: Pick<RemoteHealth, 'level' | 'unknownReason'>,
+    atMs: number,
+  ): void {
+    const lanes = this.#lanes;
+    const epochs = servers.flatMap(({ state }) => (state.kind === 'answered' && epochOf(state)) || []);
+    // A synchronized follower reports a zxid of the previous epoch until the first new transaction.
+    const term = epochs.length === 0 ? null : Math.max(...epochs);
+    const states = servers.map((server) => ({
+      id: server.number,
+      value: unknownReason === undefined ? stateOf(server, term) : unknownMember,
+    }));
+    const state = availabilities[level];
+    const observe = (sinceMs: number, writes: Availability, shown: typeof states) =>
+      lanes.observe({
+        atMs,
+        writes: { state: writes, sinceMs },
+        members: new Map(shown.map(({ id, value }) => [id, { value, sinceMs }])),
+      });
+    const previousMs = lanes.observedAtMs;
+    if (previousMs !== null && atMs - previousMs <= healthAgeMsMax)
+      observe(
+        previousMs,
+        state === lanes.writes.latest && (term === this.#term || state !== 'available') ? state : 'unknown',
+        states.map((it) =>
+          isDeepStrictEqual(it.value, lanes.stateOf(it.id)) ? it : { ...it, value: unknownMember },
+        ),
+      );
+    observe(atMs, state, states);
+    this.#term = term;
+  }
+
+  read(input: CommandInput<'lanes.read'>, events: readonly TimelineEvent[], nowMs: number): Lanes {
+    const marks = events.flatMap((event): LaneMark[] => {
+      const { atMs, member } = event;
+      const kind = markKinds[event.kind];
+      if (kind === undefined) return [];
+      const text = eventText(event, 'zookeeper');
+      const members = member === null ? [] : [member];
+      return [{ kind, atMs, members, label: asTitle(text), text: asSentence(text), by: null }];
+    });
+    return this.#lanes.read(this.#lanes.rangeOf(input, nowMs), nowMs, { marks });
+  }
+}
+
+function stateOf({ state, standing }: RemoteServerStatus, term: number | null): MemberState {
+  if (standing === 'probableLeader') return unknownMember;
+  if (state.kind === 'unreachable') return { ...unknownMember, state: 'unreachable' };
+  if (state.kind === 'notServing') return { ...unknownMember, state: 'electing' };
+  const role = (state.kind === 'answered' && roles[state.mode]) || 'unknown';
+  return { state: role, term: role === 'electing' || role === 'unknown' ? null : term, condition: null };
+}

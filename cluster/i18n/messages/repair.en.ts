@@ -1,0 +1,38 @@
+/** Who has repaired a failure of the local ensemble, how, and how soon it was healthy again. */
+import { defineMessages } from '../message.ts';
+
+export const repairMessages = defineMessages('repair', {
+  operator: 'the operator',
+  autopilot: 'the autopilot',
+  timer: "the fault's timer",
+  outside: 'another process',
+
+  started: 'started {who}',
+  stopped: 'stopped {who}',
+  resumed: 'resumed {who}',
+  restarted: 'restarted {who}',
+  replaced: 'replaced {who}',
+  transferred: 'moved the leadership off {who}',
+  drained: 'moved the clients off {who}',
+  repairedFault: 'repaired the fault "{fault}"',
+  repairedClient: 'repaired the network of {client}',
+  undidFault: 'undid the fault "{fault}"',
+  beganRecovery: 'began a forced recovery',
+  beganRebuild: 'began a rebuild',
+  repairedLabel: 'Repaired',
+  undoneLabel: 'Undone',
+
+  done: '{actor} {action}.',
+  doneAfter: '{actor} {action} after {duration}.',
+  ended: 'The fault "{fault}" no longer has an effect.',
+
+  compared: 'Time to health: {manual} by hand, {autopilot} with the autopilot.',
+  comparedUnaided:
+    'Time to health: {manual} by hand, {autopilot} with the autopilot, which repaired nothing.',
+
+  willStart: 'The autopilot will start member {member}.',
+  willResume: 'The autopilot will resume member {member}.',
+  willRestart: 'The autopilot will restart member {member}.',
+  willReplace: 'The autopilot will replace member {member}.',
+  willNot: 'The autopilot leaves this step to you.',
+});

@@ -1,0 +1,38 @@
+/** Chinese translation of repair.en.ts. */
+import type { Translation } from '../template.ts';
+import type { repairMessages } from './repair.en.ts';
+
+export const repair: Translation<typeof repairMessages> = {
+  operator: '操作员',
+  autopilot: '自动恢复',
+  timer: '故障定时器',
+  outside: '外部进程',
+
+  started: '启动了{who}',
+  stopped: '停止了{who}',
+  resumed: '唤醒了{who}',
+  restarted: '重启了{who}',
+  replaced: '替换了{who}',
+  transferred: '切走了{who}的领导权',
+  drained: '迁走了{who}的客户端',
+  repairedFault: '修复了“{fault}”故障',
+  repairedClient: '修复了 {client} 的网络',
+  undidFault: '撤销了“{fault}”故障',
+  beganRecovery: '发起了强制恢复',
+  beganRebuild: '发起了重建',
+  repairedLabel: '已修复',
+  undoneLabel: '已撤销',
+
+  done: '{actor}{action}。',
+  doneAfter: '{duration}后，{actor}{action}。',
+  ended: '“{fault}”故障已无影响。',
+
+  compared: '恢复耗时：手动 {manual}，自动恢复 {autopilot}。',
+  comparedUnaided: '恢复耗时：手动 {manual}，开启自动恢复 {autopilot}（自动恢复未介入）。',
+
+  willStart: '自动恢复将启动成员 {member}。',
+  willResume: '自动恢复将唤醒成员 {member}。',
+  willRestart: '自动恢复将重启成员 {member}。',
+  willReplace: '自动恢复将替换成员 {member}。',
+  willNot: '自动恢复不处理这一步，需手动操作。',
+};
