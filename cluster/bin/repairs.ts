@@ -20,7 +20,7 @@ const options = new Command('repairs')
   .addOption(new Option('--engine <name>', 'use this engine, whatever the seed selects').choices(engineNames))
   .addHelpText(
     'after',
-    '\nA seed reproduces the failures, but not their timing. The files of a failed run are kept.',
+    '\nEvery third seed has the autopilot. A seed reproduces the failures, but not their timing. The files of a failed run are kept.',
   )
   .parse()
   .opts<{ readonly from: number; readonly seeds: number; readonly engine?: EngineName }>();
@@ -31,12 +31,15 @@ for (let seed = options.from; seed < options.from + options.seeds; seed += 1) {
   const startedMs = performance.now();
   const log = (line: string) =>
     console.log(`  ${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`);
-  const title = `seed ${seed}: ${scenario.engine}, ${scenario.members} members ${scenario.settings.join(' ')}`;
+  const hasAutopilot = seed % 3 === 0;
+  const settings = [...scenario.settings, ...(hasAutopilot ? ['with the autopilot'] : [])];
+  const title = `seed ${seed}: ${scenario.engine}, ${scenario.members} members ${settings.join(' ')}`;
   console.log(title);
   try {
     await runRepair(scenario, {
       folder,
       log,
+      hasAutopilot,
       program: fileURLToPath(new URL('./muster.js', import.meta.url)),
     });
     rmSync(folder, { recursive: true, force: true });

@@ -3,7 +3,10 @@
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import { clipRanges, countIndexes } from '../../api/history/log-ranges.ts';
 
-type Send = <Name extends CommandName>(name: Name, input: CommandInput<Name>) => Promise<CommandOutput<Name>>;
+export type Send = <Name extends CommandName>(
+  name: Name,
+  input: CommandInput<Name>,
+) => Promise<CommandOutput<Name>>;
 
 /**
  * Call before the member starts, and call the result when it has rejoined. Writes continue meanwhile, so the two

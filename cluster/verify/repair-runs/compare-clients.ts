@@ -1,13 +1,16 @@
 /** Compares what the accounts say about each client with that client's own record. */
 
+import type { FaultRecord } from '../../api/faults/faults.ts';
 import type { AffectedClient, FailureExplanation } from '../../api/history/explanations.ts';
+import type { TimeRange } from '../../api/history/lanes.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
 /** The two ends of a connection see an event at different times, especially on a busy machine. */
-const toleranceMs = 500;
+export const toleranceMs = 500;
 
 interface Evidence {
   readonly failures: readonly FailureExplanation[];
+  readonly faults: readonly FaultRecord[];
   readonly record: readonly WitnessEvent[];
   readonly memberAt: (port: number | undefined) => number | undefined;
   /** The znodes of the ledger that exist at the end. */
@@ -87,13 +90,9 @@ function compareEnd(rows: readonly AffectedClient[], events: readonly WitnessEve
   ];
 }
 
-function compareWait(
-  rows: readonly AffectedClient[],
-  events: readonly WitnessEvent[],
-  { failures }: Evidence,
-): Comparison {
-  const endMs = rows.find(({ end }) => end !== null)?.end?.atMs ?? Number.POSITIVE_INFINITY;
-  const waits = events.flatMap(({ kind, atMs, fromMs = atMs }, index) => {
+/** The times for which the client was disconnected or had a request outstanding, until its session ended at `endMs`. */
+export function recordedWaits(events: readonly WitnessEvent[], endMs: number) {
+  return events.flatMap(({ kind, atMs, fromMs = atMs }, index) => {
     if (kind !== 'answered' && kind !== 'failed' && kind !== 'disconnected') return [];
     const state = events.slice(0, index + 1).findLast((event) => /connected|expired/.test(event.kind));
     // Kazoo fails the outstanding requests just before it announces the lost connection.
@@ -102,15 +101,38 @@ function compareWait(
       state?.kind === 'connected' && next?.kind !== 'disconnected'
         ? atMs
         : (events.slice(index).find((event) => event.kind === 'connected')?.atMs ?? endMs);
-    const isInFailure = failures.some((it) => toMs >= it.atMs && fromMs <= (it.account?.endedAtMs ?? toMs));
-    return isInFailure || kind === 'disconnected' ? Math.min(toMs, endMs) - fromMs : [];
+    return { fromMs, toMs: Math.min(toMs, endMs), isDisconnected: kind === 'disconnected' };
   });
-  const recorded = Math.round(Math.max(0, ...waits));
+}
+
+function compareWait(
+  rows: readonly AffectedClient[],
+  events: readonly WitnessEvent[],
+  { failures, faults }: Evidence,
+): Comparison {
+  const endMs = rows.find(({ end }) => end !== null)?.end?.atMs ?? Number.POSITIVE_INFINITY;
+  const waits = recordedWaits(events, endMs).filter(
+    ({ fromMs, toMs, isDisconnected }) =>
+      isDisconnected || failures.some((it) => toMs >= it.atMs && fromMs <= (it.account?.endedAtMs ?? toMs)),
+  );
+  // A client notices a cut only after a timeout. Which clients a member's fault has cut is not recorded.
+  const sinceCuts = (kind: 'client' | 'clientLinks') =>
+    faults.flatMap(({ request: { fault }, client, injectedAtMs: fromMs, healedAtMs }): TimeRange[] => {
+      if (fault.kind !== kind || fault.how !== 'cut' || (client && client.session !== events[0]?.session))
+        return [];
+      const cut = { fromMs, toMs: Math.min(healedAtMs ?? endMs, endMs) };
+      const noticed = waits.filter((wait) => wait.toMs > fromMs && wait.fromMs <= cut.toMs + toleranceMs);
+      return [...(client ? [cut] : []), ...noticed.map(({ toMs }) => ({ fromMs, toMs }))];
+    });
+  const longestOf = (ranges: readonly TimeRange[]) =>
+    Math.round(Math.max(0, ...ranges.map(({ fromMs, toMs }) => toMs - fromMs)));
+  const recorded = longestOf([...waits, ...sinceCuts('client')]);
   const longest = (list: readonly AffectedClient[]) =>
     Math.max(0, ...list.map((row) => row.withoutServiceMs));
   const agrees =
     recorded <= longest(rows) + toleranceMs &&
-    recorded >= longest(rows.filter((row) => !row.isUpperBound)) - toleranceMs;
+    Math.max(recorded, longestOf(sinceCuts('clientLinks'))) >=
+      longest(rows.filter((row) => !row.isUpperBound)) - toleranceMs;
   return ['milliseconds without service', longest(rows), recorded, agrees];
 }
 

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
-import type { DataChange } from '../../api/history/explanations.ts';
+import type { DataChange, FailureExplanation } from '../../api/history/explanations.ts';
 import type { NextStep } from '../../api/recovery/next-step.ts';
 import { workloadRequest } from '../../api/workload/workload.ts';
 import { shellQuote } from '../../base/command-text.ts';
@@ -20,6 +20,7 @@ import { type ConsoleClient, connectConsole } from '../../control/console-server
 import { breakEnsemble } from './break-ensemble.ts';
 import { measureCatchUp } from './compare-catch-up.ts';
 import { compareClients } from './compare-clients.ts';
+import { compareLanes } from './compare-lanes.ts';
 import { type Breakage, deletableTree, type Scenario } from './scenario.ts';
 import { startWitnesses, type WitnessEvent } from './witnesses.ts';
 
@@ -27,6 +28,9 @@ const repairTimeoutMs = 240_000;
 const stepsMax = 30;
 /** The ensemble must stay healthy, and without a step, for this long. */
 const stableMs = 2_500;
+/** How long the operator waits for the autopilot to decide on a step, and to take one that it has announced. */
+const undecidedMsMax = 10_000;
+const announcedMsMax = 90_000;
 
 export interface RunOptions {
   /** An empty folder, which becomes MUSTER_HOME. */
@@ -34,6 +38,8 @@ export interface RunOptions {
   /** The built `muster.js`. */
   readonly program: string;
   readonly log: (line: string) => void;
+  /** The autopilot is on, and the operator takes only the steps that it leaves. */
+  readonly hasAutopilot?: boolean;
   /** Replaces the operator, for example with one who presses buttons. Receives the address of the console. */
   readonly takeStep?: (step: NextStep, address: string) => Promise<void>;
 }
@@ -90,6 +96,7 @@ async function breakAndRepair(run: Run): Promise<void> {
   const { connect, members } = await send(run, 'ensemble.read', {});
   await createTrees(connect);
   const stopWitnesses = await startWitnesses(connect);
+  if (run.hasAutopilot) await send(run, 'autopilot.set', { policy: null, on: true });
   let damaged = 0;
   const apply = async (breakage: Breakage) => {
     const { isApplied, what } = await breakEnsemble(run.client, { breakage, random });
@@ -133,11 +140,20 @@ async function repair(
   let shown = '';
   let compareCatchUp: (() => Promise<string>) | null = null;
   let healthySinceMs: number | null = null;
+  let shownSinceMs = 0;
   for (const untilMs = performance.now() + repairTimeoutMs; performance.now() < untilMs; await sleep(400)) {
     const step = await send(run, 'recovery.next', {});
-    const { health, change } = await send(run, 'ensemble.read', {});
+    const { health, change, autopilot } = await send(run, 'ensemble.read', {});
     const text = `${health.level} [${health.reasons.map(({ kind }) => kind)}] ${step?.title ?? ''}: ${step?.why ?? ''}`;
-    if (text !== shown || (step?.calls.length ?? 0) > 0) run.log([text, ...(step?.preview ?? [])].join(' '));
+    if (text !== shown) shownSinceMs = Date.now();
+    const isLeft =
+      step !== null &&
+      isLeftToOperator(step, {
+        isOn: autopilot.policies.some(({ on }) => on),
+        shownMs: Date.now() - shownSinceMs,
+      });
+    if (text !== shown || isLeft)
+      run.log([text, ...(step?.preview ?? []), step?.autopilot?.text ?? ''].join(' '));
     shown = text;
     if (change?.state === 'failed' && taken.some(({ kind }) => kind === 'replace' || kind === 'finishChange'))
       throw new Error(`the membership change failed: ${change.error?.what}`);
@@ -147,18 +163,47 @@ async function repair(
       if (compareCatchUp !== null) run.log(await compareCatchUp());
       return taken;
     }
-    if (step === null || step.calls.length === 0) continue;
+    if (step === null || !isLeft) continue;
     if (step.kind === 'reset') throw new Error('only "Start again" is left');
     if (taken.push(step) > stepsMax) throw new Error(`${stepsMax} steps did not repair the ensemble`);
     // The files give the number only if the start is the last thing that happens.
-    const isMeasured = step.kind === 'start' && (taken.length > 1 || run.scenario.duringRepair === null);
+    const isMeasured =
+      step.kind === 'start' && !run.hasAutopilot && (taken.length > 1 || run.scenario.duringRepair === null);
     compareCatchUp = isMeasured
       ? await measureCatchUp((name, input) => send(run, name, input), step.member ?? 0)
       : null;
-    await (run.takeStep?.(step, run.address) ?? takeStep(run, step));
+    await (run.takeStep?.(step, run.address) ?? takeStep(run, step)).catch(async (failure: unknown) => {
+      if (!(await isUnforeseenRefusal(run, step))) throw failure;
+      run.log(`member ${step.member} has refused its directory`);
+      compareCatchUp = null;
+    });
     if (taken.length === 1) await afterFirstStep?.();
   }
   throw new Error(`the ensemble is not healthy after ${repairTimeoutMs / 1_000} s`);
+}
+
+/** Throws if the autopilot does not take a step that it has announced. */
+function isLeftToOperator(
+  { calls, autopilot, title }: NextStep,
+  { isOn, shownMs }: { readonly isOn: boolean; readonly shownMs: number },
+): boolean {
+  if (calls.length === 0) return false;
+  if (autopilot === undefined) return !isOn || shownMs > undecidedMsMax;
+  if (autopilot.atMs !== null && shownMs > announcedMsMax)
+    throw new Error(`the autopilot has not taken the step "${title}"`);
+  return autopilot.atMs === null;
+}
+
+/** A start is offered without an inspection, so only the member finds files that were damaged before its exit. */
+async function isUnforeseenRefusal(run: Run, { kind, member }: NextStep): Promise<boolean> {
+  const { engine, breakages, duringRepair } = run.scenario;
+  const wasDamaged = [...breakages, duringRepair].some((it) => it?.kind === 'files');
+  if (kind !== 'start' || engine === 'zookeeper' || !wasDamaged) return false;
+  const { health } = await send(run, 'ensemble.read', {});
+  return (
+    health.level === 'degraded' &&
+    health.reasons.some((it) => it.kind === 'directoryRefused' && it.member === member)
+  );
 }
 
 async function takeStep(run: Run, { calls, kind }: NextStep): Promise<void> {
@@ -206,25 +251,38 @@ async function checkAccounts(
   },
 ): Promise<void> {
   const { mayLoseData, record } = facts;
-  const open = (await send(run, 'fault.list', {})).filter(({ state }) => state !== 'healed');
+  const faults = await send(run, 'fault.list', {});
+  const open = faults.filter(({ state }) => state !== 'healed');
   if (open.length > 0) throw new Error(`faults remain: ${open.map(({ request }) => request.fault.kind)}`);
   const { connect } = await send(run, 'ensemble.read', {});
   const kept = await readTree(connect, '/ledger');
   const left = await readTree(connect, deletableTree.path);
   // The accounts are read before the workload is checked, so that they cannot repeat its verdict.
   const failures = await send(run, 'explanation.read', { id: null, all: true, count: 1_000 });
-  writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record }));
+  const memberAt = (port: number | undefined) =>
+    facts.members.find(({ clientPort }) => clientPort === port)?.id;
+  const hasFault = (kind: string) => faults.some(({ request }) => request.fault.kind === kind);
+  const { lanes, ...drawn } = await compareLanes((name, input) => send(run, name, input), {
+    record,
+    memberAt,
+    hasOtherWriters: run.scenario.hasWorkload || hasFault('load'),
+    hasWrongClock: hasFault('skewClock'),
+  });
+  writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record, lanes }));
   for (const { sentences, account } of failures)
-    run.log([sentences[0], ...Object.values(account?.answers ?? {})].join(' | '));
+    run.log([sentences[0], ...Object.values(account?.answers ?? {}), account?.summary?.repair].join(' | '));
   const total = (kind: DataChange['kind']) =>
     failures
       .flatMap(({ account }) => account?.data ?? [])
       .reduce((sum, change) => sum + (change.kind === kind ? change.count : 0), 0);
-  const memberAt = (port: number | undefined) =>
-    facts.members.find(({ clientPort }) => clientPort === port)?.id;
-  const { count, problems } = compareClients({ failures, record, kept, memberAt });
+  const { count, problems } = compareClients({ failures, faults, record, kept, memberAt });
+  run.log(
+    `${drawn.count - drawn.problems.length} of ${drawn.count} statements of the lanes agree with the record and the files`,
+  );
   run.log(`${count - problems.length} of ${count} statements agree with the clients' record`);
-  if (problems.length > 0) throw new Error(problems.join('; '));
+  if (problems.length + drawn.problems.length > 0)
+    throw new Error([...problems, ...drawn.problems].join('; '));
+  await checkRepairActors(run, failures);
   if (failures.some(({ isOver, lastCauseAtMs }) => !isOver && lastCauseAtMs !== undefined))
     throw new Error('an account has not ended');
   if (total('lost') === 0 && total('deleted') !== deletableTree.children + 1 - left.size)
@@ -243,4 +301,21 @@ async function checkAccounts(
     failures.every(({ account }) => String(account?.answers.data).startsWith('No acknowledged'))
   )
     throw new Error(`the workload lost ${lostCount} writes, which no account reports`);
+}
+
+/** Compares the repairs that are credited to the autopilot with the events of its actions. */
+async function checkRepairActors(run: Run, failures: readonly FailureExplanation[]): Promise<void> {
+  const events = await send(run, 'timeline.read', { after: 0 });
+  const actions = events.filter(({ kind }) => kind === 'autopilotActed');
+  const repairs = failures.flatMap(({ account }) => account?.events ?? []);
+  const unfounded = repairs.find(
+    ({ by, atMs }) => by === 'autopilot' && !actions.some((it) => it.atMs <= atMs),
+  );
+  if (unfounded !== undefined) throw new Error(`no action of the autopilot precedes "${unfounded.text}"`);
+  const resumptions = actions.filter(
+    ({ facts, level }) => facts['act'] === 'resume' && level === 'info',
+  ).length;
+  const credited = repairs.filter(({ text }) => String(text).startsWith('The autopilot resumed')).length;
+  if (credited !== resumptions)
+    throw new Error(`the autopilot has resumed ${resumptions} members, not ${credited}`);
 }
