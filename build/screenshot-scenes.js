@@ -178,7 +178,7 @@ export const scenes = {
   experiment: {
     hash: '#/overview',
     prepare: async (page) => {
-      await page.locator('main button:has(.lucide-skull)').click();
+      await page.locator('main section button').first().click();
       await page.locator('main button:has(.lucide-list-ordered)').waitFor();
       await page.waitForTimeout(3_000);
     },
@@ -187,7 +187,7 @@ export const scenes = {
     hash: '#/overview',
     prepare: async (page, muster) => {
       await muster('heal');
-      await page.locator('main button:has(.lucide-lock-keyhole)').click();
+      await page.locator('main section button').nth(4).click();
       // The session of the holder expires after six seconds.
       await page.waitForTimeout(11_000);
     },
@@ -211,7 +211,6 @@ export const scenes = {
   past: {
     hash: '#/overview',
     prepare: async (page) => {
-      await page.locator('main [role=switch]').check();
       for (let step = 0; step < 2; step += 1) {
         await page.keyboard.press(',');
         await page.waitForTimeout(700);

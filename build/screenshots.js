@@ -53,7 +53,6 @@ async function captureScenes(browser, { address, muster, theme, language }) {
     colorScheme: theme === 'dark' ? 'dark' : 'light',
     reducedMotion: 'reduce',
   });
-  await context.addInitScript(`localStorage['muster.preferences'] ??= '{"tourSeen":true}'`);
   const page = await context.newPage();
   page.setDefaultTimeout(stepTimeoutMs);
   page.on('console', (message) => message.type() === 'error' && console.error(`page: ${message.text()}`));

@@ -38,10 +38,6 @@ describe.skipIf(isZooKeeperMissing)('the choice of engine', { tags: ['posix'] },
     install('shell', `echo Welcome; export TERMINAL=open PATH="${home}:$PATH"; eval "$4"`);
     vi.stubEnv('SHELL', join(home, 'shell')).stubEnv('TERMINAL', undefined);
     writeFileSync(
-      join(home, 'preferences.json'),
-      JSON.stringify({ format: 1, settings: { tourSeen: true } }),
-    );
-    writeFileSync(
       join(home, 'engine.json'),
       JSON.stringify({ format: 1, zookeeperHome: join(home, 'missing') }),
     );

@@ -73,7 +73,6 @@ beforeAll(async () => {
       directories: { ...config.directories, output },
     },
   });
-  writeFileSync(join(folder, 'preferences.json'), '{"settings":{"tourSeen":true}}');
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 

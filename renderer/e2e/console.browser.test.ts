@@ -11,7 +11,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { closeCodes, socketPath } from '../../cluster/api/protocol.ts';
 import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server.ts';
 import { sampleEntry, sampleMember, samplePage, sampleReport } from '../store/testing/samples.ts';
-import { accessibilityViolations, hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium, launchChromium } from '../testing/chromium.ts';
 import { takePageErrors } from '../testing/page-errors.ts';
 import { trackRequests, untilLoaded } from '../testing/page-loading.ts';
 import { createSiteServer } from '../testing/scripted-site.ts';
@@ -79,7 +79,6 @@ function createScriptedServer(): ScriptedServer {
 
 async function open(hash: string, options: BrowserContextOptions = {}, token = scriptedToken): Promise<Page> {
   const context = await browser.newContext({ viewport: large, reducedMotion: 'reduce', ...options });
-  await skipTour(context);
   const page = await context.newPage();
   trackRequests(page);
   await page.goto(`${origin}/#token=${token}`);

@@ -121,7 +121,7 @@ async function expectDrillScreenToFit(...sections: readonly string[]): Promise<v
 }
 
 async function switchLanguage(language: 'en' | 'zh'): Promise<void> {
-  live.setPreferences({ tourSeen: true, language });
+  live.setPreferences({ language });
   await page.reload();
 }
 
@@ -198,7 +198,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     const drill = page.url();
     await page.close();
     page = await live.page('#/drills');
-    live.setPreferences({ tourSeen: true, theme: 'dark' });
+    live.setPreferences({ theme: 'dark' });
     await page.getByRole('button', { name: 'Continue', exact: true }).click();
     await drillPanel().waitFor();
     expect(new URL(page.url()).origin).toBe(new URL(drill).origin);

@@ -60,18 +60,20 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('menuitem', { name: /Kill/ }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Kill (-9)' }).click();
     await page.getByRole('button', { name: `Member ${id}: Crashed` }).waitFor();
-    await health(/Degraded: 2 of 3, can lose 0/).waitFor();
+    await health(/Degraded: 2 of 3, none to spare/).waitFor();
     await leader().waitFor();
     expect(await leader().getAttribute('aria-label')).not.toBe(name);
+    await page.getByRole('tab', { name: 'Events' }).click();
     await page.getByRole('log').getByText(`Member ${id} was killed`).waitFor();
 
+    await page.getByRole('tab', { name: 'Members' }).click();
     await page.getByRole('button', { name: `Actions for member ${id}` }).click();
     await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
     await health(/Healthy: 3 of 3/).waitFor();
   });
 
-  it('isolates the leader and heals the partition', async () => {
-    await page.getByRole('button', { name: 'Inject fault' }).click();
+  it('isolates the leader and repairs the network', async () => {
+    await page.getByRole('link', { name: 'Faults', exact: true }).click();
     await page.getByRole('tab', { name: 'Links' }).click();
     await page.getByRole('button', { name: 'Isolate leader' }).click();
     await page.getByRole('button', { name: 'Cut', exact: true }).click();

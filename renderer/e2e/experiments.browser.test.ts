@@ -16,13 +16,13 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     live = await LiveConsole.open(['--engine', process.env['TEST_ENGINE'] ?? 'raft']);
     page = await live.page('#/overview', {
       viewport: { width: 1280, height: 720 },
-      showsDetails: false,
       reducedMotion: 'no-preference',
     });
   });
   afterAll(() => live?.close());
 
   const outcome = () => page.getByRole('region', { name: 'What happened' });
+  const lane = (text: RegExp) => page.getByRole('figure', { name: 'Timeline' }).getByText(text);
   const press = (name: string | RegExp) =>
     page.getByRole('button', { name, disabled: false }).first().press('Enter');
 
@@ -31,33 +31,29 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await untilLoaded(page);
     // An overloaded machine can cause an election, whose explanation adds these controls.
     const controls = (await visibleControls(page)).filter(
-      ({ name }) => !/Step through it|Compare the members/.test(name),
+      ({ name }) => !/Step through it|Details/.test(name),
     );
-    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(27);
+    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(42);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it('kill the leader, explain the election step by step and end with the repair, by keyboard', async () => {
     await press(/Kill the leader/);
     await outcome()
-      .getByRole('status')
-      .getByText(/^The leader \(member \d\) was killed/)
+      .getByRole('heading', { name: /^The leader \(member \d\) was killed/ })
       .waitFor();
-    await outcome()
-      .getByText(/elected member \d in/)
-      .waitFor();
-    await outcome()
-      .getByText(/moved to another member/)
-      .waitFor();
-    await outcome().getByRole('figure').getByText('Cause', { exact: true }).waitFor();
-    await outcome().getByText('No acknowledged write was lost.').waitFor();
+    await expect.poll(() => outcome().getByRole('definition').allInnerTexts()).toEqual([expect.stringMatching(/^[\d.]+ m?s$/), '0', '0']);
+    await lane(/^Writes: .*Stopped [\d.]+ m?s; [\d:.]+ Acknowledged/).waitFor();
+    await lane(/^Member \d: .*Follower.*Leader/).waitFor();
+    await lane(/^Member \d: .*Leader.*Down$/).waitFor();
+    await page.getByRole('link', { name: /Member \d ?The log ends at .* behind/ }).waitFor();
     await page
       .getByRole('button', { name: /^Workload client .* on member/ })
       .first()
       .waitFor();
-    const chart = await outcome().getByRole('figure').first().boundingBox();
-    const step = await outcome().getByRole('region', { name: 'Next step' }).boundingBox();
-    expect(chart && step && chart.y + chart.height <= step.y && step.y + step.height <= 720).toBe(true);
+    await outcome().getByRole('region', { name: 'Next step' }).waitFor();
+    expect(await page.getByRole('main').evaluate((main) => main.scrollHeight - main.clientHeight)).toBe(0);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(await clippedContent(page)).toEqual([]);
     await press('Step through it');
     await page.getByRole('option', { name: /^1\. /, selected: true }).waitFor();
@@ -74,6 +70,18 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.getByRole('button', { name: /Stop the traffic/ }).waitFor();
   });
 
+  it('replay the ring while the pointer drags along the lanes', async () => {
+    const down = page.locator('[data-lane^=member]').getByTitle('Down').first();
+    await page.locator('[data-lane=writes]').hover({ position: { x: 4, y: 4 } });
+    await page.mouse.down();
+    await page.getByRole('region', { name: 'Replay', exact: true }).waitFor();
+    await down.hover();
+    await page.getByRole('img', { name: /^Member \d: Crashed$/ }).waitFor();
+    await page.mouse.up();
+    await press('Back to live');
+    await outcome().waitFor();
+  });
+
   it('expire a client from the ring, and name its znode until it is back', async () => {
     const register = async () => {
       const client = createZkClient({ servers: live.connectString, sessionTimeoutMs: 30_000 });
@@ -85,13 +93,15 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.getByLabel(/Expire its session/).check();
     expect(await accessibilityViolations(page)).toEqual([]);
     await press(/^Inject/);
-    await outcome()
-      .getByText(/znode \/worker was lost .* has no successor/)
-      .waitFor();
+    await lane(/^\/worker: .*Session expired$/).waitFor();
+    await press('Details');
+    const details = page.getByRole('dialog');
+    await details.getByText(/znode \/worker was lost .* has no successor/).waitFor();
     await register();
-    await outcome()
+    await details
       .getByText(/^Recovered: \/worker/)
       .waitFor();
+    await page.keyboard.press('Escape');
   });
 
   it.each([

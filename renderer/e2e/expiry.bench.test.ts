@@ -10,7 +10,7 @@ const frameBudgetMs = 50;
 it('has no long task while 1,000 sessions expire together', async () => {
   const live = await LiveConsole.open();
   onTestFinished(() => live.close());
-  const page = await live.page('#/overview', { showsDetails: false });
+  const page = await live.page('#/overview');
   const clients = Array.from({ length: sessions }, () =>
     createZkClient({ servers: live.connectString, sessionTimeoutMs: 20_000 }),
   );
@@ -22,7 +22,7 @@ it('has no long task while 1,000 sessions expire together', async () => {
   await page.getByTitle(/clients on member 1/).waitFor();
   const { longestMs } = await measurePage({ browser: await live.launchBrowser(), page }, async () => {
     await live.muster('fault', 'inject', 'clientLinks', 'all', 'mode=cut', 'clients=1');
-    await page.getByRole('definition').getByText(`${sessions} sessions expired`).waitFor();
+    await page.getByRole('definition').getByText(sessions.toLocaleString('en'), { exact: true }).waitFor();
     await goTo(page, '#/sessions');
     await page.getByRole('heading', { name: /Recently ended sessions \(1,?000\)/ }).waitFor();
   });

@@ -31,7 +31,7 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
     await page.keyboard.press('Escape');
     await page
       .getByRole('region', { name: 'Active faults' })
-      .getByRole('button', { name: 'Heal everything' })
+      .getByRole('button', { name: 'Undo all faults' })
       .click();
     await page.getByText(/all checks passed/).waitFor();
     await link(1, 3, 'up').waitFor();
@@ -49,7 +49,7 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
       .getByRole('button', { name: `Resume member ${member}` })
       .waitFor();
     await goTo(page, '#/faults');
-    await page.getByRole('button', { name: /^Heal: Pause/ }).click();
+    await page.getByRole('button', { name: /^Undo: Pause/ }).click();
     await page.getByText('No active faults.').waitFor();
   });
 

@@ -28,7 +28,7 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
 
   beforeAll(async () => {
     live = await LiveConsole.open([], buildFolders.production);
-    live.setPreferences({ tourSeen: true, showsDetails: true, language: 'en' });
+    live.setPreferences({ language: 'en' });
     browser = await launch({
       browser: 'firefox',
       executablePath,

@@ -22,12 +22,13 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.context().close();
   });
 
-  it('offers the tour only once and creates a first znode', async () => {
-    page = await live.page('#/overview', { firstTime: true });
-    const welcome = page.getByRole('region', { name: 'Get started' });
-    await welcome.waitFor();
+  it('offers one drill, has the tour in the settings, and creates a first znode', async () => {
+    page = await live.page('#/overview');
+    const firstDrill = page.getByRole('link', { name: 'Take the first drill' });
+    await firstDrill.waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    await welcome.getByRole('button', { name: 'Take the tour' }).click();
+    await goTo(page, '#/settings');
+    await page.getByRole('button', { name: 'Show the tour again' }).click();
     const tour = page.getByRole('region', { name: 'Tour' });
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Next' }).click();
@@ -37,7 +38,7 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.reload();
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
     await untilLoaded(page);
-    expect(await tour.or(welcome).count()).toBe(0);
+    expect(await tour.count()).toBe(0);
 
     await goTo(page, '#/znodes/first');
     await page.getByRole('button', { name: 'Create it' }).click();
@@ -60,7 +61,7 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('dialog', { name: 'Kill member 3?' }).waitFor();
     await page.keyboard.press('Enter');
-    await page.getByText('Degraded: 2 of 3, can lose 0').waitFor();
+    await page.getByText('Degraded: 2 of 3, none to spare').waitFor();
     await page.keyboard.press('h');
     await page.getByRole('dialog').getByRole('button', { name: 'Start member 3' }).focus();
     await page.keyboard.press('Enter');

@@ -1,7 +1,7 @@
 /** Uses the Lab by keyboard alone. It needs no ensemble, so the server is scripted. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityViolations, hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium, launchChromium } from '../testing/chromium.ts';
 import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
 
 const tabsMax = 80;
@@ -33,7 +33,6 @@ describe.skipIf(!hasChromium)('the Lab', () => {
 
   it('loads on demand and works by keyboard', async () => {
     const page = await browser.newPage({ viewport: { width: 1024, height: 700 }, locale: 'en-US' });
-    await skipTour(page.context());
     const scripts: Promise<string>[] = [];
     page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text()));
     /** Text of the cores, the lessons and the labels. */

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commands } from '../../cluster/api/commands.ts';
 import type { ScriptedServer } from '../bridge/testing/scripted-server.ts';
 import { noon, sampleEvent, samplePage } from '../store/testing/samples.ts';
-import { hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
+import { hasChromium, launchChromium } from '../testing/chromium.ts';
 import { goTo } from '../testing/live-console.ts';
 import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
 import { sessionList } from '../testing/session-list.ts';
@@ -47,7 +47,6 @@ describe.skipIf(!hasChromium)('large lists', () => {
     populate(site.server);
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-    await skipTour(page.context());
     await page.goto(site.address);
     await page.locator('main').waitFor();
   });

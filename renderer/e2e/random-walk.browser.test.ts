@@ -24,7 +24,7 @@ const situations: Readonly<Record<string, (live: LiveConsole, servers: string) =
     return live.page();
   },
   async 'an experiment'(live) {
-    const page = await live.page('#/overview', { showsDetails: false });
+    const page = await live.page('#/overview');
     await page.getByRole('button', { name: /Kill the leader/ }).click();
     await page.getByRole('button', { name: 'Step through it' }).waitFor();
     return page;

@@ -10,10 +10,11 @@ let page: Page;
 const member = (text: string) => page.getByRole('img', { name: new RegExp(`^Member ${text}$`) });
 const replayBanner = () => page.getByRole('region', { name: 'Replay', exact: true });
 const eventButton = (text: RegExp) =>
-  page.getByRole('region', { name: 'Events' }).getByRole('button', { name: text });
+  page.getByRole('region', { name: 'Events', exact: true }).getByRole('button', { name: text });
 
-/** Opens the replay at the timeline event with this text. */
+/** Opens the replay at the event with this text. */
 async function replayFromEvent(text: string): Promise<void> {
+  await page.getByRole('tab', { name: 'Events' }).click();
   const line = page.getByRole('log').getByText(text, { exact: true }).locator('..');
   await line.getByRole('link').first().click();
 }
@@ -53,6 +54,8 @@ describe.skipIf(!hasChromium)('replay', () => {
   }, 300_000);
 
   it('is read-only and returns to the live view with the L key', async () => {
+    await page.getByRole('tab', { name: 'Members' }).click();
+    await page.getByRole('table').waitFor();
     expect(
       await page
         .getByRole('main')
@@ -60,6 +63,7 @@ describe.skipIf(!hasChromium)('replay', () => {
         .count(),
     ).toBe(0);
     expect(page.url()).toMatch(/overview\?at=\d+$/);
+    await page.getByRole('tab', { name: 'Timeline' }).click();
     await page.getByRole('slider', { name: 'Playback position' }).focus();
     await page.keyboard.press('l');
     await page.getByRole('button', { name: /^Member \d: Leader$/ }).waitFor();

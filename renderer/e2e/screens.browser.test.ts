@@ -55,7 +55,7 @@ describe.skipIf(!hasChromium)('every screen at 1280×720', () => {
   }
 
   it('has no clipped controls or text in English', async () => {
-    page = await live.page('#/overview', { viewport, firstTime: true });
+    page = await live.page('#/overview', { viewport });
     expect(await visitAll(() => clippedContent(page))).toEqual([]);
   });
 
@@ -85,7 +85,7 @@ describe.skipIf(!hasChromium)('every screen at 1280×720', () => {
   });
 
   it('has no clipped controls or text, and no untranslated sentences, in Chinese', async () => {
-    page = await live.page('#/overview', { viewport, firstTime: true, locale: 'zh-CN' });
+    page = await live.page('#/overview', { viewport, locale: 'zh-CN' });
     await page.getByRole('heading', { name: '集群', exact: true }).waitFor();
     const problems = await visitAll(async () => {
       expect(await page.locator('main').innerText(), page.url()).toMatch(/\p{Script=Han}/u);

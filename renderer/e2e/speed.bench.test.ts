@@ -1,7 +1,8 @@
 // `npm run bench-console`: checks the console's speed and memory budgets in Chromium with a scripted server.
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { noon, sampleEntry, sampleEvent, samplePage } from '../store/testing/samples.ts';
+import { fullLanes } from '../store/testing/lane-samples.ts';
+import { noon, sampleEntry, sampleEvent, sampleMember, samplePage, sampleReport } from '../store/testing/samples.ts';
 import { fullChromiumPath, launchChromium } from '../testing/chromium.ts';
 import { goTo } from '../testing/live-console.ts';
 import { heapBytes, measurePage, type PagePerformance } from '../testing/page-performance.ts';
@@ -128,6 +129,7 @@ describe('console performance', () => {
 
   it('shows 5,000 events a second', async () => {
     await open('#/overview');
+    await page.getByRole('tab', { name: 'Events' }).click();
     const { perSecondMs, longestMs } = await measurePage({ browser, page }, () => publishEvents(500, 30));
     checkBudget('5,000 events/s: CPU time per second', perSecondMs, { budget: 500, unit: 'ms' });
     checkBudget('5,000 events/s: longest task', longestMs, { budget: 50, unit: 'ms' });
@@ -137,6 +139,7 @@ describe('console performance', () => {
     'keeps heap usage stable under a continuous event stream',
     async () => {
       await open('#/overview');
+      await page.getByRole('tab', { name: 'Events' }).click();
       const devTools = await page.context().newCDPSession(page);
       await publishEvents(500, 30);
       const before = await heapBytes(devTools);
@@ -147,6 +150,35 @@ describe('console performance', () => {
     },
     180_000 + minutes * 120_000,
   );
+
+  it('zooms and drags along an hour of seven members and 1,000 sessions', async () => {
+    const { server } = site;
+    const logTerms = [1, 2, 3].map((term) => ({ term, from: term * 1_000 - 999, to: term * 1_000 }));
+    const ids = [1, 2, 3, 4, 5, 6, 7];
+    const reportedAtMs = Date.now() + 3_600_000;
+    server.publish({ members: ids.map((id) => sampleMember(id, { reportedAtMs, report: sampleReport({ logTerms }) })) });
+    server.responses.set('lanes.read', fullLanes(ids, Date.now()));
+    await open('#/overview');
+    const slider = page.getByRole('slider', { name: 'Playback position' });
+    const devTools = await page.context().newCDPSession(page);
+    const explore = async () => {
+      await slider.hover();
+      await page.keyboard.down('Control');
+      for (let step = 0; step < 40; step += 1) await page.mouse.wheel(0, step < 20 ? -20 : 20);
+      await page.keyboard.up('Control');
+      await page.mouse.down();
+      await page.mouse.move(300, 800, { steps: 40 });
+      await page.mouse.up();
+      await slider.press('End');
+    };
+    await explore();
+    const before = await heapBytes(devTools);
+    const { longestMs } = await measurePage({ browser, page }, explore);
+    checkBudget('full timeline: longest task', longestMs, { budget: 50, unit: 'ms' });
+    for (let round = 0; round < 5; round += 1) await explore();
+    const growthMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
+    checkBudget('full timeline: heap growth', growthMiB, { budget: 5, unit: 'MiB' });
+  });
 
   it('loads the first page within the time and size budgets', async () => {
     const startedMs = performance.now();

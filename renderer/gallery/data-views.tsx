@@ -6,13 +6,14 @@ import { Checklist } from '../ui/checklist.tsx';
 import { CodeEditor } from '../ui/code-editor.tsx';
 import { DataTable } from '../ui/data-table.tsx';
 import { FactList } from '../ui/fact-list.tsx';
+import { LaneChart } from '../ui/lanes/lane-chart.tsx';
+import type { LaneData, SpanStyle } from '../ui/lanes/lane-model.ts';
 import { Message } from '../ui/message.tsx';
 import { Panel } from '../ui/panel.tsx';
 import { ProgressBar } from '../ui/progress-bar.tsx';
 import { Tabs } from '../ui/tabs.tsx';
 import { Tag } from '../ui/tag.tsx';
 import { TimeChart } from '../ui/time-chart.tsx';
-import { TimeTrack } from '../ui/time-track.tsx';
 
 const noonMs = Date.UTC(2026, 0, 1, 12);
 const timesMs = Array.from({ length: 120 }, (_, at) => noonMs + at * 1_000);
@@ -40,7 +41,7 @@ export function DataViews() {
           clock={(atMs) => new Date(atMs).toISOString().slice(11, 19)}
         />
       </Panel>
-      <TimeTrackExample />
+      <LanesExample />
       <Panel title="Checklist">
         <Checklist
           label="Steps"
@@ -129,23 +130,36 @@ export function DataViews() {
   );
 }
 
-function TimeTrackExample() {
-  const [atMs, setAt] = useState(noonMs + 60_000);
+const span = (style: SpanStyle, from: number, to: number) => ({
+  style,
+  label: style,
+  fromMs: noonMs + from * 1_000,
+  toMs: noonMs + to * 1_000,
+});
+const lanes: LaneData = {
+  lanes: [
+    [span('ok', 0, 30), span('stopped', 30, 30.1), span('ok', 30.1, 100), span('unknown', 100, 120)],
+    [span('leader', 0, 20), span('impairedLeader', 20, 40), span('down', 40, 70), span('warn', 70, 120)],
+    [span('neutral', 0, 30), span('stopped', 30, 60), span('held', 60, 120)],
+  ].map((spans, at) => ({ key: String(at), group: 'all', name: `Lane ${at + 1}`, spans })),
+  marks: [
+    { atMs: noonMs + 30_000, label: 'Killed', text: 'It was killed.', tone: 'bad', icon: X, isMinor: false },
+    { atMs: noonMs + 70_000, label: 'Started', text: 'It started.', tone: 'ok', icon: Play, isMinor: true },
+  ],
+};
+
+function LanesExample() {
+  const [atMs, setAt] = useState<number | null>(noonMs + 80_000);
   return (
-    <Panel title="Time track">
+    <Panel title="Lanes">
       <div className="flex px-3 pb-3">
-        <TimeTrack
-          label="Playback position"
-          text="12:01:00"
+        <LaneChart
+          label="Three lanes over two minutes"
+          data={lanes}
           range={{ fromMs: noonMs, toMs: noonMs + 120_000 }}
-          atMs={atMs}
-          marks={[
-            { key: 'down', atMs: noonMs + 30_000, label: 'Member 1 was killed', tone: 'bad', icon: X },
-            { key: 'back', atMs: noonMs + 50_000, label: 'Member 1 started', tone: 'ok', icon: Play },
-          ]}
-          gaps={[{ fromMs: noonMs + 80_000, toMs: noonMs + 90_000 }]}
-          stepMs={1_000}
-          onSeek={setAt}
+          originMs={noonMs + 30_000}
+          clock={(ms) => new Date(ms).toISOString().slice(11, 23)}
+          cursor={{ label: 'Playback position', text: '12:01:20', atMs, onSeek: setAt }}
         />
       </div>
     </Panel>

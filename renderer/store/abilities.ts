@@ -6,7 +6,7 @@
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
 import { type Screen, type SettingsSection, settingsSectionNames } from './route.ts';
 import { screenNames } from './screens.ts';
-import { selectIsUnassisted, selectReplayTime } from './selectors.ts';
+import { selectIsUnassisted } from './selectors.ts';
 import type { AppState } from './state.ts';
 
 /**
@@ -92,9 +92,3 @@ const unlisted: Readonly<Record<ConsolePurpose, readonly Screen[]>> = {
 
 export const selectUnlistedScreens = (state: AppState): readonly Screen[] =>
   unlisted[state.run.facts?.purpose ?? 'ensemble'];
-
-/** Whether the console shows the experiments in place of the details. A drill, a rehearsal and a replay never do. */
-export const selectHidesDetails = (state: AppState): boolean =>
-  (state.run.facts?.purpose ?? 'ensemble') === 'ensemble' &&
-  !state.preferences.chosen.showsDetails &&
-  selectReplayTime(state) === null;

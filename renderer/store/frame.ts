@@ -1,5 +1,6 @@
 /** Which global overlays are open: the palette, dialogs, the runbook, the timeline and the tour. */
 import type { PageName } from '../../cluster/api/runbook/runbook.ts';
+import type { WorkloadProfile } from '../../cluster/api/workload/workload.ts';
 import type { Failure } from './failure.ts';
 import type { MemberOperation } from './operation.ts';
 import type { Screen } from './route.ts';
@@ -45,6 +46,8 @@ export interface FrameState {
   readonly lastTerminal: TerminalTab | null;
   /** The experiment that was last started in this page. */
   readonly experiment: ExperimentRun | null;
+  /** The workload that the user has chosen for the experiments. */
+  readonly traffic: WorkloadProfile | null;
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -63,6 +66,7 @@ export const initialFrame: FrameState = {
   terminal: null,
   lastTerminal: null,
   experiment: null,
+  traffic: null,
   runbook: null,
   pendingOperation: null,
   connections: null,

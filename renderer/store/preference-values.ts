@@ -32,9 +32,6 @@ export interface Preferences {
   readonly contrast: ContrastChoice;
   readonly textSize: TextSize;
   readonly language: Language;
-  /** The Overview shows the members' table, the workload, the replay and the timeline. */
-  readonly showsDetails: boolean;
-  readonly timelineOpen: boolean;
   /** Height of the open timeline in CSS pixels. */
   readonly timelineHeight: number;
   readonly surprise: SurpriseChoices;
@@ -42,8 +39,6 @@ export interface Preferences {
   readonly finishedLessons: readonly string[];
   /** Overrides of the default shortcuts. */
   readonly shortcuts: ShortcutOverrides;
-  /** Set once the user has answered the first start's offer or ended the tour. */
-  readonly tourSeen: boolean;
   /** Makes the server reject all writes from this console. */
   readonly readOnly: boolean;
   /** Recently used palette items, newest first. */

@@ -9,7 +9,7 @@ import type { Screen } from './route.ts';
 export type TimelineDisplay = 'open' | 'collapsed' | 'hidden';
 
 /** The groups of the sidebar. Every console offers the `shared` screens, if necessary in the local ensemble's. */
-export const sidebarGroups = ['shared', 'ensemble', 'bottom'] as const;
+export const sidebarGroups = ['ensemble', 'shared', 'bottom'] as const;
 export type SidebarGroup = (typeof sidebarGroups)[number];
 
 interface ScreenRow {
@@ -22,16 +22,11 @@ interface ScreenRow {
   readonly hasOwnTabs?: true;
   /** The default shortcut. */
   readonly keys: string;
-  readonly timeline: TimelineDisplay;
+  readonly timeline: Exclude<TimelineDisplay, 'open'>;
 }
 
 export const screens: Readonly<Record<Screen, ScreenRow>> = {
-  clusters: { label: 'nav.clusters', place: 'shared', keys: 'g u', timeline: 'hidden' },
-  diagnose: { label: 'nav.diagnose', place: 'shared', keys: 'g i', timeline: 'hidden' },
-  drills: { label: 'nav.drills', place: 'shared', hasOwnTabs: true, keys: 'g d', timeline: 'hidden' },
-  lab: { label: 'nav.lab', place: 'drills', hasOwnTabs: true, keys: 'g a', timeline: 'hidden' },
-  overview: { label: 'nav.overview', place: 'ensemble', hasOwnTabs: true, keys: 'g o', timeline: 'open' },
-  faults: { label: 'nav.faults', place: 'overview', keys: 'g f', timeline: 'collapsed' },
+  overview: { label: 'nav.overview', place: 'ensemble', keys: 'g o', timeline: 'hidden' },
   znodes: { label: 'nav.znodes', place: 'ensemble', keys: 'g z', timeline: 'hidden' },
   sessions: { label: 'nav.sessions', place: 'znodes', keys: 'g e', timeline: 'collapsed' },
   logs: {
@@ -43,8 +38,13 @@ export const screens: Readonly<Record<Screen, ScreenRow>> = {
   },
   log: { label: 'nav.log', place: 'logs', keys: 'g l', timeline: 'collapsed' },
   metrics: { label: 'nav.metrics', place: 'ensemble', keys: 'g m', timeline: 'collapsed' },
+  faults: { label: 'nav.faults', place: 'ensemble', keys: 'g f', timeline: 'collapsed' },
   recovery: { label: 'nav.recovery', place: 'ensemble', keys: 'g r', timeline: 'collapsed' },
   backups: { label: 'nav.backups', place: 'recovery', keys: 'g b', timeline: 'hidden' },
+  drills: { label: 'nav.drills', place: 'shared', hasOwnTabs: true, keys: 'g d', timeline: 'hidden' },
+  lab: { label: 'nav.lab', place: 'drills', hasOwnTabs: true, keys: 'g a', timeline: 'hidden' },
+  clusters: { label: 'nav.clusters', place: 'shared', keys: 'g u', timeline: 'hidden' },
+  diagnose: { label: 'nav.diagnose', place: 'shared', keys: 'g i', timeline: 'hidden' },
   connect: { label: 'nav.connect', place: 'terminal', keys: 'g c', timeline: 'hidden' },
   settings: { label: 'nav.settings', place: 'bottom', keys: 'g s', timeline: 'hidden' },
 };

@@ -92,3 +92,10 @@ export const selectChroot = ({ remote }: AppState): string =>
 
 /** The console shows the practice ensemble, and not a drill, a rehearsal or a remote cluster. */
 export const selectIsPractice = ({ run }: AppState) => run.facts?.purpose === 'ensemble';
+
+export const selectIsAutopilotOn = ({ ensemble }: AppState): boolean =>
+  ensemble.view?.autopilot.policies.some(({ on }) => on) === true;
+
+/** The profile that the user has chosen for the experiments, or else that of the running workload. */
+export const selectTraffic = ({ frame, workload: { view } }: AppState) =>
+  frame.traffic ?? (view?.state === 'running' ? view.request?.profile : undefined) ?? 'mixed';

@@ -37,16 +37,6 @@ export async function launchChromium(executablePath = preferredPath): Promise<Br
   });
 }
 
-export function skipTour(context: BrowserContext): Promise<unknown> {
-  return context.addInitScript(() => {
-    // A new page is blank and has no storage.
-    if (location.protocol === 'about:') return;
-    const key = 'muster.preferences';
-    if (localStorage.getItem(key) === null)
-      localStorage.setItem(key, '{"tourSeen":true,"showsDetails":true}');
-  });
-}
-
 /**
  * Returns the WCAG 2.2 AA and best-practice violations that axe finds. The `region` rule is off while a menu
  * is open: menus render outside all landmarks by design, and they hold the focus.

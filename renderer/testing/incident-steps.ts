@@ -37,7 +37,8 @@ export async function monitorProduction(page: Page, servers: string): Promise<vo
   await page.getByRole('link', { name: /^Healthy: 3 of 3.*orders/ }).waitFor(slowStep);
   await page.getByRole('link', { name: 'Clusters', exact: true }).click();
   await buttonOf(page, 'muster').click();
-  await page.getByRole('button', { name: /^Healthy.*muster/ }).waitFor();
+  await page.getByRole('heading', { name: /muster/, level: 1 }).waitFor();
+  await page.getByRole('button', { name: /^Healthy/ }).waitFor();
 }
 
 export const outageAlert = (page: Page) => page.getByRole('button', { name: /^No quorum: 1 of 3.*orders/ });

@@ -18,13 +18,6 @@ const desktopViewport = { width: 1440, height: 900 } as const;
 /** Without a GPU, animations can double Chromium's CPU time. The benchmarks keep them, because users see them. */
 const reducedMotion = process.env['MUSTER_BENCH_MINUTES'] === undefined ? 'reduce' : 'no-preference';
 
-interface PageOptions extends BrowserContextOptions {
-  /** Shows the offer of the first start. */
-  readonly firstTime?: boolean;
-  /** Most tests use the details of the Overview, so only the first start hides them. */
-  readonly showsDetails?: boolean;
-}
-
 export class LiveConsole {
   readonly #folder: string;
   readonly #instance: ChildProcess;
@@ -69,17 +62,14 @@ export class LiveConsole {
   }
 
   /** Opens a page with a new browser profile and new preferences. A null `hash` stays on the first screen. */
-  async page(
-    hash: string | null = '#/overview',
-    { firstTime = false, showsDetails = !firstTime, ...options }: PageOptions = {},
-  ): Promise<Page> {
+  async page(hash: string | null = '#/overview', options: BrowserContextOptions = {}): Promise<Page> {
     const context = await (await this.launchBrowser()).newContext({
       viewport: desktopViewport,
       locale: 'en-US',
       reducedMotion,
       ...options,
     });
-    this.setPreferences({ tourSeen: !firstTime, showsDetails });
+    this.setPreferences({});
     const page = await context.newPage();
     page.setDefaultTimeout(actionTimeoutMs);
     trackRequests(page);

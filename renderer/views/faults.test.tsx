@@ -65,10 +65,10 @@ describe('faults', () => {
     await click('Slow disk', 'radio');
     const form = within(screen.getByRole('form', { name: 'Slow disk' }));
     form.getByText('Adds 500 ms to every fsync on member 2.');
-    form.getByText(/Stays active until healed/);
+    form.getByText(/Stays active until it is undone/);
     fireEvent.change(form.getByRole('combobox', { name: 'Duration' }), { target: { value: '30000' } });
     await scripted.advance(0);
-    form.getByText(/Heals automatically after 30 s. Healing it restores normal disk speed./);
+    form.getByText(/Is undone automatically after 30 s. Undoing it restores normal disk speed./);
     fireEvent.change(form.getByRole('textbox', { name: 'Delay' }), { target: { value: '700' } });
     fireEvent.change(form.getByRole('textbox', { name: 'Seed' }), { target: { value: 'abc' } });
     await scripted.advance(0);
@@ -97,8 +97,8 @@ describe('faults', () => {
     });
     await open('#/faults');
     await scripted.advance(10_000);
-    screen.getByText('heals in 00:20');
-    await click('Heal: Slow disk f1');
+    screen.getByText('undone in 00:20');
+    await click('Undo: Slow disk f1');
     expect(sent('fault.heal')).toEqual([{ name: 'fault.heal', input: { id: 'f1' } }]);
     screen.getByText('Member 2 did not start.');
   });

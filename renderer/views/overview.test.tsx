@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { WorkloadVerdict } from '../../cluster/api/workload/workload.ts';
+import { sampleVerdict } from '../store/testing/sample-verdict.ts';
 import { idleWorkload, noon, sampleMember } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 
@@ -22,6 +22,11 @@ async function open(hash = '', token?: null): Promise<void> {
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
   fireEvent.click(screen.getByRole(role, { name }));
+  await scripted.advance(0);
+}
+
+async function openTab(name: string): Promise<void> {
+  fireEvent.mouseDown(screen.getByRole('tab', { name }));
   await scripted.advance(0);
 }
 
@@ -73,12 +78,13 @@ describe('application frame', () => {
     screen.getByText('npm run -s muster -- status');
   });
 
-  it('filters the timeline by level and by text', async () => {
+  it('filters the events by level and by text', async () => {
     await open();
+    await openTab('Events');
     await scripted.updateServer((server) =>
       server.emitEvent({ kind: 'memberCrashed', level: 'error', member: 3, facts: { signal: 'SIGKILL' } }),
     );
-    const timeline = within(screen.getByRole('log', { name: 'Timeline' }));
+    const timeline = within(screen.getByRole('log', { name: 'Events' }));
     timeline.getByText('Leader 2 elected');
     await click('Errors', 'radio');
     timeline.getByText('Member 3 crashed');
@@ -93,6 +99,7 @@ describe('application frame', () => {
 describe('Overview screen', () => {
   it("shows the age of an unresponsive member's last report", async () => {
     await open();
+    await openTab('Members');
     scripted.server.ensemble = {
       ...scripted.server.ensemble,
       members: [1, 2].map((id) => sampleMember(id, { reportedAtMs: noon + 12_000 })).concat(sampleMember(3)),
@@ -122,7 +129,7 @@ describe('Overview screen', () => {
     screen.getByText('Kill member 2');
   });
 
-  it('offers to heal everything on the Faults tab while a link is cut', async () => {
+  it('offers to undo all faults on the Faults screen while a link is cut', async () => {
     await open('#/faults');
     await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [2], from: [] } }));
     scripted.server.responses.set('fault.heal', {
@@ -130,16 +137,17 @@ describe('Overview screen', () => {
       stuck: [],
       probes: [{ what: 'link 1 > 2', ok: true, found: 'seen 20 ms ago' }],
     });
-    await click('Heal everything');
+    await click('Undo all faults');
     expect(scripted.server.commands.filter(({ name }) => name === 'fault.heal')).toEqual([
       { name: 'fault.heal', input: { id: null } },
     ]);
-    screen.getByText('Healed 1 fault; all checks passed');
+    screen.getByText('Undid 1 fault; all checks passed');
   });
 
   const openMenu = async (name: string) => {
     fireEvent.pointerDown(screen.getByRole('button', { name }), { button: 0, ctrlKey: false });
     await scripted.advance(0);
+    await click('More actions', 'menuitem');
   };
 
   it('moves focus between members with the arrow keys', async () => {
@@ -217,12 +225,13 @@ describe('Overview screen', () => {
 
   it('starts a workload and reports violated guarantees', async () => {
     await open();
+    await openTab('Workload');
     await click('Start');
     expect(scripted.server.commands.findLast(({ name }) => name === 'workload.start')).toMatchObject({
       name: 'workload.start',
       input: { profile: 'mixed', clients: 8, operationsPerSecond: 50 },
     });
-    scripted.server.responses.set('workload.stop', verdict);
+    scripted.server.responses.set('workload.stop', sampleVerdict);
     await scripted.updateServer((server) => {
       server.workload = { ...idleWorkload, state: 'running' };
       server.publish();
@@ -238,25 +247,3 @@ describe('Overview screen', () => {
     screen.getByText('/muster/a');
   });
 });
-
-const verdict: WorkloadVerdict = {
-  acknowledged: 900,
-  unknown: 3,
-  refused: 0,
-  lostCount: 1,
-  lostByCut: 0,
-  lostSpanMs: 12,
-  unjudged: 0,
-  lost: [{ path: '/muster/a', serial: '17', zxid: '4294967297', acknowledgedAtMs: noon }],
-  resurrected: 1,
-  phantom: 0,
-  duplicate: 0,
-  broken: [],
-  read: 3,
-  unread: [],
-  linearizability: {
-    verdict: 'illegal',
-    summary: 'A read returned a stale value.',
-    counterExample: '<svg/>',
-  },
-};

@@ -45,7 +45,7 @@ function advanceFrames(durationMs: number): void {
 const bar = () => screen.getByRole('slider', { name: 'Playback position' });
 const replayBanner = () => within(screen.getByRole('region', { name: 'Replay' }));
 
-describe('playback bar', () => {
+describe('playback', () => {
   it('starts live and steps between events with shortcuts', async () => {
     await open();
     expect(bar().getAttribute('aria-valuetext')).toBe('Live');
@@ -110,13 +110,16 @@ describe('replay', () => {
   it('hides actions and labels live information', async () => {
     await open(`#/overview?at=${killedMs}`);
     const main = within(screen.getByRole('main'));
-    for (const name of [/^Member \d/, /Actions for/, 'Inject fault', 'Add member', 'Start'])
+    fireEvent.mouseDown(main.getByRole('tab', { name: 'Members' }));
+    main.getByRole('table');
+    for (const name of [/^Member \d/, /Actions for/, 'Kill the leader', 'Add member', 'Start'])
       expect(main.queryByRole('button', { name })).toBeNull();
     screen.getByText('Now');
   });
 
-  it('is linked from timeline events', async () => {
+  it('is linked from the list of events', async () => {
     await open();
+    fireEvent.mouseDown(screen.getByRole('tab', { name: 'Events' }));
     const line = within(screen.getByRole('log')).getByText('Leader 2 elected').parentElement;
     const link = line?.querySelector('a');
     expect(link?.getAttribute('href')).toBe(`#/overview?at=${noon + 2}`);

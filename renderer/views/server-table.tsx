@@ -61,7 +61,7 @@ export function ServerTable({ rows }: { readonly rows: readonly ServerRow[] }) {
   return (
     <ScrollRegion
       label={t('table.caption')}
-      className="@container shrink-0 overflow-x-auto rounded-lg border border-line bg-surface"
+      className="@container shrink-0 overflow-x-auto bg-surface -outline-offset-2"
     >
       <table className="w-full border-collapse text-right @max-5xl:text-xs">
         <caption className="sr-only">{t('table.caption')}</caption>

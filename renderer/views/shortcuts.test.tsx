@@ -33,7 +33,7 @@ describe('shortcuts', () => {
   it('are listed by scope', async () => {
     await press('?');
     const sheet = within(screen.getByRole('dialog', { name: 'Keyboard shortcuts' }));
-    sheet.getByText('Show or hide the timeline');
+    sheet.getByText('Show or hide the events');
     sheet.getByText('Backups');
     sheet.getByRole('heading', { name: 'In trees' });
   });

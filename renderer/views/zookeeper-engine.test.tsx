@@ -37,12 +37,17 @@ async function click(name: string | RegExp): Promise<void> {
   await scripted.advance(0);
 }
 
+async function openMembers(): Promise<void> {
+  await open('#/overview');
+  fireEvent.mouseDown(screen.getByRole('tab', { name: 'Members' }));
+}
+
 const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('the console on Apache ZooKeeper', () => {
   it('shows epochs and zxids, and no figure that a server does not report', async () => {
     scripted.server.events = [sampleEvent(1, { kind: 'leaderElected', member: 2, facts: { term: 3 } })];
-    await open('#/overview');
+    await openMembers();
     const rows = within(screen.getByRole('table', { name: 'Member status' }))
       .getAllByRole('row')
       .map((row) => [...row.children].slice(2, -2).map((cell) => cell.textContent));
@@ -59,15 +64,16 @@ describe('the console on Apache ZooKeeper', () => {
 
   it('does not mark servers as unresponsive when all reports arrive late', async () => {
     for (const id of [1, 2, 3]) scripted.server.updateMember(id, { reportedAtMs: noon - 5_000 - 250 * id });
-    await open('#/overview');
+    await openMembers();
     expect(screen.getByRole('table', { name: 'Member status' }).textContent).not.toContain('No response');
   });
 
   it('offers no membership change or leadership transfer', async () => {
-    await open('#/overview');
+    await openMembers();
     expect(screen.queryByRole('button', { name: 'Add member' })).toBeNull();
     fireEvent.keyDown(screen.getByRole('button', { name: 'Actions for member 1' }), { key: 'Enter' });
     await scripted.advance(0);
+    fireEvent.click(screen.getByRole('menuitem', { name: 'More actions' }));
     screen.getByRole('menuitem', { name: /^Restart/ });
     expect(screen.queryByRole('menuitem', { name: /admin address|Transfer|Promote|Remove/ })).toBeNull();
   });

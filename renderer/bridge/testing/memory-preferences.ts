@@ -5,7 +5,7 @@ import type { PreferenceClient } from '../preference-client.ts';
 
 export class MemoryPreferences implements PreferenceClient {
   readonly stored: StoredPreferences = {
-    settings: { tourSeen: true, showsDetails: true },
+    settings: {},
     favourites: {},
     recent: {},
   };

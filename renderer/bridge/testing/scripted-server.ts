@@ -26,6 +26,7 @@ import type { TreeOperationOutcome } from '../../../cluster/api/tree/tree-operat
 import type { View, ViewSnapshot } from '../../../cluster/api/views.ts';
 import type { WorkloadView } from '../../../cluster/api/workload/workload.ts';
 import { ok, type Result } from '../../../cluster/base/result.ts';
+import { sampleLanes } from '../../store/testing/lane-samples.ts';
 import {
   idleWorkload,
   noon,
@@ -76,6 +77,7 @@ export class ScriptedServer {
     ['recovery.next', null],
     ['fault.list', []],
     ['explanation.list', []],
+    ['lanes.read', sampleLanes()],
     ['session.byMember', []],
     ['session.ended', { total: 0, sessions: [] }],
     ['log.acknowledgement', null],

@@ -59,7 +59,6 @@ export const en = {
 
   'evidence.title': 'Evidence',
   'evidence.files': 'Files',
-  'evidence.replay': 'Replay',
 
   'causes.search': 'Search the causes in your own words',
   'causes.noMatch': 'No cause matches these words. All causes are listed.',

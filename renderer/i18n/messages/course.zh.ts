@@ -61,7 +61,6 @@ export const zh = {
 
   'evidence.title': '证据',
   'evidence.files': '文件',
-  'evidence.replay': '回放',
 
   'causes.search': '用自己的话搜索根因',
   'causes.noMatch': '没有与之匹配的根因，以下是全部根因。',

@@ -195,7 +195,7 @@ export const en = {
   'faults.effect.ignoredFsyncWithPowerLoss':
     'Makes fsync on {members} succeed without persisting data. A power loss after {time} discards those writes.',
   'faults.effect.deleteFiles':
-    'Stops {members} and removes {what}. The files are kept so that healing can restore them.',
+    'Stops {members} and removes {what}. The files are kept so that the injection can be undone.',
   'faults.effect.skewClock': 'Shifts the clock of {members} by {offset} and runs it at {rate}× speed.',
   'faults.effect.misconfigure': 'Restarts {members} with the wrong {what}.',
   'faults.effect.setProperty': 'Restarts {members} with {name}={value} in {file}.',
@@ -218,9 +218,9 @@ export const en = {
     other: 'Runs {count} clients against {members}: {what}, {rate} requests per second on {path}.',
   },
 
-  'faults.healsAfter': 'Heals automatically after {time}.',
-  'faults.untilHealed': 'Stays active until healed.',
-  'faults.undo': 'Healing it {what}.',
+  'faults.healsAfter': 'Is undone automatically after {time}.',
+  'faults.untilHealed': 'Stays active until it is undone.',
+  'faults.undo': 'Undoing it {what}.',
   'faults.invalidInput': 'A value is invalid or out of range.',
   'faults.resolvingTargets': 'Resolving targets…',
   'activeFaults.checks@zookeeper': {
@@ -238,15 +238,15 @@ export const en = {
 
   'faults.activeTitle': 'Active faults',
   'faults.noneActive': 'No active faults.',
-  'faults.healing': 'Healing and verifying…',
-  'faults.heal': 'Heal',
-  'faults.since': 'Active for {span}, until healed',
-  'faults.healsIn': 'heals in {span}',
+  'faults.healing': 'Undoing and verifying…',
+  'faults.heal': 'Undo',
+  'faults.since': 'Active for {span}, until undone',
+  'faults.healsIn': 'undone in {span}',
   'faults.state.active': 'Active',
-  'faults.state.healed': 'Healed',
-  'faults.state.stuck': 'Heal failed',
+  'faults.state.healed': 'Undone',
+  'faults.state.stuck': 'Undo failed',
   'faults.stuckHelp':
-    'The fault is inactive but was not fully reverted. Heal it again or replace the member.',
+    'The fault is inactive but was not fully reverted. Undo it again or replace the member.',
   'faults.noHistory': 'No faults injected yet',
   'faults.noHistoryHelp': 'Injected faults are listed here and can be repeated with the same seed.',
   'faults.column.at': 'Time',
@@ -264,9 +264,9 @@ export const en = {
   'links.unknown': 'unknown',
   'links.cut': 'cut',
   'links.willCut': 'will be cut',
-  'links.willHeal': 'will be healed',
+  'links.willHeal': 'will be repaired',
   'links.lastSeen': 'seen {age} ago',
-  'links.help': 'Click a cell to cut or heal that direction, or select a preset to preview a partition.',
+  'links.help': 'Click a cell to cut or repair that direction, or select a preset to preview a partition.',
   'links.planning': 'Dashed cells are pending changes. Click cells to adjust them, then choose Cut.',
   'links.preset.leaderAlone': 'Isolate leader',
   'links.preset.halves': 'Split in half',
@@ -280,7 +280,7 @@ export const en = {
   'links.unknownMember': 'Member {member} does not exist',
   'links.repeatedMember': 'Member {member} is in two groups',
   'links.apply': 'Cut',
-  'links.healAll': 'Heal all links',
+  'links.healAll': 'Repair all links',
   'links.noneCut': 'No links are cut.',
   'links.cutCount': {
     one: '{count} direction is cut.',
@@ -297,10 +297,10 @@ export const en = {
   'schedule.running': 'Schedule running',
   'schedule.done': 'Schedule completed',
   'schedule.halted': 'Schedule stopped',
-  'schedule.stuck': 'Schedule aborted: a fault could not be healed',
+  'schedule.stuck': 'Schedule aborted: a fault could not be undone',
   'schedule.progress': 'Round {round} of {rounds}, {injected} of {total} faults injected',
   'schedule.nextIn': 'next in {span}',
-  'schedule.stop': 'Stop and heal',
+  'schedule.stop': 'Stop and undo',
   'schedule.skipped': {
     one: '{count} fault could not be injected:',
     other: '{count} faults could not be injected:',
@@ -310,7 +310,7 @@ export const en = {
   'schedule.emptyHelp':
     'Configure a fault on the Inject tab and add it to the schedule. The schedule keeps running if you close this window.',
   'schedule.help':
-    'Faults run in order, and each is healed before the next starts. "Heal everything" stops the schedule.',
+    'Faults run in order, and each is undone before the next starts. "Undo all faults" stops the schedule.',
   'schedule.pause': 'Pause between faults (s)',
   'schedule.pauseHelp': '0 to 3,600',
   'schedule.rounds': 'Rounds',

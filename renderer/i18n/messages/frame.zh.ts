@@ -17,7 +17,7 @@ export const zh = {
   'app.loading': '正在等待集群的首次状态…',
 
   'nav.label': '页面',
-  'nav.clusters': '集群',
+  'nav.clusters': '我的集群',
   'nav.noLocalEnsemble': '此功能需要本地集群。请打开桌面应用，或运行“muster up”。',
   'nav.tabs': '此页面的标签页',
   'nav.allLogs': '日志',
@@ -97,7 +97,7 @@ export const zh = {
   'shortcuts.next': '下一项和上一项',
   'shortcuts.escape': '关闭当前弹出内容',
   'shortcuts.drill': '显示或隐藏进行中的演练',
-  'shortcuts.timeline': '显示或隐藏时间线',
+  'shortcuts.timeline': '显示或隐藏事件',
   'shortcuts.move': '上移和下移',
   'shortcuts.open': '展开或进入',
   'shortcuts.closeNode': '收起或返回上级',

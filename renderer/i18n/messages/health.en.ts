@@ -31,4 +31,5 @@ export const en = {
   'level.error': 'Error',
 
   'health.explain': 'Runbook',
+  'health.degradedFully': 'Degraded: {working} of {total}, none to spare',
 } as const;

@@ -32,4 +32,5 @@ export const zh = {
   'level.error': '错误',
 
   'health.explain': '运维手册',
+  'health.degradedFully': '降级：{working}/{total}，已无冗余',
 } as const satisfies Translation<typeof en>;

@@ -96,7 +96,7 @@ export const zh = {
   'incident.lossAccepted': '已接受的损失',
   'incident.typeLoss': '如要接受，请输入 {id}',
   'incident.acceptLoss': '接受损失',
-  'incident.missingWrites': '多数派缺少的写入',
+  'incident.missingWrites': '法定人数缺少的写入',
   'incident.acceptList': '接受此列表',
   'incident.serverList': '服务器列表',
   'incident.choice.newestList': '使用第一份列表',

@@ -122,7 +122,7 @@ export const en = {
   'log.helpTitle': 'How log replication works',
   'log.help.entry': '1. Log entries',
   'log.help.entryText':
-    "The leader appends each write to its log and replicates it to the followers. Each column is one member's log, and each row is one index. In a healthy ensemble, all cells in a row match.",
+    "The leader appends each write to its log and replicates it to the followers. Each row is one index. An entry that all members have fills the row, with a dot for each member. Otherwise each column shows one member's log.",
   'log.help.term': '2. Terms',
   'log.help.termText':
     'Each election starts a new term. An entry records the term of the leader that created it, shown by number and colour. A new leader starts its term with a no-op entry.',

@@ -25,16 +25,6 @@ export const en = {
   'notice.backup': 'Take a backup',
   'tour.again': 'Show the tour again',
 
-  'welcome.title': 'Get started',
-  'welcome.drill': 'Take the first drill',
-  'welcome.nextDrill': 'Take the next drill',
-  'welcome.drillText': 'Find and repair a fault in a temporary ensemble, with guidance.',
-  'welcome.connect': 'Connect to a cluster',
-  'welcome.connectText': 'Check the health of your own ZooKeeper cluster and browse its znodes.',
-  'welcome.diagnose': 'Diagnose logs',
-  'welcome.diagnoseText': 'Find the cause of an outage from its logs and configuration files.',
-  'welcome.tour': 'Take the tour',
-
   'tour.title': 'Tour',
   'tour.help': 'A three-step introduction to the console and the first drill.',
   'tour.step': '{step} of {total}',

@@ -28,16 +28,6 @@ export const zh = {
   'notice.backup': '创建备份',
   'tour.again': '重新显示导览',
 
-  'welcome.title': '从这里开始',
-  'welcome.drill': '进行第一次演练',
-  'welcome.nextDrill': '进行下一次演练',
-  'welcome.drillText': '在引导下，找出并修复临时集群中的故障。',
-  'welcome.connect': '连接集群',
-  'welcome.connectText': '检查您自己的 ZooKeeper 集群是否健康，并浏览其 Znode。',
-  'welcome.diagnose': '诊断日志',
-  'welcome.diagnoseText': '根据日志和配置文件查找故障原因。',
-  'welcome.tour': '查看导览',
-
   'tour.title': '导览',
   'tour.help': '用三步了解界面，并开始第一次演练。',
   'tour.step': '第 {step} 步，共 {total} 步',

@@ -49,7 +49,7 @@ export const zh = {
   'log.helpTitle@paxos': 'Multi-Paxos 的原理',
   'log.help.entry@paxos': '1. 槽位',
   'log.help.entryText@paxos':
-    '领导者将每次写入提议到下一个槽位，接受者按顺序接受各槽位。每列是一个成员的日志，每行是一个槽位。',
+    '领导者将每次写入提议到下一个槽位，接受者按顺序接受各槽位。每行是一个槽位，仅在各成员不一致时分列显示。',
   'log.help.term@paxos': '2. 提案编号',
   'log.help.termText@paxos':
     '多数成员承诺某个提案编号后，其提议者成为领导者。它采纳承诺中编号最高的已接受值，并追加一个空操作。每个值保留最初提出它的提案编号。',

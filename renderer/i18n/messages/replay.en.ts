@@ -3,7 +3,6 @@ export const en = {
   'replay.bar': 'Playback controls',
   'replay.track': 'Playback position',
   'replay.live': 'Live',
-  'replay.present': 'Live',
   'replay.earlier': 'Previous event',
   'replay.later': 'Next event',
   'replay.play': 'Play',

@@ -6,7 +6,6 @@ export const zh = {
   'replay.bar': '回放控制',
   'replay.track': '回放位置',
   'replay.live': '实时',
-  'replay.present': '实时',
   'replay.earlier': '上一个事件',
   'replay.later': '下一个事件',
   'replay.play': '播放',

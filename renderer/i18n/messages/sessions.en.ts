@@ -13,7 +13,8 @@ export const en = {
   'sessions.fromMember': 'reported by member {member}',
   'sessions.noLeader': 'No leader: sessions cannot expire until one is elected.',
   'sessions.none': 'No sessions',
-  'sessions.noneDetail': 'Start a workload, or connect a client as shown under Commands, Client setup.',
+  'sessions.noneDetail':
+    'Start a workload, or connect a client as shown in the Terminal, under Client setup.',
   'sessions.noMatch': 'No matching sessions',
   'sessions.id': 'Session',
   'sessions.own': 'console',

@@ -16,7 +16,7 @@ export const zh = {
   'sessions.fromMember': '来自成员 {member}',
   'sessions.noLeader': '当前没有领导者：在选出领导者之前，会话不会过期。',
   'sessions.none': '没有客户端会话',
-  'sessions.noneDetail': '启动工作负载，或按“命令”页面的“客户端配置”连接客户端。',
+  'sessions.noneDetail': '启动工作负载，或按“终端”中的“客户端配置”连接客户端。',
   'sessions.noMatch': '没有匹配的会话',
   'sessions.id': '会话',
   'sessions.own': '控制台',

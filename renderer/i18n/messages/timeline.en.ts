@@ -1,12 +1,12 @@
 /** English messages for the timeline and the details of its events. */
 export const en = {
-  'timeline.title': 'Timeline',
+  'timeline.title': 'Events',
   'timeline.empty': 'No events yet. Elections, crashes, partitions and changes appear here.',
   'timeline.noMatch': 'No events match the filter.',
   'timeline.clearFilter': 'Clear filter',
-  'timeline.show': 'Show the timeline',
-  'timeline.hide': 'Hide the timeline',
-  'timeline.resize': 'Timeline height',
+  'timeline.show': 'Show the events',
+  'timeline.hide': 'Hide the events',
+  'timeline.resize': 'Height of the events',
   'timeline.level': 'Level',
   'timeline.level.info': 'All',
   'timeline.level.warn': 'Warnings',

@@ -3,13 +3,13 @@ import type { Translation } from '../../../cluster/i18n/template.ts';
 import type { en } from './timeline.en.ts';
 
 export const zh = {
-  'timeline.title': '时间线',
+  'timeline.title': '事件',
   'timeline.empty': '尚无事件。选举、崩溃、分区和变更都会显示在这里。',
   'timeline.noMatch': '没有符合筛选条件的事件。',
   'timeline.clearFilter': '清除筛选',
-  'timeline.show': '显示时间线',
-  'timeline.hide': '隐藏时间线',
-  'timeline.resize': '时间线高度',
+  'timeline.show': '显示事件',
+  'timeline.hide': '隐藏事件',
+  'timeline.resize': '事件列表高度',
   'timeline.level': '级别',
   'timeline.level.info': '全部',
   'timeline.level.warn': '警告',

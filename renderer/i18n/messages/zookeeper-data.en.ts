@@ -47,7 +47,7 @@ export const en = {
   'log.helpTitle@zookeeper': 'How the transaction log works',
   'log.help.entry@zookeeper': '1. Transactions',
   'log.help.entryText@zookeeper':
-    'The leader turns each write into a transaction and proposes it to the followers. Each column is read from the log files of one server, even if it is down. Each row is one zxid.',
+    'The leader turns each write into a transaction and proposes it to the followers. The log files of every server are read, even if it is down. Each row is one zxid. It has a column for each server only where their logs differ.',
   'log.help.term@zookeeper': '2. Epochs',
   'log.help.termText@zookeeper':
     'The upper 32 bits of a zxid are the epoch of the leader, and the lower 32 bits are a counter. Each new leader starts a new epoch and restarts the counter.',

@@ -45,7 +45,7 @@ export const zh = {
   'log.helpTitle@zookeeper': '事务日志的工作原理',
   'log.help.entry@zookeeper': '1. 事务',
   'log.help.entryText@zookeeper':
-    '领导者把每次写入转换为事务并向跟随者提议。每列读取自一台服务器的日志文件，即使该服务器已停止；每行是一个 zxid。',
+    '领导者把每次写入转换为事务并向跟随者提议。即使服务器已停止，也会读取其日志文件。每行是一个 zxid，仅在各服务器不一致时分列显示。',
   'log.help.term@zookeeper': '2. Epoch 与 zxid',
   'log.help.termText@zookeeper':
     'zxid 的高 32 位是领导者的 epoch，低 32 位是计数器。每个新领导者都会开启新的 epoch 并重置计数器。',

@@ -20,7 +20,7 @@ export const zh = {
   'confirm.effect.stop@zookeeper': '向进程 {pid} 发送 SIGTERM，与 zkServer.sh stop 相同。',
   'confirm.effect.restart@zookeeper': '向进程 {pid} 发送 SIGTERM，然后按当前的 zoo.cfg 启动新进程。',
   'confirm.effect.isolate@zookeeper':
-    '双向切断成员 {member} 的仲裁链路和选举链路，并替换现有的切断。它离开法定人数后会断开客户端连接。',
+    '双向切断成员 {member} 的数据同步链路和选举链路，并替换现有的切断。它离开法定人数后会断开客户端连接。',
 
   'fact.term@zookeeper': 'epoch {term}',
   'fact.index@zookeeper': 'zxid {index}',
@@ -51,7 +51,7 @@ export const zh = {
   'connect.stringHelp@zookeeper':
     '列出所有成员以便客户端故障转移。追加 /path 可设置 chroot。这些端口是各 zoo.cfg 中 clientPort 的代理。',
   'connect.note.zkcli@zookeeper': '也可在每台服务器的 shell 中使用，见“恢复”页面。',
-  'instance.peerPort@zookeeper': '仲裁端口',
+  'instance.peerPort@zookeeper': '数据同步端口',
   'instance.adminPort@zookeeper': 'AdminServer 端口',
   'tour.rail.text@zookeeper':
     '在“概览”中制造故障，在“日志”中查看记录，在“恢复”中编辑 zoo.cfg，在“演练”中练习。故障只影响这些本地 ZooKeeper 服务器。',

@@ -17,6 +17,7 @@ import { FindingItem } from '../frame/finding-item.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { DiagnoseOutage } from '../incident/diagnose-outage.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { OverviewTabs } from '../overview/overview-tabs.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { ConnectionBackupsPanel } from './backups-panel.tsx';
@@ -38,7 +39,10 @@ export function RemoteOverview() {
       {remote.findings.some(({ impact }) => impact !== 'nothing') && <DiagnoseOutage remote={remote} />}
       {remote.servers.length > 1 && <RemoteRing remote={remote} />}
       <RemoteFindings findings={remote.findings} />
-      <RemoteServerTable servers={remote.servers} />
+      <div className="shrink-0 overflow-hidden rounded-lg border border-line">
+        <RemoteServerTable servers={remote.servers} />
+      </div>
+      <OverviewTabs tables={[]} first="timeline" laneCount={1 + remote.servers.length} />
       <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
       <RestartPanel remote={remote} />
       <ConnectionBackupsPanel remote={remote} />

@@ -2,14 +2,17 @@
 import { useEffect, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-model.ts';
-import type { TrackMark } from '../../ui/time-track.tsx';
+import { LaneChart } from '../../ui/lanes/lane-chart.tsx';
+import type { LaneData } from '../../ui/lanes/lane-model.ts';
 import { useOperations } from '../operations-context.tsx';
 import { EnsembleDashboard } from '../overview/ensemble-dashboard.tsx';
+import { LazyWorkloadPanel } from '../overview/lazy-workload.tsx';
+import { MemberTable } from '../overview/member-table.tsx';
 import { reportMarkStyles } from '../replay/marks.ts';
+import { PlaybackControls } from '../replay/playback-controls.tsx';
 import { ReplayBanner } from '../replay/replay-banner.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
-import { TimeBar } from '../replay/time-bar.tsx';
 import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
 import { useFormats } from '../use-formats.ts';
@@ -28,7 +31,6 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
     onMove: (positionMs, isNew) =>
       (isNew ? navigate : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
-  const marks = useReportMarks(replay);
   const steps = useFormattedSteps(replay);
   const { outline, atMs, shownAtMs, seek } = replay;
   const { fromMs, toMs } = playableRange(replay);
@@ -43,9 +45,9 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
   const faultMs = outline?.story.find(({ kind }) => kind === 'fault')?.atMs ?? null;
   const sinceMs = faultMs === null ? -1 : displayMs - faultMs;
   return (
-    <div className="flex grow flex-col">
+    <div className="@container flex grow flex-col gap-2 p-2">
       {outline !== null && (
-        <div className="border-b border-line bg-surface">
+        <>
           <ReplayBanner
             title={t('replay.drillTitle')}
             replay={replay}
@@ -55,12 +57,24 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
             link={(positionMs) => ({ ...route, at: positionMs })}
             onLeave={null}
           />
-          <TimeBar replay={replay} marks={marks} range={{ fromMs, toMs }} />
-        </div>
+          <RecordingTimeline replay={replay} originMs={faultMs} />
+        </>
       )}
       {!isBefore && !isAfter && (
         <ReplayView replay={replay} hasLiveState={false}>
-          <EnsembleDashboard aside={<StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />} />
+          <EnsembleDashboard
+            aside={
+              <>
+                <StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />
+                <div className="flex min-h-0 grow basis-0 flex-col">
+                  <LazyWorkloadPanel />
+                </div>
+              </>
+            }
+          />
+          <div className="mt-2 overflow-hidden rounded-lg border border-line">
+            <MemberTable />
+          </div>
         </ReplayView>
       )}
     </div>
@@ -78,17 +92,49 @@ function playableRange({ outline }: Replay): TimeRange {
   };
 }
 
-function useReportMarks({ outline }: Replay): readonly TrackMark[] {
+/** A recording has no lanes of its members, so its only lane shows the times that it covers. */
+function RecordingTimeline({
+  replay,
+  originMs,
+}: {
+  readonly replay: Replay;
+  readonly originMs: number | null;
+}) {
+  const t = useTranslate();
   const localText = useLocalText();
   const { clock } = useFormats();
-  return useMemo(
-    () =>
-      (outline?.story ?? []).map(({ atMs, kind, text }, index) => ({
+  const { outline } = replay;
+  const data = useMemo((): LaneData => {
+    const spans = (outline?.parts ?? []).map(({ fromMs, toMs }) => ({
+      fromMs,
+      toMs,
+      style: 'neutral' as const,
+      label: '',
+    }));
+    return {
+      lanes: [{ key: 'recording', group: 'recording', name: t('replay.drillTitle'), spans }],
+      marks: (outline?.story ?? []).map(({ atMs, kind, text }) => ({
         ...reportMarkStyles[kind],
-        key: String(index),
         atMs,
-        label: `${clock(atMs)} ${localText(text)}`,
+        label: '',
+        text: localText(text),
       })),
-    [outline, localText, clock],
+    };
+  }, [outline, localText, t]);
+  const range = playableRange(replay);
+  const atMs = replay.shownAtMs ?? replay.atMs ?? range.toMs;
+  const onSeek = (toMs: number | null) => replay.seek(toMs ?? range.toMs);
+  return (
+    <div className="flex shrink-0 items-end gap-3 rounded-lg border border-line bg-surface px-3 py-1.5">
+      <LaneChart
+        label={t('lanes.title')}
+        data={data}
+        range={range}
+        originMs={originMs}
+        clock={clock}
+        cursor={{ label: t('replay.track'), text: clock(atMs), atMs, onSeek }}
+      />
+      <PlaybackControls replay={replay} marks={data.marks} />
+    </div>
   );
 }

@@ -5,9 +5,9 @@ import { useOperations } from '../operations-context.tsx';
 import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
 import { useUnavailableReason } from '../use-capability.ts';
 
-const linkStyle = 'rounded-md px-2 py-1 font-medium text-accent hover:bg-hover aria-pressed:bg-accent-soft';
+const linkStyle = 'rounded-md px-2 py-1 font-medium text-accent hover:bg-hover';
 
-export function EvidenceBar(props: { readonly showsReplay: boolean; readonly onToggleReplay: () => void }) {
+export function EvidenceBar() {
   const t = useCourseTranslate();
   const { dispatch } = useOperations();
   const openTerminal = useOpenTerminal();
@@ -15,7 +15,7 @@ export function EvidenceBar(props: { readonly showsReplay: boolean; readonly onT
   return (
     <nav
       aria-label={t('evidence.title')}
-      className="flex min-h-9 flex-wrap items-center border-b border-line bg-surface pr-2 pl-3"
+      className="flex min-h-10 shrink-0 flex-wrap items-center rounded-lg border border-line bg-surface pr-2 pl-3"
     >
       <h2 className="mr-auto pr-2 text-md font-semibold">{t('evidence.title')}</h2>
       <a href={routeHash(entryRoutes.logs)} className={linkStyle}>
@@ -35,14 +35,6 @@ export function EvidenceBar(props: { readonly showsReplay: boolean; readonly onT
         onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: 'index' } })}
       >
         {t('runbook.title')}
-      </button>
-      <button
-        type="button"
-        aria-pressed={props.showsReplay}
-        className={linkStyle}
-        onClick={props.onToggleReplay}
-      >
-        {t('evidence.replay')}
       </button>
     </nav>
   );

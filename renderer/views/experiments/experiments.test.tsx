@@ -1,16 +1,17 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { faultRequest } from '../../../cluster/api/faults/faults.ts';
-import type { RecordedFailure } from '../../../cluster/api/history/explanations.ts';
+import type { FailureSummary, RecordedFailure } from '../../../cluster/api/history/explanations.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
-import { noon, sampleEvent } from '../../store/testing/samples.ts';
+import { workloadRequest } from '../../../cluster/api/workload/workload.ts';
+import { sampleVerdict } from '../../store/testing/sample-verdict.ts';
+import { idleWorkload, noon, sampleEvent } from '../../store/testing/samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
 let scripted: ScriptedConsole;
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
-  scripted.preferences.stored.settings['showsDetails'] = false;
   const { responses, ensemble } = scripted.server;
   const request = faultRequest.parse({ fault: { kind: 'kill' }, target: '2' });
   const times = { injectedAtMs: noon, endsAtMs: null, healedAtMs: null };
@@ -99,11 +100,8 @@ it("lists a kill from a member's menu in the history of the faults", async () =>
 describe('the experiments', () => {
   it('open no session and write nothing until they are asked to', async () => {
     await open();
-    screen.getByText(/^Member 2 leads: it sends every write to the others/);
+    screen.getByText(/^Member 2 leads, and commits a write once 2 of 3/);
     expect(sent(/^(znode|tree|workload)\.|inject/)).toEqual([]);
-    expect(screen.queryByRole('table')).toBeNull();
-    await click('Details', 'switch');
-    screen.getByRole('table');
   });
 
   it.each([
@@ -130,7 +128,7 @@ describe('the experiments', () => {
     scripted.server.responses.set('explanation.list', [failure]);
     await open();
     await click(/Lose the quorum/);
-    expect(screen.queryAllByText('The service has stopped.')).toHaveLength(count);
+    expect(screen.queryAllByText('The network was cut.')).toHaveLength(count);
   });
 
   it('inject nothing if the traffic does not start, or if a member has failed meanwhile', async () => {
@@ -145,6 +143,44 @@ describe('the experiments', () => {
     expect(sent(/inject/)).toEqual([]);
   });
 
+  it('start the chosen traffic, and replace a running workload of another profile', async () => {
+    const { server } = scripted;
+    server.responses.set('workload.stop', sampleVerdict);
+    await open();
+    const choose = (value: string) => fireEvent.change(screen.getByRole('combobox', { name: 'Traffic' }), { target: { value } });
+    choose('finance');
+    await click('Kill the leader');
+    await scripted.updateServer(() => {
+      server.workload = { ...idleWorkload, state: 'running', request: workloadRequest.parse({ profile: 'finance' }) };
+      server.publish();
+    });
+    choose('iot');
+    await scripted.advance(0);
+    expect(sent(/^workload/)).toMatchObject([
+      { name: 'workload.start', input: { profile: 'finance' } },
+      { name: 'workload.stop' },
+      { name: 'workload.start', input: { profile: 'iot' } },
+    ]);
+  });
+
+  it('start no traffic for the experiment on locks', async () => {
+    scripted.server.responses.set('experiment.cutLockHolder', null);
+    await open();
+    await click("Cut off a lock's holder");
+    expect(sent(/^(workload|experiment)/)).toMatchObject([{ name: 'experiment.cutLockHolder' }]);
+  });
+
+  it('have the switch of the autopilot, whose step shows when it is due', async () => {
+    const autopilot = { atMs: noon + 4_000, text: 'The autopilot will start member 2.' };
+    scripted.server.responses.set('recovery.next', { ...startStep, autopilot });
+    await open();
+    await click('Autopilot', 'radio');
+    expect(sent(/^autopilot/)).toMatchObject([{ input: { policy: null, on: true } }]);
+    screen.getByText(autopilot.text);
+    await scripted.advance(1_000);
+    expect(screen.getByRole('timer').textContent).toBe('in 3 s');
+  });
+
   it('slow a link on ZooKeeper, whose disk Muster cannot slow', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
     await open();
@@ -153,6 +189,7 @@ describe('the experiments', () => {
 
   it('add and remove sample data under one path', async () => {
     await open();
+    fireEvent.mouseDown(screen.getByRole('tab', { name: 'Workload' }));
     for (const item of [/^Add it/, 'Remove it']) {
       await click('Sample data');
       await click(item, 'menuitem');
@@ -192,7 +229,10 @@ it('explains a failure from any source, steps through it and offers its repair',
     server.updateMember(2, { process: { kind: 'stopped' } });
   });
   await scripted.advance(0);
-  within(screen.getByRole('region', { name: 'What happened' })).getByText('Clients waited 90 ms.');
+  within(screen.getByRole('region', { name: 'What happened' })).getByText('The leader was killed.');
+  await click('Details');
+  within(screen.getByRole('dialog')).getByText('Clients waited 90 ms.');
+  await click('Close');
   fireEvent.click(within(screen.getByRole('region', { name: 'Next step' })).getByText('Start member 2'));
   await scripted.advance(0);
   expect(sent(/^member.start/)).toMatchObject([{ input: { member: 2 } }]);
@@ -204,7 +244,7 @@ it('explains a failure from any source, steps through it and offers its repair',
 
 it('injects any fault from the Overview, after starting traffic and without a duration', async () => {
   await open();
-  await click('More faults');
+  await click('More faults…');
   fireEvent.click(await screen.findByRole('radio', { name: 'Pause' }));
   await click('Inject');
   expect(sent(/^workload.start|^fault.inject/)).toMatchObject([
@@ -250,9 +290,72 @@ it('keeps an earlier loss in view, with its account one click away', async () =>
   await open();
   screen.getByRole('link', { name: 'Data was lost' });
   await click(/54 writes were lost/);
+  await click('Details');
   expect(screen.getByRole('link', { name: /in the log/ }).getAttribute('href')).toBe('#/log?index=7');
+  await click('Close');
   await click('Dismiss loss');
   expect(sent(/dismiss/)).toMatchObject([{ input: { id: 1 } }]);
+});
+
+describe('the account', () => {
+  const timeToHealth = (failure: number, durationMs: number) => ({ failure, durationMs, repairedBy: [] });
+  const summary: FailureSummary = {
+    headline: 'The leader (member 2) was killed.',
+    writesStopped: { durationMs: 60, isOngoing: false, isLowerBound: false },
+    writesLost: { count: 0, isLowerBound: false },
+    sessionsLost: 1,
+    losses: ['worker-a has lost the lock /jobs.'],
+    workload: { verdict: 'ok', text: 'The accounts still have their total.' },
+    repair: 'The autopilot started member 2 after 4 s.',
+    timeToHealth: null,
+    comparison: null,
+  };
+  async function show(change: Partial<FailureSummary>) {
+    const lists = { events: [], data: [], clients: [], clientCount: 0 };
+    const state = { endedAtMs: noon, hasUndismissedLoss: false, isChanging: false };
+    const answers = { service: '', data: '', clients: '' };
+    const account = { ...lists, ...state, answers, summary: { ...summary, ...change } };
+    scripted.server.responses.set('explanation.list', [{ id: 1, atMs: noon, isOver: true, sentences: [], account }]);
+    await open();
+    return within(screen.getByRole('region', { name: 'What happened' }));
+  }
+  const figures = () => screen.getAllByRole('definition').map(({ textContent }) => textContent);
+
+  it('is a headline, three figures, its losses, the verdict of the workload and its repair', async () => {
+    const account = await show({});
+    account.getByRole('heading', { name: 'The leader (member 2) was killed.' });
+    expect(figures()).toEqual(['60 ms', '0', '1']);
+    expect(account.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
+      ...summary.losses,
+      summary.workload?.text,
+      summary.repair,
+    ]);
+    expect(sent(/^lanes/).at(-1)).toMatchObject({ input: { failure: 1 } });
+  });
+
+  it.each([
+    [{ writesLost: { count: null, isLowerBound: false } }, ['60 ms', 'Unknown', '1']],
+    [{ writesLost: { count: 7, isLowerBound: true } }, ['60 ms', '≥ 7', '1']],
+    [{ writesStopped: { durationMs: 0, isOngoing: false, isLowerBound: true } }, ['Unknown', '0', '1']],
+  ])('does not show %j as an exact figure', async (change, expected) => {
+    await show(change);
+    expect(figures()).toEqual(expected);
+  });
+
+  it('compares the times to health', async () => {
+    await show({ comparison: { manual: timeToHealth(0, 12_000), autopilot: timeToHealth(1, 4_200), text: '' } });
+    expect(screen.getByText('Time to health').parentElement?.textContent).toBe('Time to healthManual12 sAutopilot4.2 s');
+  });
+});
+
+it("moves the focus among the ring's clients with the arrow keys", async () => {
+  const clients = ['a', 'b'].map((name, at) => ({ session: `${at}`, name, role: 'application', isServed: true }));
+  scripted.server.responses.set('session.byMember', [{ member: 1, total: 2, unserved: 0, clients }]);
+  await open();
+  const first = await screen.findByRole('button', { name: 'a, on member 1' });
+  expect(first.tabIndex).toBe(0);
+  fireEvent.keyDown(first, { key: 'ArrowRight' });
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'b, on member 1' }));
 });
 
 it('moves the element of a client to its new member, and groups many clients', async () => {
@@ -279,10 +382,10 @@ describe('the navigation', () => {
       .getAllByRole('link')
       .map(({ textContent }) => textContent);
 
-  it('has nine screens, of which some have tabs', async () => {
+  it('begins with the screens of the ensemble, of which some have tabs', async () => {
     await open('#/log');
     expect(namesIn('Screens').join()).toBe(
-      'Clusters,Incidents,Drills,Overview,Znodes,Logs,Metrics,Recovery,Settings',
+      'Overview,Znodes,Logs,Metrics,Faults,Recovery,Drills,Clusters,Incidents,Settings',
     );
     screen.getByRole('link', { name: 'Logs', current: 'page' });
     expect(namesIn('Tabs of this screen')).toEqual(['Process logs', 'Raft log']);

@@ -1,90 +1,105 @@
-/** What to watch for in an experiment, the explanation of the latest failure, and the next step of its repair. */
+/** The account of a failure, the answer to its experiment, and the next step of the repair. */
 
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useRef, useState } from 'react';
 import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { experiments } from '../../store/experiments.ts';
 import type { ExperimentRun } from '../../store/frame.ts';
-import { useSelect } from '../../store/store-context.tsx';
-import { Panel } from '../../ui/panel.tsx';
+import { Button } from '../../ui/button.tsx';
+import { DialogBoundary } from '../../ui/dialog.tsx';
+import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
-import { useAge } from '../use-age.ts';
-import { useFailures } from '../use-failures.ts';
-import { AccountDetails, Answers, Outstanding } from './account-view.tsx';
-import { DismissButton, Neighbours, OtherFailures, UndismissedLosses } from './other-failures.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
+import { AccountSummary } from './account-summary.tsx';
+import { Introduction } from './introduction.tsx';
+import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
 import { TrafficStep } from './traffic-step.tsx';
+import type { ShownFailure } from './use-shown-failure.ts';
 
-/** Loaded lazily because it includes the chart library. */
-const FailureChart = lazy(async () => ({ default: (await import('./failure-chart.tsx')).FailureChart }));
+const AccountDetails = lazy(async () => ({
+  default: (await import('./account-details.tsx')).AccountDetails,
+}));
 
-const noteStyle = 'w-full rounded-md bg-accent-soft px-2.5 py-1.5 text-xs';
+const noteStyle = 'w-full rounded-md bg-accent-soft px-2.5 py-1 text-xs';
 
-/** Beside the details, the panel appears only with a failure, and the workload's own panel controls the traffic. */
-export function OutcomePanel({ isBrief }: { readonly isBrief: boolean }) {
-  const [choice, setChoice] = useState<{ id: number; latest: number | undefined } | null>(null);
-  const step = useNextStep();
+export function OutcomePanel({ failures, shown, experiment, onShow }: ShownFailure) {
   const t = useTranslate();
-  const ageOf = useAge();
-  const failures = useFailures();
-  const lastRun = useSelect((state) => state.frame.experiment);
-  // If a failure is still active when an experiment starts, the injected fault may be recorded as part of it.
-  const sinceRun = failures.filter(
-    ({ atMs, lastCauseAtMs = atMs }) => lastCauseAtMs >= (lastRun?.startedAtMs ?? 0),
-  );
-  // A second failure is not the experiment's.
-  const experiment = sinceRun.length > 1 || isBrief ? null : lastRun;
-  const latest = (experiment === null ? failures : sinceRun).at(-1);
-  if (isBrief && latest === undefined && step === null) return null;
-  // A new failure replaces the one that the user has chosen.
-  const shown = failures.find(({ id }) => id === choice?.id && choice.latest === latest?.id) ?? latest;
-  const others = {
-    failures: failures.filter((failure) => failure !== shown).reverse(),
-    onShow: (id: number) => setChoice({ id, latest: latest?.id }),
-  };
-  // The experiment on locks affects none of the workload's clients, and its answer needs the space.
-  const hasChart = !isBrief && !(experiment?.name === 'cutLockHolder' && shown === latest);
-  const aside = shown && (
-    <div className="flex min-w-0 items-center gap-1 text-xs">
-      {!isBrief && <span className="mr-1 truncate text-ink-3">{ageOf(shown.atMs)}</span>}
-      <Neighbours failures={failures} shown={shown} onShow={others.onShow} />
-      {!isBrief && <StepThroughButton run={null} failures={failures} first={shown.id} />}
-    </div>
-  );
+  const localize = useLocalize();
+  const step = useNextStep();
+  const summary = shown?.account?.summary;
+  const emptyTitle = experiment
+    ? experiments[experiment.name].title
+    : step
+      ? 'outcome.unseen'
+      : 'outcome.empty';
+  const repairs = shown?.account?.events.filter(({ kind }) => kind === 'repair');
   return (
-    <Panel
-      title={t('outcome.title')}
-      aside={aside}
-      className={isBrief ? 'max-h-1/2 shrink-0 text-xs' : 'grow'}
+    <section
+      aria-label={t('outcome.title')}
+      className="@container flex min-h-0 min-w-0 grow flex-col rounded-lg border border-line bg-surface"
     >
-      <div
-        key={shown?.id}
-        className="flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3 wrap-anywhere *:shrink-0"
-      >
-        <UndismissedLosses {...others} />
-        {experiment === null && shown === undefined && (
-          <p className="text-ink-2">{t(step === null ? 'outcome.empty' : 'outcome.unseen')}</p>
-        )}
-        {shown !== undefined && <Answers failure={shown} />}
-        {shown !== undefined && <Outstanding failure={shown} />}
-        <Suspense>{shown !== undefined && hasChart && <FailureChart failure={shown} />}</Suspense>
-        {experiment !== null && shown === latest && <Lesson experiment={experiment} failure={latest} />}
-        {shown?.account !== undefined && <AccountDetails account={shown.account} />}
-        {shown !== undefined && isBrief && (
-          <StepThroughButton run={null} failures={failures} first={shown.id} />
-        )}
-        {shown?.account?.hasUndismissedLoss && <DismissButton failure={shown} />}
-        <OtherFailures {...others} />
-      </div>
-      {step !== null && <RepairSection step={step} />}
-      {step === null && !isBrief && (
-        <div className="max-h-1/2 shrink-0 overflow-y-auto border-t border-line px-3 py-1.5 empty:hidden">
-          <TrafficStep key={latest?.id} />
+      <header className="flex min-h-9 shrink-0 items-start justify-between gap-2 pr-1 pl-3">
+        {/* Only the headline is announced to screen readers, because the figures change every second. */}
+        <h2 aria-live="polite" className="py-1.75 text-[0.9375rem] leading-5.5 font-semibold wrap-anywhere">
+          {shown === undefined ? t(emptyTitle) : localize(summary?.headline ?? shown.sentences[0] ?? '')}
+        </h2>
+        {shown !== undefined && <Neighbours failures={failures} shown={shown} onShow={onShow} />}
+      </header>
+      <ErrorBoundary>
+        <div
+          key={shown?.id}
+          className="flex min-h-0 grow flex-col gap-1.5 overflow-y-auto px-3 pb-0.5 wrap-anywhere *:shrink-0"
+        >
+          {summary !== undefined && (
+            <AccountSummary summary={summary} isByAutopilot={repairs?.at(-1)?.by === 'autopilot'} />
+          )}
+          <UndismissedLosses
+            failures={failures.filter((other) => other !== shown).reverse()}
+            onShow={onShow}
+          />
+          {experiment !== null && <Lesson experiment={experiment} failure={shown} />}
+          {shown !== undefined && <Links failures={failures} shown={shown} />}
+          {shown === undefined && experiment === null && step === null && <Introduction />}
         </div>
+        {step !== null && <RepairSection step={step} />}
+        {step === null && (
+          <div className="max-h-1/2 shrink-0 overflow-y-auto border-t border-line px-3 py-1.5 empty:hidden">
+            <TrafficStep key={failures.at(-1)?.id} />
+          </div>
+        )}
+      </ErrorBoundary>
+    </section>
+  );
+}
+
+function Links(props: {
+  readonly failures: readonly FailureExplanation[];
+  readonly shown: FailureExplanation;
+}) {
+  const t = useTranslate();
+  const { failures, shown } = props;
+  const button = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const close = () => setOpen(false);
+  const hasOutage = useSelect(selectHasOutageToDiagnose);
+  return (
+    <div className="-mx-1.5 -mt-1 flex flex-wrap items-start [&_button]:border-transparent [&_button]:px-1.5 [&_button]:text-xs [&_button]:text-accent">
+      <Button ref={button} onClick={() => setOpen(true)}>
+        {t('account.details')}
+      </Button>
+      <StepThroughButton run={null} failures={failures} first={shown.id} />
+      {shown.account?.hasUndismissedLoss && <DismissButton failure={shown} />}
+      {hasOutage && <IncidentOffer isCompact />}
+      {isOpen && (
+        <DialogBoundary onClose={close}>
+          <AccountDetails failure={shown} returnTo={button} onClose={close} />
+        </DialogBoundary>
       )}
-    </Panel>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-/** Runs an experiment: starts light traffic unless a workload is running, then injects the fault. */
+/** Runs an experiment: starts the chosen traffic unless it is running, then injects the fault. */
 
 import { experimentObstacle, experiments, experimentTargets } from '../../store/experiments.ts';
 import type { ExperimentName, ExperimentRun } from '../../store/frame.ts';
@@ -15,14 +15,15 @@ export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
     const report = (stage: ExperimentRun['stage']) =>
       dispatch({ kind: 'frame.changed', change: { experiment: { name, startedAtMs, stage } } });
     report({ kind: 'starting' });
-    const failure = await startTraffic();
+    const { fault } = experiments[name];
+    // An experiment without a fault has clients of its own.
+    const failure = fault === null ? null : await startTraffic();
     if (failure !== null) return report({ kind: 'failed', failure });
     // The ensemble may have changed while the traffic started.
     const ensemble = await sendCommand('ensemble.read', {});
     if (!ensemble.ok) return report({ kind: 'failed', failure: ensemble.error });
     if (experimentObstacle(name, ensemble.value) !== null) return report({ kind: 'cancelled' });
     const target = experimentTargets(name, ensemble.value).join();
-    const { fault } = experiments[name];
     const injected =
       fault === null
         ? await sendCommand('experiment.cutLockHolder', {})

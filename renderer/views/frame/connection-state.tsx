@@ -2,8 +2,7 @@
 import { Cable, PlugZap, Unplug } from 'lucide-react';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectHidesDetails } from '../../store/abilities.ts';
-import { selectConnection, selectName, selectNow } from '../../store/selectors.ts';
+import { selectConnection, selectIsPractice, selectName, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -30,7 +29,7 @@ export function ConnectionState() {
     color,
     label,
   } = kind === 'connected' || kind === 'reconnecting' ? styles[kind] : styles.connecting;
-  const isUneventful = useSelect((state) => selectHidesDetails(state) && state.run.outages === 0);
+  const isUneventful = useSelect((state) => selectIsPractice(state) && state.run.outages === 0);
   if (isUneventful && kind === 'connected') return null;
   return (
     <Popover

@@ -28,17 +28,17 @@ async function press(...keys: readonly string[]): Promise<void> {
 }
 
 function timeline(): string {
-  if (screen.queryByLabelText('Hide the timeline') !== null) return 'open';
-  return screen.queryByLabelText('Show the timeline') === null ? 'hidden' : 'collapsed';
+  if (screen.queryByLabelText('Hide the events') !== null) return 'open';
+  return screen.queryByLabelText('Show the events') === null ? 'hidden' : 'collapsed';
 }
 
 it.each(['ensemble', 'drill', 'rehearsal', 'foreign'] as const)(
-  'starts the navigation of %s with the same entries',
+  'gives the navigation of %s the same shared entries',
   async (purpose) => {
     scripted.server.purpose = purpose;
     await open('#/faults');
     const entries = within(screen.getByRole('list', { name: 'Muster' })).getAllByRole('listitem');
-    expect(entries.map((entry) => entry.textContent)).toEqual(['Clusters', 'Incidents', 'Drills']);
+    expect(entries.map((entry) => entry.textContent)).toEqual(['Drills', 'Clusters', 'Incidents']);
     expect(screen.queryByRole('link', { name: 'Faults' }) !== null).toBe(purpose === 'ensemble');
   },
 );
@@ -49,20 +49,10 @@ it('opens Clusters at the released route of the connections', async () => {
   expect(screen.queryByRole('heading', { name: 'Clusters' })).not.toBeNull();
 });
 
-it.each([
-  ['Take the first drill', () => scripted.server.commands.some(({ name }) => name === 'drill.start')],
-  ['Connect to a cluster', () => screen.queryByRole('dialog') !== null],
-  ['Diagnose logs', () => location.hash === '#/diagnose'],
-])('offers "%s" on the first start, and keeps the offer only after a drill', async (choice, isOpen) => {
-  scripted.server.responses.set('drill.start', { run: 'D01-abc', console: '', dataFolder: '/data' });
-  scripted.preferences.stored.settings['tourSeen'] = false;
+it('links to the first drill from the first screen', async () => {
   await open('#/overview');
   await scripted.advance(0);
-  fireEvent.click(within(screen.getByRole('region', { name: 'Get started' })).getByText(choice));
-  await scripted.advance(0);
-  await scripted.advance(1_000);
-  expect(isOpen()).toBe(true);
-  expect(scripted.preferences.stored.settings['tourSeen']).toBe(choice !== 'Take the first drill');
+  expect(screen.getByRole('link', { name: 'Take the first drill' }).getAttribute('href')).toBe('#/drills/D01');
 });
 
 it('withholds the Diagnose screen in an unassisted drill', async () => {
@@ -73,7 +63,7 @@ it('withholds the Diagnose screen in an unassisted drill', async () => {
   expect(screen.queryByRole('link', { name: 'Incidents' })).toBeNull();
 });
 
-describe('the timeline', () => {
+describe('the list of events', () => {
   it('depends on the screen, and its shortcut opens it on any of them', async () => {
     await open('#/overview');
     const seen = [timeline()];
@@ -81,13 +71,14 @@ describe('the timeline', () => {
       await press(...keys);
       seen.push(timeline());
     }
-    expect(seen).toEqual(['open', 'collapsed', 'hidden', 'open', 'collapsed', 'open', 'hidden']);
+    expect(seen).toEqual(['hidden', 'collapsed', 'hidden', 'open', 'collapsed', 'open', 'hidden']);
   });
 
-  it('starts collapsed in a drill', async () => {
+  it('starts hidden on a drill\'s Overview, which has it as a tab', async () => {
     scripted.server.purpose = 'drill';
     await open('#/overview');
-    expect(timeline()).toBe('collapsed');
+    expect(timeline()).toBe('hidden');
+    screen.getByRole('tab', { name: 'Events' });
     await press('t');
     expect(timeline()).toBe('open');
   });

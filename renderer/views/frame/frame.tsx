@@ -3,7 +3,6 @@
 import { lazy, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
-import { selectQuery } from '../../store/queries.ts';
 import { selectRoute, selectShowsFiles } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -31,7 +30,6 @@ const RehearsalPanel = lazy(async () => ({
   default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
 }));
 const Timeline = lazy(async () => ({ default: (await import('../timeline/timeline.tsx')).Timeline }));
-const Welcome = lazy(async () => ({ default: (await import('./welcome.tsx')).Welcome }));
 const AbsentScreen = lazy(async () => ({
   default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,
 }));
@@ -50,23 +48,11 @@ const ReadOnlyServerBanner = lazy(async () => ({
 
 const selectIsRehearsal = ({ run }: AppState) => run.facts?.purpose === 'rehearsal';
 
-const selectIsFirstStart = ({ preferences, run, route, frame, queries }: AppState) =>
-  !preferences.chosen.tourSeen &&
-  run.facts?.purpose === 'ensemble' &&
-  route.screen === 'overview' &&
-  frame.tour === null &&
-  // The account of a failure needs the space.
-  frame.experiment === null &&
-  !selectQuery(queries, 'explanation.list', { run: null }).last?.value.some(
-    ({ lastCauseAtMs, account }) => lastCauseAtMs !== undefined || account?.hasUndismissedLoss,
-  );
-
 export function Frame() {
   const t = useTranslate();
   const main = useRef<HTMLElement>(null);
   const { dispatch } = useOperations();
   const session = useSelect((state) => state.remote?.session);
-  const isFirstStart = useSelect(selectIsFirstStart);
   const showsFiles = useSelect(selectShowsFiles);
   const terminal = useSelect((state) => state.frame.terminal);
   const isRehearsal = useSelect(selectIsRehearsal);
@@ -97,18 +83,13 @@ export function Frame() {
             {session?.kind === 'connected' && session.isReadOnly && (
               <ReadOnlyServerBanner server={session.server} />
             )}
-            {isFirstStart && <Welcome />}
             <ScreenTabs />
           </ErrorBoundary>
           <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
             <CurrentScreen />
           </main>
           <ErrorBoundary className="shrink-0 border-t border-line">
-            {terminal !== null ? (
-              <TerminalPanel tab={terminal} />
-            ) : (
-              !isFirstStart && !showsFiles && <Timeline />
-            )}
+            {terminal !== null ? <TerminalPanel tab={terminal} /> : !showsFiles && <Timeline />}
           </ErrorBoundary>
         </div>
         <SidePanelBoundary

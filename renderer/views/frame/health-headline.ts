@@ -15,7 +15,9 @@ export function formatHealthSummary(t: Translate, health: Health, nowMs: number)
     case 'healthy':
       return t('health.healthy', { working, total, tolerance });
     case 'degraded':
-      return t('health.degraded', { working, total, tolerance });
+      return tolerance === 0
+        ? t('health.degradedFully', { working, total })
+        : t('health.degraded', { working, total, tolerance });
     case 'noQuorum':
       return t('health.noQuorum', { working, total, span: stopwatch(nowMs - health.sinceMs) });
     case 'stopped':

@@ -8,6 +8,7 @@ import {
   selectAreClientsFailing,
   selectEnsemble,
   selectIsLive,
+  selectIsPractice,
   selectIsUnassisted,
   selectName,
   selectNow,
@@ -56,6 +57,7 @@ function HealthPopover({
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const name = useSelect(selectName);
+  const isPractice = useSelect(selectIsPractice);
   const live = useSelect(selectIsLive);
   // Selected only while disconnected, to avoid a render on every report.
   const seenAtMs = useSelect((state) => (selectIsLive(state) ? 0 : state.ensemble.seenAtMs));
@@ -93,7 +95,7 @@ function HealthPopover({
           {live && count > 0 && (
             <span className="rounded-full bg-surface px-1.5 text-2xs leading-4 font-semibold">{count}</span>
           )}
-          <ClusterName name={name} />
+          {!isPractice && <ClusterName name={name} />}
           <ChevronDown size="0.875rem" className="shrink-0" aria-hidden />
         </button>
       }

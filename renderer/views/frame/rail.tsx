@@ -1,4 +1,4 @@
-/** The sidebar: the destinations that every console has, the screens of its own ensemble, and the terminal. */
+/** The sidebar: the screens of the open ensemble, the destinations that every console has, and the terminal. */
 import { type LucideIcon, SquareTerminal } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -42,11 +42,11 @@ export function Rail() {
         !hasPanel && 'min-[80rem]:w-[8.75rem]',
       )}
     >
-      <ul aria-label={t('app.name')} className="border-b border-line pb-1">
-        {itemsOf('shared')}
-      </ul>
-      <ul aria-label={t('overview.diagram')} className="py-1">
+      <ul aria-label={t('overview.diagram')} className="border-b border-line pb-1">
         {itemsOf('ensemble')}
+      </ul>
+      <ul aria-label={t('app.name')} className="py-1">
+        {itemsOf('shared')}
       </ul>
       <div className="mt-auto border-t border-line pt-1">
         <TerminalButton />

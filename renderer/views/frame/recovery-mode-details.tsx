@@ -5,7 +5,6 @@ import { pageNames } from '../../../cluster/api/runbook/runbook.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { PageTitle } from '../runbook/page-title.tsx';
@@ -14,7 +13,7 @@ import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
 import { useFindingTitle } from '../use-engine-text.ts';
 
-type Mode = 'autopilot' | 'manual';
+import { ModeSwitch } from './mode-switch.tsx';
 
 export function RecoveryModeDetails({
   autopilot,
@@ -26,7 +25,7 @@ export function RecoveryModeDetails({
   const t = useTranslate();
   return (
     <>
-      <ModeSwitch mode={isOn ? 'autopilot' : 'manual'} />
+      <Mode isOn={isOn} />
       <OperatorTasks autopilot={autopilot} isOn={isOn} />
       <a
         href={routeHash({ ...entryRoutes.settings, section: 'recovery' })}
@@ -38,23 +37,14 @@ export function RecoveryModeDetails({
   );
 }
 
-function ModeSwitch({ mode }: { readonly mode: Mode }) {
+function Mode({ isOn }: { readonly isOn: boolean }) {
   const t = useTranslate();
   const setting = useCommand('autopilot.set');
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   return (
     <div className="flex flex-col gap-2">
-      <Segmented<Mode>
-        label={t('mode.label')}
-        value={mode}
-        changes
-        choices={[
-          { value: 'autopilot', label: t('mode.autopilot') },
-          { value: 'manual', label: t('mode.manual') },
-        ]}
-        onChoose={(chosen) => void setting.send({ policy: null, on: chosen === 'autopilot' })}
-      />
-      <p className="text-ink-2">{mode === 'autopilot' ? t('mode.autopilotMeans') : t('mode.manualHelp')}</p>
+      <ModeSwitch setting={setting} />
+      <p className="text-ink-2">{isOn ? t('mode.autopilotMeans') : t('mode.manualHelp')}</p>
       {isDrill && <p className="text-warn">{t('mode.drillWarning')}</p>}
       {setting.state.kind === 'failed' && (
         <div role="alert" className="text-bad">

@@ -5,10 +5,10 @@ import { lazy, Suspense } from 'react';
 import { defaultEngine } from '../../../cluster/api/engine/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';
 import {
   selectEnsemble,
+  selectIsAutopilotOn,
   selectIsPractice,
   selectPreferences,
   selectShowsFiles,
@@ -110,11 +110,18 @@ export function TopBar() {
   );
 }
 
-/** Manual recovery is the default, so it is a detail, except on the screen where it matters. */
-const selectShowsRecoveryMode = (state: AppState) =>
-  !selectHidesDetails(state) ||
-  state.route.screen === 'recovery' ||
-  selectEnsemble(state)?.autopilot.policies.some(({ on }) => on) === true;
+/**
+ * The practice ensemble's Overview has its own switch, and manual recovery is the default. The top bar then shows
+ * the mode only where it matters.
+ */
+function selectShowsRecoveryMode(state: AppState): boolean {
+  const { screen } = state.route;
+  if (!selectIsPractice(state) || screen === 'recovery') return true;
+  return (
+    selectIsAutopilotOn(state) &&
+    (screen !== 'overview' || Boolean(selectEnsemble(state)?.autopilot.needsPerson.length))
+  );
+}
 
 /**
  * Names the subject of a screen that describes another ensemble. The status of this one is then hidden, because it

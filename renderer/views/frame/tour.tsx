@@ -23,13 +23,10 @@ export function Tour() {
 
 function Step({ index, step }: { readonly index: number; readonly step: (typeof steps)[number] }) {
   const t = useTranslate();
-  const { dispatch, setPreferences, navigate } = useOperations();
+  const { dispatch, navigate } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
   const position = useCardPosition(step.target);
-  const move = (tour: number | null) => {
-    if (tour === null) setPreferences({ tourSeen: true });
-    dispatch({ kind: 'frame.changed', change: { tour } });
-  };
+  const move = (tour: number | null) => dispatch({ kind: 'frame.changed', change: { tour } });
   const isLast = index === steps.length - 1;
   const keys = keyCaps(shortcutKeys('everywhere.palette', shortcuts)).join(' ');
   return (

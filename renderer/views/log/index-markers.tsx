@@ -13,15 +13,23 @@ const styles = {
   snapshot: { letter: 'S', label: 'log.marker.snapshot', className: 'border-warn text-warn' },
 } as const satisfies Record<Marker, unknown>;
 
-export function IndexMarker({ marker }: { readonly marker: Marker }) {
+/** In a cell that stands for all members, `members` are those whose index it is. */
+export function IndexMarker({
+  marker,
+  members,
+}: {
+  readonly marker: Marker;
+  readonly members?: readonly number[];
+}) {
   const t = useTranslate();
   const { letter, label, className } = styles[marker];
   return (
     <abbr
       title={t(label)}
-      className={`inline-flex h-4 w-4 shrink-0 items-center justify-center rounded-sm border bg-surface font-mono text-2xs font-semibold no-underline ${className}`}
+      className={`inline-flex h-4 min-w-4 px-0.5 shrink-0 items-center justify-center rounded-sm border bg-surface font-mono text-2xs font-semibold no-underline ${className}`}
     >
       {letter}
+      {members && <span className="ml-1 font-normal">{members.join()}</span>}
     </abbr>
   );
 }

@@ -1,17 +1,19 @@
 // biome-ignore-all lint/a11y/useSemanticElements: virtualized rows need absolute positioning, which tables lack.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant.
-/** One row of the log grid: every member's entry at one index. */
+/** One row of the log grid: every member's entry at one index, or the one entry on which they all agree. */
 
 import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { hexId } from '../../../cluster/base/ids.ts';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { useFormats } from '../use-formats.ts';
 import { errorName } from './entry-result.tsx';
 import { IndexMarker, markersAt } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';
@@ -22,6 +24,7 @@ import {
   isSameCell,
   type LogCell,
   locationText,
+  sharedEntry,
 } from './log-rows.ts';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
@@ -51,6 +54,21 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const live = useSelect(selectIsLive);
   const { index } = props;
   const conflicting = hasTermConflict(log, index);
+  const cells = members.map((member) => {
+    const memberLog = log.members.get(member.id);
+    const current = live && isColumnCurrent(member, nowMs);
+    return {
+      member: member.id,
+      cell: cellOf(member, memberLog, index, current),
+      plain: props.plain,
+      current,
+      willTruncate: index >= (props.tails.get(member.id)?.from ?? Number.POSITIVE_INFINITY),
+      markers: markersAt(index, { member, log: memberLog }),
+    };
+  });
+  const shared = cells.some(({ willTruncate }) => willTruncate)
+    ? null
+    : sharedEntry(cells.map(({ cell }) => cell));
   // Set on both the row and its header: `inherit` causes increasingly slow style recalculation of all rows.
   const background = props.selected ? 'bg-accent-soft' : 'bg-surface group-hover/row:bg-hover';
   return (
@@ -79,25 +97,17 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         )}
         {formatIndex(index)}
       </div>
-      {members.map((member) => {
-        const memberLog = log.members.get(member.id);
-        const current = live && isColumnCurrent(member, nowMs);
-        return (
-          <Cell
-            key={member.id}
-            cell={cellOf(member, memberLog, index, current)}
-            plain={props.plain}
-            current={current}
-            willTruncate={index >= (props.tails.get(member.id)?.from ?? Number.POSITIVE_INFINITY)}
-            markers={markersAt(index, { member, log: memberLog })}
-          />
-        );
-      })}
+      {shared === null ? (
+        cells.map((cell) => <Cell key={cell.member} {...cell} />)
+      ) : (
+        <SharedCell entry={shared} cells={cells} />
+      )}
     </div>
   );
 });
 
 interface CellProps {
+  readonly member: number;
   readonly cell: LogCell;
   readonly plain: boolean;
   /** The member is responding. */
@@ -142,6 +152,66 @@ const Cell = memo(function Cell({ cell, plain, current, willTruncate, markers }:
     </div>
   );
 }, areCellPropsEqual);
+
+/** The members may still differ in whether they have committed and applied the entry, so each keeps its dot. */
+const SharedCell = memo(
+  function SharedCell({
+    entry,
+    cells,
+  }: {
+    readonly entry: LogEntryView;
+    readonly cells: readonly CellProps[];
+  }) {
+    const t = useTranslate();
+    const localize = useLocalize();
+    const { clock } = useFormats();
+    const isPlain = cells.some(({ plain }) => plain);
+    const markers = [...new Set(cells.flatMap((cell) => cell.markers))];
+    const client =
+      entry.client === undefined ? entry.session && hexId(entry.session) : localize(entry.client);
+    return (
+      <div
+        role="gridcell"
+        aria-colspan={cells.length}
+        className={classNames(
+          'col-[2/-1] flex min-w-0 items-center gap-2 border-l border-line px-2 text-xs',
+          cells.every(({ current }) => !current) && 'opacity-80 grayscale',
+        )}
+      >
+        {!isPlain && (
+          <span className="flex shrink-0 gap-0.5">
+            {cells.map(
+              ({ member, cell }) => cell.kind === 'entry' && <LogMarkDot key={member} mark={cell.mark} />,
+            )}
+          </span>
+        )}
+        <TermTag term={entry.term} />
+        <span className="w-22 shrink-0 font-mono text-ink-3">
+          {entry.timeMs !== null && clock(entry.timeMs)}
+        </span>
+        <EntryText entry={entry} willTruncate={false} />
+        <span className="ml-auto flex shrink-0 gap-0.5">
+          {markers.map((marker) => (
+            <IndexMarker
+              key={marker}
+              marker={marker}
+              members={cells.flatMap((cell) => (cell.markers.includes(marker) ? cell.member : []))}
+            />
+          ))}
+        </span>
+        {client && (
+          <span title={client} className="max-w-1/4 shrink-0 truncate text-ink-2">
+            <span className="sr-only">{t('account.client')} </span>
+            {client}
+          </span>
+        )}
+      </div>
+    );
+  },
+  (a, b) =>
+    a.cells.length === b.cells.length &&
+    a.cells.every((cell, at) => b.cells[at] !== undefined && areCellPropsEqual(cell, b.cells[at])),
+);
 
 function areCellPropsEqual(a: CellProps, b: CellProps): boolean {
   return (

@@ -95,6 +95,15 @@ export function identityOf({ term, location, timeMs }: LogEntryView): number | n
   return location === undefined ? term : timeMs;
 }
 
+/** The entry that every member is known to have, with its result if one of them has it. Otherwise null. */
+export function sharedEntry(cells: readonly LogCell[]): LogEntryView | null {
+  const entries = cells.flatMap((cell) =>
+    cell.kind === 'entry' && cell.entry.operation !== 'corrupt' ? cell.entry : [],
+  );
+  if (entries.length < cells.length || new Set(entries.map(identityOf)).size !== 1) return null;
+  return entries.find(({ result }) => result !== null) ?? entries[0] ?? null;
+}
+
 /** True if members have different entries at this index. */
 export function hasTermConflict(log: LogState, index: number): boolean {
   const terms = new Set<number | null>();

@@ -3,9 +3,11 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 
 const colours = 8;
 
+export const termColour = (term: number) => `var(--term-${term % colours})`;
+
 export function TermTag({ term }: { readonly term: number }) {
   const t = useTranslate();
-  const colour = `var(--term-${term % colours})`;
+  const colour = termColour(term);
   return (
     <span
       className="inline-flex h-4 shrink-0 items-center rounded-sm border-l-3 px-1 font-mono text-2xs font-medium text-ink"

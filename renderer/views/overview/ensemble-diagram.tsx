@@ -12,8 +12,9 @@ import { useSize } from '../../ui/use-size.ts';
 import { conditionOf, livenessReferenceTime } from '../member-state.ts';
 import { useIsReplay } from '../replay-context.tsx';
 import { progressForLag } from './lag.ts';
+import { LinkLegend } from './link-legend.tsx';
 import { LinkLine, VoteArrow } from './link-lines.tsx';
-import { linksOf, type Vote, votesOf } from './links.ts';
+import { type Link, linksOf, type Vote, votesOf } from './links.ts';
 import { MemberButtons } from './member-buttons.tsx';
 import { MemberDisc, Patterns } from './member-disc.tsx';
 import { MemberLabel } from './member-label.tsx';
@@ -46,35 +47,41 @@ export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView 
   const evaluatedAtMs = live ? livenessReferenceTime(ensemble, nowMs) : null;
   const isNewLeader = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
   const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader });
+  const links = linksOf(ensemble, evaluatedAtMs);
+  const hasClients = isPractice && !isPast;
   const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });
   return (
-    // biome-ignore lint/a11y/useSemanticElements: this groups diagram nodes, and a fieldset is for form controls.
-    <div
-      ref={frame}
-      role="group"
-      aria-label={t('overview.diagramDescription', { count: members.length, leader: leaderText })}
-      className={classNames('relative size-full', !live && 'opacity-80')}
-    >
-      {width > 0 && (
-        <>
-          <Drawing
-            ensemble={ensemble}
-            places={places}
-            evaluatedAtMs={evaluatedAtMs}
-            votes={votes}
-            isNewLeader={isNewLeader}
-          />
-          <TermStatus
-            layout={layout}
-            ensemble={ensemble}
-            votes={votes}
-            evaluatedAtMs={evaluatedAtMs}
-            changedAtMs={isNewLeader ? leaderChangedAtMs : null}
-          />
-          <Suspense>{isPractice && !isPast && <RingClients ensemble={ensemble} places={places} />}</Suspense>
-          <MemberButtons ensemble={ensemble} places={places} evaluatedAtMs={evaluatedAtMs} />
-        </>
-      )}
+    <div className="flex size-full flex-col">
+      {/* biome-ignore lint/a11y/useSemanticElements: this groups diagram nodes, and a fieldset is for form controls. */}
+      <div
+        ref={frame}
+        role="group"
+        aria-label={t('overview.diagramDescription', { count: members.length, leader: leaderText })}
+        className={classNames('relative min-h-0 grow', !live && 'opacity-80')}
+      >
+        {width > 0 && (
+          <>
+            <Drawing
+              ensemble={ensemble}
+              places={places}
+              evaluatedAtMs={evaluatedAtMs}
+              links={links}
+              votes={votes}
+              isNewLeader={isNewLeader}
+            />
+            <TermStatus
+              layout={layout}
+              ensemble={ensemble}
+              votes={votes}
+              evaluatedAtMs={evaluatedAtMs}
+              changedAtMs={isNewLeader ? leaderChangedAtMs : null}
+            />
+            <Suspense>{hasClients && <RingClients ensemble={ensemble} places={places} />}</Suspense>
+            <MemberButtons ensemble={ensemble} places={places} evaluatedAtMs={evaluatedAtMs} />
+          </>
+        )}
+      </div>
+      <LinkLegend links={links} hasVotes={votes.length > 0} hasClients={hasClients} />
     </div>
   );
 }
@@ -83,10 +90,11 @@ function Drawing(props: {
   readonly ensemble: EnsembleView;
   readonly places: MemberPositions;
   readonly evaluatedAtMs: number | null;
+  readonly links: readonly Link[];
   readonly votes: readonly Vote[];
   readonly isNewLeader: boolean;
 }) {
-  const { ensemble, places, evaluatedAtMs, votes, isNewLeader } = props;
+  const { ensemble, places, evaluatedAtMs, links, votes, isNewLeader } = props;
   const route = useSelect(selectRoute);
   const beat = Math.floor(useSelect(selectNow) / 1_000);
   const { members, leader } = ensemble;
@@ -106,7 +114,7 @@ function Drawing(props: {
         .map(({ from, to }) => (
           <VoteArrow key={from} layout={layout} ends={{ from: at(from), to: at(to) }} />
         ))}
-      {linksOf(ensemble, evaluatedAtMs).map((link) => (
+      {links.map((link) => (
         <LinkLine
           key={`${link.a}-${link.b}`}
           layout={layout}
@@ -124,6 +132,7 @@ function Drawing(props: {
         const [problem = null] = memberProblems(ensemble, id);
         const lag = lags.get(id) ?? null;
         const position = at(id);
+        const own = links.filter(({ a, b }) => a === id || b === id);
         return (
           <g key={id}>
             <MemberDisc
@@ -143,6 +152,9 @@ function Drawing(props: {
               condition={condition}
               problem={problem}
               lag={lag}
+              isCutOff={
+                own.length > 0 && own.every(({ forward, back }) => forward === 'cut' && back === 'cut')
+              }
               position={position}
             />
           </g>

@@ -1,9 +1,12 @@
-/** Legend for the links and the clients in the ensemble diagram. */
+/** Legend for those links and clients that the ensemble diagram shows. */
 
+import type { CommandOutput } from '../../../cluster/api/commands.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
+import { selectQuery } from '../../store/queries.ts';
 import { selectIsUnassisted } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
+import type { Link, LinkState } from './links.ts';
 
 interface Sample {
   readonly label: LabelKey;
@@ -21,32 +24,47 @@ const unknown: Sample = {
   dash: '0.1 5',
 };
 
-const samples: readonly Sample[] = [
-  { label: 'overview.legend.leader', stroke: 'var(--accent)', width: 2.25 },
-  { label: 'overview.legend.live', stroke: 'var(--line-strong)', width: 1.25 },
-  { label: 'overview.legend.cut', stroke: 'var(--bad)', width: 2, stops: true },
-  { label: 'overview.legend.silent', stroke: 'var(--warn)', width: 2, stops: true },
+const samples = {
+  flow: { label: 'overview.legend.leader', stroke: 'var(--accent)', width: 2.25 },
+  live: { label: 'overview.legend.live', stroke: 'var(--line-strong)', width: 1.25 },
+  cut: { label: 'overview.legend.cut', stroke: 'var(--bad)', width: 2, stops: true },
+  silent: { label: 'overview.legend.silent', stroke: 'var(--warn)', width: 2, stops: true },
   unknown,
-  { label: 'overview.legend.vote', stroke: 'var(--ok)', width: 1.75, dash: '4 4' },
-];
+  vote: { label: 'overview.legend.vote', stroke: 'var(--ok)', width: 1.75, dash: '4 4' },
+} as const satisfies Record<LinkState | 'flow' | 'vote', Sample>;
 
 const withheldSamples: readonly Sample[] = [{ ...unknown, label: 'overview.legend.withheld' }];
 
 const clientSamples = [
-  ['ring.legend.application', 'rounded-xs bg-accent'],
-  ['ring.legend.own', 'rounded-full bg-ink-3'],
-  ['ring.legend.unserved', 'rounded-xs border-2 border-bad'],
+  ['ring.legend.application', 'rounded-xs bg-accent', ({ role }: Client) => role === 'application'],
+  ['ring.legend.own', 'rounded-full bg-ink-3', ({ role }: Client) => role !== 'application'],
+  ['ring.legend.unserved', 'rounded-xs border-2 border-bad', ({ isServed }: Client) => !isServed],
 ] as const;
 
-export function LinkLegend({ hasClients = false }: { readonly hasClients?: boolean }) {
+type Client = CommandOutput<'session.byMember'>[number]['clients'][number];
+
+export function LinkLegend(props: {
+  readonly links: readonly Link[];
+  readonly hasVotes: boolean;
+  readonly hasClients: boolean;
+}) {
   const t = useTranslate();
   const isUnassisted = useSelect(selectIsUnassisted);
+  const groups = useSelect(({ queries }) => selectQuery(queries, 'session.byMember', {}).last?.value);
+  const clients = props.hasClients ? (groups ?? []).flatMap((group) => group.clients) : [];
+  const kinds = new Set<string>(
+    props.links.flatMap(({ forward, back, flow }) =>
+      [forward, back].map((state) => (state === 'live' && flow !== null ? 'flow' : state)),
+    ),
+  );
+  if (props.hasVotes) kinds.add('vote');
+  const shown = Object.entries<Sample>(samples).flatMap(([kind, sample]) => (kinds.has(kind) ? sample : []));
   return (
     <ul
       aria-label={t('overview.legend.label')}
-      className="flex shrink-0 flex-wrap gap-x-4 px-3 py-1.5 text-xs text-ink-3"
+      className="flex shrink-0 flex-wrap justify-end gap-x-3 px-1 text-2xs text-ink-3"
     >
-      {(isUnassisted ? withheldSamples : samples).map(({ label, stroke, width, dash, stops }) => (
+      {(isUnassisted ? withheldSamples : shown).map(({ label, stroke, width, dash, stops }) => (
         <li key={label} className="flex items-center gap-1.5">
           <svg width="22" height="10" aria-hidden>
             <line
@@ -64,8 +82,9 @@ export function LinkLegend({ hasClients = false }: { readonly hasClients?: boole
           {t(label)}
         </li>
       ))}
-      {hasClients &&
-        clientSamples.map(([label, style]) => (
+      {clientSamples
+        .filter(([, , matches]) => clients.some(matches))
+        .map(([label, style]) => (
           <li key={label} className="flex items-center gap-1.5">
             <span className={`size-2.5 ${style}`} />
             {t(label)}

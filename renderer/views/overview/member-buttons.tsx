@@ -3,7 +3,7 @@
  * replay, they are replaced by labelled images.
  */
 
-import { type KeyboardEvent, useId, useRef, useState } from 'react';
+import { useId } from 'react';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -12,13 +12,9 @@ import { useIsReplay } from '../replay-context.tsx';
 import { labelledPosition } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
 import { memberProblems } from './member-problems.ts';
-import type { MemberPositions } from './ring-geometry.ts';
+import { type MemberPositions, startButtonPosition } from './ring-geometry.ts';
 import { StartButton } from './start-button.tsx';
-
-const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-
-/** From the top of a member to the centre of its Start button, in pixels. */
-const startButtonGap = 18;
+import { useRovingFocus } from './use-roving-focus.ts';
 
 export function MemberButtons(props: {
   readonly ensemble: EnsembleView;
@@ -26,32 +22,22 @@ export function MemberButtons(props: {
   readonly evaluatedAtMs: number | null;
 }) {
   const t = useTranslate();
-  const ring = useRef<HTMLDivElement>(null);
   const ids = useId();
   const isPast = useIsReplay();
 
   const { members, leader } = props.ensemble;
   const { radius } = props.places.layout;
-  const [focused, setFocused] = useState<number | null>(null);
-  const tabStop = members.find(({ id }) => id === (focused ?? leader))?.id ?? members[0]?.id;
-
-  /** Runs in the capture phase, before an arrow key can open the menu. Ignores events from menu portals. */
-  function handleKeyDown(event: KeyboardEvent): void {
-    const buttons = [...(ring.current?.querySelectorAll<HTMLButtonElement>('button[aria-haspopup]') ?? [])];
-    const index = buttons.indexOf(event.target as HTMLButtonElement);
-    const step = steps[event.key];
-    const next = event.key === 'Home' ? 0 : event.key === 'End' ? buttons.length - 1 : null;
-    if (index === -1 || (step === undefined && next === null)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    buttons[next ?? (index + (step ?? 0) + buttons.length) % buttons.length]?.focus();
-  }
+  const focus = useRovingFocus(
+    members.map(({ id }) => id),
+    leader ?? undefined,
+  );
 
   return (
-    <div ref={ring} onKeyDownCapture={handleKeyDown}>
+    <div {...focus.group}>
       {members.map((member) => {
         const { id } = member;
         const { x, y } = props.places.at(id);
+        const start = startButtonPosition(props.places.layout, { x, y });
         const condition = conditionOf(member, props.evaluatedAtMs);
         const position = { left: x - radius, top: y - radius, width: 2 * radius, height: 2 * radius };
         const ariaProps = {
@@ -69,8 +55,7 @@ export function MemberButtons(props: {
                   <button
                     type="button"
                     {...ariaProps}
-                    tabIndex={id === tabStop ? 0 : -1}
-                    onFocus={() => setFocused(id)}
+                    {...focus.item(id)}
                     className="absolute rounded-full outline-offset-4 hover:bg-[rgb(127_127_127/12%)]"
                     style={position}
                   />
@@ -79,8 +64,8 @@ export function MemberButtons(props: {
             )}
             <StartButton
               member={member}
-              className="absolute -translate-1/2 shadow-sm"
-              style={{ left: x, top: y - radius - startButtonGap }}
+              className="absolute h-6! -translate-1/2 gap-1! px-1.5! text-xs! shadow-sm"
+              style={{ left: start.x, top: start.y }}
             />
             <MemberDescription id={`${ids}-${id}`} member={member} ensemble={props.ensemble} />
           </span>

@@ -25,12 +25,17 @@ const tones: Readonly<Record<MemberCondition, string>> = {
   silent: 'var(--warn)',
 };
 
+/** The lines below the member's state. */
+const lineCounts = { beside: 2, low: 1, below: 1, tag: 0 } as const;
+
 export interface LabelProps {
   readonly layout: RingLayout;
   readonly member: MemberView;
   readonly condition: MemberCondition;
   readonly problem: MemberProblem | null;
   readonly lag: number | null;
+  /** All of its links are cut. */
+  readonly isCutOff: boolean;
   readonly position: Point;
 }
 
@@ -50,11 +55,11 @@ export function DiscLabel(
 ) {
   const { layout, condition, position, title } = props;
   const offset = labelOffset(layout, position);
-  const lines = props.lines.slice(0, layout.labels === 'beside' ? 2 : layout.labels === 'below' ? 1 : 0);
+  const lines = props.lines.slice(0, lineCounts[layout.labels]);
   return (
     <g
       textAnchor={offset.anchor}
-      className={layout.labels === 'beside' ? 'text-xs' : 'text-2xs'}
+      className={layout.labels === 'beside' || layout.labels === 'low' ? 'text-xs' : 'text-2xs'}
       stroke="var(--surface)"
       strokeWidth="5"
       strokeLinejoin="round"
@@ -84,16 +89,17 @@ interface LabelLine {
 }
 
 /** Ordered by importance, because small layouts show only the first lines. */
-function useLines({ member, condition, problem, lag }: LabelProps): readonly LabelLine[] {
+function useLines({ layout, member, condition, problem, lag, isCutOff }: LabelProps): readonly LabelLine[] {
   const t = useTranslate();
   const { duration } = useFormats();
   const engine = useSelect(selectEngine);
   const ageOf = useAge();
   const { report, reportedAtMs } = member;
-  if (report === null) return [];
+  // In a low ring, the Start button takes the place of the lines.
+  if (report === null || (layout.labels === 'low' && !('pid' in member.process))) return [];
   if (!isCurrent(condition))
     return [{ text: t('overview.lastSeen', { age: ageOf(reportedAtMs) }), isBad: false }];
-  const lines: LabelLine[] = [];
+  const lines: LabelLine[] = isCutOff ? [{ text: t('lanes.cutOff'), isBad: true }] : [];
   if (lag !== null && lag > lagWarningThreshold)
     lines.push({ text: t('overview.behind', { count: lag }), isBad: true });
   else if (problem !== null) lines.push({ text: t(problem.label), isBad: true });

@@ -4,7 +4,6 @@ import { ChevronDown, ChevronUp, Copy, FolderCog, FolderOpen, Rows3, ScrollText 
 import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
-import { selectHidesDetails } from '../../store/abilities.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -74,26 +73,23 @@ interface ItemsProps {
   readonly onChoose: (action: MemberAction) => void;
 }
 
-/** Mounted only while the menu is open. Without the details, it begins with what the process can do now. */
+/** Mounted only while the menu is open. It begins with what the process can do now. */
 function Items(props: ItemsProps) {
   const t = useTranslate();
   const [isExpanded, setExpanded] = useState(false);
-  const hasToggle = useSelect((state) => selectHidesDetails(state) || state.run.facts?.purpose === 'drill');
-  const isShort = hasToggle && !isExpanded;
+  const isShort = !isExpanded;
   const Chevron = isShort ? ChevronDown : ChevronUp;
   return (
     <>
       <Actions {...props} isShort={isShort} />
       <MenuSeparator />
       {!isShort && <MemberLinks member={props.member} />}
-      {hasToggle && (
-        <MenuItem
-          keepsOpen
-          icon={<Chevron size="0.875rem" />}
-          label={t(isShort ? 'member.moreActions' : 'member.fewerActions')}
-          onSelect={() => setExpanded(isShort)}
-        />
-      )}
+      <MenuItem
+        keepsOpen
+        icon={<Chevron size="0.875rem" />}
+        label={t(isShort ? 'member.moreActions' : 'member.fewerActions')}
+        onSelect={() => setExpanded(isShort)}
+      />
     </>
   );
 }

@@ -3,11 +3,11 @@ import { Ellipsis } from 'lucide-react';
 import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import { reportedValue } from '../../../cluster/api/engine/reported-values.ts';
 import { unreportedFields } from '../../../cluster/api/engine/unreported-fields.ts';
-import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { MemberReport, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
+import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { LagFigure } from '../lag-figure.tsx';
 import { conditionOf, isCurrent, livenessReferenceTime } from '../member-state.ts';
@@ -18,7 +18,8 @@ import { MemberMenu } from './member-menu.tsx';
 import { ProcessTag, RoleTag, StatusTags } from './member-tags.tsx';
 import { StartButton } from './start-button.tsx';
 
-export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
+export function MemberTable() {
+  const ensemble = useSelect(selectEnsemble);
   const t = useTranslate();
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
@@ -26,6 +27,7 @@ export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
   const route = useSelect(selectRoute);
   const isPast = useIsReplay();
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
+  if (ensemble === null) return null;
   const { engine, members } = ensemble;
   const rows = members.map((member): ServerRow => {
     const { id, report, reportedAtMs } = member;

@@ -10,6 +10,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { useClientFault } from '../faults/use-client-fault.tsx';
 import { useQuery } from '../use-query.ts';
 import { clientPosition, type MemberPositions } from './ring-geometry.ts';
+import { useRovingFocus } from './use-roving-focus.ts';
 
 const pollMs = 500;
 const placed =
@@ -28,7 +29,7 @@ export function RingClients({
   const groups = useClients(ensemble).filter(({ member }) =>
     ensemble.members.some(({ id }) => id === member),
   );
-  const slots = places.layout.labels === 'beside' ? 7 : 4;
+  const slots = places.layout.labels === 'beside' || places.layout.labels === 'low' ? 7 : 4;
   const shownOf = (total: number) => (total > slots ? slots - 2 : total);
   const styleAt = (member: number, slot: number) => {
     const { x, y } = clientPosition(places.layout, places.at(member), slot);
@@ -40,8 +41,9 @@ export function RingClients({
       clients.slice(0, shownOf(total)).map((client, slot) => ({ ...client, member, slot })),
     )
     .sort((a, b) => a.session.localeCompare(b.session));
+  const focus = useRovingFocus(clients.map(({ session }) => session));
   return (
-    <>
+    <div {...focus.group}>
       {clients.map(({ session, name, role, isServed, member, slot }) => {
         const label = t(isServed ? 'ring.client' : 'ring.clientUnserved', { name: localize(name), member });
         const served = role === 'application' ? 'bg-accent' : 'bg-ink-3';
@@ -50,8 +52,7 @@ export function RingClients({
             key={session}
             type="button"
             aria-haspopup="dialog"
-            // The Sessions tab offers the same action with a larger control, and by keyboard.
-            tabIndex={-1}
+            {...focus.item(session)}
             onClick={({ currentTarget }) =>
               fault.open({ target: hexId(session), name: localize(name) }, currentTarget)
             }
@@ -72,6 +73,8 @@ export function RingClients({
         .map(({ member, total, unserved }) => (
           <span
             key={member}
+            role="img"
+            aria-label={t('ring.clients', { total, unserved, member })}
             title={t('ring.clients', { total, unserved, member })}
             style={styleAt(member, slots - 1.3)}
             className={classNames(placed, 'text-2xs font-medium', unserved > 0 ? 'text-bad' : 'text-ink-2')}
@@ -80,7 +83,7 @@ export function RingClients({
           </span>
         ))}
       {fault.dialog}
-    </>
+    </div>
   );
 }
 

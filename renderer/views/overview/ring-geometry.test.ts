@@ -21,6 +21,7 @@ const rem = 16;
 /** Diagram sizes from a 480 px window up to a wall display. */
 const sizes = [
   { width: 440, height: 320 },
+  { width: 615, height: 176 },
   { width: 600, height: 230 },
   { width: 600, height: 300 },
   { width: 640, height: 420 },

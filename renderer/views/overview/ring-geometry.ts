@@ -5,8 +5,8 @@ export interface Point {
   readonly y: number;
 }
 
-/** `tag` is a single line beside the disc. */
-export type LabelPlacement = 'beside' | 'below' | 'tag';
+/** `low` is two lines beside the disc, and `tag` is one. */
+export type LabelPlacement = 'beside' | 'low' | 'below' | 'tag';
 
 export interface RingLayout {
   readonly width: number;
@@ -38,19 +38,20 @@ export interface LayoutOptions {
 /** In rem. */
 export const labelSize = {
   beside: { width: 8, height: 3.6 },
+  low: { width: 7, height: 2.5 },
   below: { width: 5.25, height: 2.5 },
   tag: { width: 4.5, height: 1.5 },
 } as const;
 /** Half the width and height of the centred term label, in rem. */
 export const termBox = { width: 4, height: 2.1 } as const;
 /** Minimum container width for full labels beside the discs, in rem. */
-const minWidthForSideLabels = { few: 39, many: 46 } as const;
+const minWidthForSideLabels = { low: 34, few: 37, many: 46 } as const;
 const fewMembers = 5;
 /** Space for the leader's crown above the top disc, in rem. */
 const crownHeight = 1.6;
 const margin = 0.5;
 /** A flatter ring would look like a row. */
-const maxAspectRatio = 2.1;
+const maxAspectRatio = { usual: 2.1, low: 2.9 } as const;
 const discRadius = { min: 1.3, max: 2.6 } as const;
 
 export function computeRingLayout({ width, height, rem, members }: LayoutOptions): RingLayout {
@@ -67,7 +68,7 @@ export function computeRingLayout({ width, height, rem, members }: LayoutOptions
   const vertical = usable / (1 + lowest);
   const horizontal = Math.max(rem, (width / 2 - radius - side * rem) / widest);
   const ring = {
-    x: Math.min(horizontal, vertical * maxAspectRatio),
+    x: Math.min(horizontal, vertical * maxAspectRatio[labels === 'low' && members > 3 ? 'low' : 'usual']),
     y: Math.min(vertical, horizontal * 0.95),
   };
   const top = crownHeight * rem + radius + (usable - ring.y * (1 + lowest)) / 2;
@@ -78,6 +79,7 @@ export function computeRingLayout({ width, height, rem, members }: LayoutOptions
 
 function labelsFor({ width, height, rem, members }: LayoutOptions): LabelPlacement {
   const hasManyMembers = members > fewMembers;
+  if (!hasManyMembers && height < 16 * rem && width >= minWidthForSideLabels.low * rem) return 'low';
   if (width >= (hasManyMembers ? minWidthForSideLabels.many : minWidthForSideLabels.few) * rem)
     return 'beside';
   const isLow = members > 3 && height < 18 * rem;
@@ -129,7 +131,8 @@ export function labelOffset(layout: RingLayout, position: Point): LabelOffset {
   const { rem, radius } = layout;
   if (layout.labels === 'below') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
   const left = position.x < layout.centre.x - rem;
-  return { x: (radius + 0.9 * rem) * (left ? -1 : 1), y: -0.75 * rem, anchor: left ? 'end' : 'start' };
+  const y = (layout.labels === 'low' ? 0.05 : -0.75) * rem;
+  return { x: (radius + 0.9 * rem) * (left ? -1 : 1), y, anchor: left ? 'end' : 'start' };
 }
 
 /** The clients form a row above their member's label, or a column beside the disc if the label is below it. */
@@ -138,7 +141,18 @@ export function clientPosition(layout: RingLayout, member: Point, slot: number):
   const outward = member.x < layout.centre.x - rem ? -1 : 1;
   if (layout.labels === 'below')
     return { x: member.x + outward * (radius + 0.9 * rem), y: member.y + (slot - 1.5) * rem };
-  return { x: member.x + outward * (radius + (1.3 + slot) * rem), y: member.y - 2.2 * rem };
+  return {
+    x: member.x + outward * (radius + (1.3 + slot) * rem),
+    y: member.y - (layout.labels === 'low' ? 1.3 : 2.2) * rem,
+  };
+}
+
+/** The centre of a member's Start button. A low ring has no room above the disc, so it is below the member's state. */
+export function startButtonPosition(layout: RingLayout, member: Point): Point {
+  const { rem, radius } = layout;
+  if (layout.labels !== 'low') return { x: member.x, y: member.y - radius - 1.125 * rem };
+  const { x } = labelOffset(layout, member);
+  return { x: member.x + x + Math.sign(x) * 1.75 * rem, y: member.y + 1.05 * rem };
 }
 
 export interface Line {

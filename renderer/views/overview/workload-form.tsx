@@ -24,7 +24,7 @@ import { useQuery } from '../use-query.ts';
 
 const sizesMiB = { kafka: 46, hdfs: 64 };
 
-const profiles = {
+export const profiles = {
   mixed: { label: 'workload.profile.mixed', help: 'workload.profile.mixed.help' },
   cloud: { label: 'workload.profile.cloud', help: 'workload.profile.cloud.help' },
   iot: { label: 'workload.profile.iot', help: 'workload.profile.iot.help' },
@@ -60,20 +60,19 @@ export function WorkloadForm({
   const invalidFields = request.success ? [] : request.error.issues.map(({ path }) => path[0]);
   return (
     <form
-      className="flex flex-col gap-2.5"
+      className="flex flex-col gap-2.5 @3xl:grid @3xl:grid-cols-[1fr_1fr_auto] @3xl:items-center @3xl:gap-x-4"
       onSubmit={(event) => {
         event.preventDefault();
         if (request.success)
           void starting.send(isRemote ? { ...request.data, path: remotePath } : request.data);
       }}
     >
-      {children ?? <p className="text-ink-2">{t('workload.about')}</p>}
+      {children ?? <p className="col-span-full text-ink-2">{t('workload.about')}</p>}
       <ProfileField
         profile={profile}
         choices={(isRemote ? clientProfile : workloadProfile).options}
         onChange={setProfile}
       />
-      {isApplication(profile) && <JarDownload key={profile} profile={profile} />}
       <div className="grid grid-cols-2 gap-2">
         <NumberField
           label={t('workload.clients')}
@@ -106,8 +105,9 @@ export function WorkloadForm({
           {t('workload.start')}
         </Button>
       </div>
+      {isApplication(profile) && <JarDownload key={profile} profile={profile} />}
       {starting.state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
+        <div role="alert" className="col-span-full text-bad">
           <FailureText failure={starting.state.failure} />
         </div>
       )}
@@ -176,9 +176,12 @@ function ProfileField({
 }
 
 /** Offers to download an application's jars if they are missing, and shows the progress. */
-function JarDownload({ profile }: { readonly profile: ApplicationName }) {
+export function JarDownload({ profile }: { readonly profile: ApplicationName }) {
   const t = useTranslate();
-  const { query, refetch } = useQuery('jars.read', { profile }, { everyMs: 1_000 });
+  const isReady = useSelect(
+    ({ queries }) => selectQuery(queries, 'jars.read', { profile }).last?.value.state === 'ready',
+  );
+  const { query, refetch } = useQuery('jars.read', { profile }, { everyMs: isReady ? null : 1_000 });
   const download = useCommand('jars.download');
   const cancel = useCommand('jars.cancel');
   const jars = query.last?.value;
@@ -186,7 +189,7 @@ function JarDownload({ profile }: { readonly profile: ApplicationName }) {
   const progress = t('workload.downloading', { files: jars.files });
   const outcome = cancel.state.kind === 'failed' ? cancel.state : download.state;
   return (
-    <div className="flex flex-col gap-2 rounded-md bg-sunken px-3 py-2 text-xs">
+    <div className="col-span-full flex flex-wrap items-center gap-2 rounded-md bg-sunken px-3 py-1.5 text-xs">
       {jars.state === 'downloading' || download.state.kind === 'running' ? (
         <>
           <p>{progress}</p>

@@ -7,7 +7,6 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
-import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -21,7 +20,7 @@ import { VerdictSummary } from './workload-verdict.tsx';
 /** No extra `cuts`: only writes discarded by a recorded recovery may be lost. */
 const stopInput = { cuts: [] };
 
-export function WorkloadPanel() {
+export function Workload() {
   const t = useTranslate();
   const view = useSelect((state) => state.workload.view);
   const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
@@ -31,24 +30,19 @@ export function WorkloadPanel() {
   // A drill starts and stops its own workload.
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
   return (
-    <Panel
-      title={t('workload.title')}
-      className="grow overflow-hidden"
-      aside={isRunning && !isStopping && !isPast && !isDrill ? <StopButton /> : undefined}
-    >
-      <div className="flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3">
-        {view?.application && view.state !== 'off' && (
-          <ApplicationProcesses view={view.application} hasControls={isRunning && !isPast} />
-        )}
-        {view === null ? (
-          <Message kind="waiting" title={t('app.loading')} />
-        ) : isPast ? (
-          <ReplayContent view={view} />
-        ) : isDrill && view.state === 'off' ? null : (
-          <Content view={view} />
-        )}
-      </div>
-    </Panel>
+    <div className="@container relative flex min-h-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3">
+      {isRunning && !isStopping && !isPast && !isDrill && <StopButton />}
+      {view?.application && view.state !== 'off' && (
+        <ApplicationProcesses view={view.application} hasControls={isRunning && !isPast} />
+      )}
+      {view === null ? (
+        <Message kind="waiting" title={t('app.loading')} />
+      ) : isPast ? (
+        <ReplayContent view={view} />
+      ) : isDrill && view.state === 'off' ? null : (
+        <Content view={view} />
+      )}
+    </div>
   );
 }
 
@@ -68,6 +62,7 @@ function StopButton() {
   return (
     <Button
       changes
+      className="self-end @3xl:absolute @3xl:right-3"
       icon={<Square size="0.75rem" aria-hidden />}
       disabled={!live}
       onClick={() => void read('workload.stop', stopInput)}

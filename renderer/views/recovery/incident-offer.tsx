@@ -24,7 +24,7 @@ export function selectHasOutageToDiagnose(state: AppState): boolean {
   return hasOutage && selectOffersIncident(state);
 }
 
-export function IncidentOffer() {
+export function IncidentOffer({ isCompact = false }: { readonly isCompact?: boolean }) {
   const ensemble = useSelect(selectEnsemble);
-  return <Suspense>{ensemble !== null && <DiagnoseEnsemble sources={localSources(ensemble)} />}</Suspense>;
+  return <Suspense>{ensemble !== null && <DiagnoseEnsemble sources={localSources(ensemble)} isCompact={isCompact} />}</Suspense>;
 }

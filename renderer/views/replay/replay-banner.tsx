@@ -38,7 +38,7 @@ export function ReplayBanner(props: {
   return (
     <section
       aria-label={props.title}
-      className="flex min-h-9 flex-wrap items-center gap-x-3 gap-y-1 bg-warn-soft px-3 py-1 text-warn"
+      className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 rounded-lg bg-warn-soft pr-1.5 pl-3 py-1 text-warn"
     >
       <span className="flex items-center gap-1.5 font-semibold whitespace-nowrap">
         <History size="1rem" aria-hidden />

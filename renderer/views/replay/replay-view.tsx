@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { LanguageProvider, useLanguage, useTranslate } from '../../i18n/language-context.tsx';
-import { createReplayStore, type RecordedState } from '../../store/recording/replay-store.ts';
+import { createReplayStore } from '../../store/recording/replay-store.ts';
 import { selectEngine } from '../../store/selectors.ts';
 import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
@@ -19,7 +19,12 @@ export function ReplayView(props: {
 }) {
   const t = useTranslate();
   const { replay } = props;
-  if (isReplayUnavailable(replay)) return <ReplayUnavailable replay={replay} />;
+  if (isReplayUnavailable(replay))
+    return (
+      <div className="flex grow flex-col justify-center">
+        <ReplayUnavailable replay={replay} />
+      </div>
+    );
   const isLoading = replay.atMs !== null && replay.shown === null;
   if (isLoading && !props.hasLiveState && replay.last === null)
     return <Message kind="waiting" title={t('replay.loading')} />;
@@ -31,20 +36,19 @@ export function ReplayView(props: {
         </div>
       )}
       <div inert={isLoading} className={isLoading ? 'flex grow flex-col opacity-40' : 'flex grow flex-col'}>
-        <ReplayStateProvider past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>
-          {props.children}
-        </ReplayStateProvider>
+        <ReplayState replay={replay}>{props.children}</ReplayState>
       </div>
     </div>
   );
 }
 
-/** Provides children with a read-only store of recorded state, or the live store if `past` is null. */
-function ReplayStateProvider(props: { readonly past: RecordedState | null; readonly children: ReactNode }) {
+/** Provides children with a read-only store of recorded state, or with the live store outside a replay. */
+export function ReplayState(props: { readonly replay: Replay; readonly children: ReactNode }) {
   const t = useTranslate();
   const live = useStore();
   const blockedReason = useBlocked();
-  const { past } = props;
+  const { atMs, shown, last } = props.replay;
+  const past = atMs === null ? null : (shown ?? last);
   const store = useMemo(() => (past === null ? live : createReplayStore(live, past)), [live, past]);
   // A drill may have been recorded on another engine than that of this console.
   const engine = selectEngine(store.getState());

@@ -45,7 +45,10 @@ export function StepsPanel(props: {
   }
 
   return (
-    <Panel title={t('replay.steps')} className="h-44 shrink-0">
+    <Panel
+      title={t('replay.steps')}
+      className="min-h-32 grow basis-0 @max-[38rem]:h-44 @max-[38rem]:basis-auto"
+    >
       {visibleSteps.length === 0 && <p className="px-3 text-ink-3">{t('replay.noSteps')}</p>}
       <ol
         ref={list}

@@ -1,4 +1,4 @@
-/** The collapsible event timeline below the current screen. */
+/** The list of events: collapsible below the current screen, or as a tab of the Overview. */
 
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -21,6 +21,19 @@ import { useTimelineDisplay } from './use-timeline-display.ts';
 export function Timeline() {
   const { display, toggle } = useTimelineDisplay();
   return display === 'hidden' ? null : <TimelinePanel isOpen={display === 'open'} onToggle={toggle} />;
+}
+
+export function EventsTab() {
+  const total = useSelect((state) => state.timeline.events.length);
+  const { rows, shown } = useTimelineRows();
+  return (
+    <>
+      <div className="flex shrink-0 px-3">
+        <TimelineFilterBar shown={shown} total={total} />
+      </div>
+      {rows.length > 0 ? <EventList rows={rows} /> : <EmptyState isEmpty={total === 0} />}
+    </>
+  );
 }
 
 function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonly onToggle: () => void }) {

@@ -9,7 +9,8 @@ import { incidentRoute } from '../../incident/use-incident.ts';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 
-export function DiagnoseEnsemble({ sources }: { readonly sources: string[] }) {
+/** `isCompact` leaves out the frame and the explanation. */
+export function DiagnoseEnsemble({ sources, isCompact }: { readonly sources: string[]; readonly isCompact: boolean }) {
   const t = useIncidentTranslate();
   const { navigate } = useOperations();
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
@@ -20,16 +21,16 @@ export function DiagnoseEnsemble({ sources }: { readonly sources: string[] }) {
     if (opened.ok) navigate(incidentRoute(opened.value.id));
   };
   return (
-    <div className="flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-line bg-surface px-3 py-2">
+    <div className={isCompact ? undefined : 'flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-line bg-surface px-3 py-2'}>
       <Button
-        tone={isDrill ? 'quiet' : 'primary'}
+        tone={isDrill || isCompact ? 'quiet' : 'primary'}
         icon={<Stethoscope size="0.875rem" aria-hidden />}
         disabled={state.kind === 'running'}
         onClick={() => void diagnose()}
       >
         {t('incident.diagnoseOutage')}
       </Button>
-      <p className="min-w-0 grow basis-48 text-ink-2">
+      <p hidden={isCompact} className="min-w-0 grow basis-48 text-ink-2">
         {t(isDrill ? 'recovery.incident.inDrill' : 'recovery.incident')}
       </p>
       <CommandError state={state} />

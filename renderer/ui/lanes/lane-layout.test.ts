@@ -1,0 +1,54 @@
+import { X } from 'lucide-react';
+import { describe, expect, it } from 'vitest';
+import { offsetText, overlaps, placeMarks, placeSpans, ticksOf, zoomed } from './lane-layout.ts';
+import type { Mark, Span } from './lane-model.ts';
+
+const scale = { fromMs: 0, toMs: 100_000, width: 1_000, rem: 16 };
+
+describe('spans', () => {
+  const stopAt = (atMs: number): readonly Span[] => [
+    { fromMs: 0, toMs: atMs, style: 'ok', label: 'Acknowledged' },
+    { fromMs: atMs, toMs: atMs + 60, style: 'stopped', label: 'Stopped 60 ms' },
+    { fromMs: atMs + 60, toMs: 100_000, style: 'ok', label: 'Acknowledged' },
+  ];
+
+  it('keep a short stop visible, with its label before that of the next span', () => {
+    const { placed, callout } = placeSpans(scale, stopAt(10_000));
+    expect(placed[1]).toMatchObject({ left: 100, width: 3, labelLeft: null });
+    expect(callout).toMatchObject({ left: 103, label: 'Stopped 60 ms' });
+    expect(placed[2]?.labelLeft).toBeGreaterThanOrEqual(callout?.width ?? Number.NaN);
+  });
+
+  it('put that label before a stop at the end of the range', () => {
+    const { callout } = placeSpans(scale, stopAt(99_000));
+    expect(callout && callout.left + callout.width).toBeCloseTo(990);
+  });
+
+  it('show it in the span once the zoom gives it room', () => {
+    const { placed, callout } = placeSpans({ ...scale, fromMs: 9_900, toMs: 10_300 }, stopAt(10_000));
+    expect([placed[1], callout]).toMatchObject([{ width: 150, labelLeft: 0 }, null]);
+  });
+});
+
+it('labels the major marks first, and never lets two labels overlap', () => {
+  const marks = [0, 1, 2, 3, 4, 5].map(
+    (at): Mark => ({ atMs: 50_000 + at, label: 'Member 1', text: '', tone: 'bad', icon: X, isMinor: at < 2 }),
+  );
+  const labels = placeMarks(scale, marks).map(({ label }) => label);
+  expect(labels.map((label) => label !== null)).toEqual([false, false, true, true, true, true]);
+  const shown = labels.filter((label) => label !== null);
+  expect(shown.filter((a) => shown.some((b) => a !== b && a.row === b.row && overlaps(a, b)))).toEqual([]);
+});
+
+it('counts the ticks from the origin', () => {
+  const { stepMs, times } = ticksOf({ ...scale, toMs: 2_000, width: 400 }, 700);
+  expect(times.map((atMs) => offsetText(atMs - 700, stepMs))).toEqual(['−500 ms', '0', '+500 ms', '+1 s']);
+});
+
+it.each([
+  [1 / 4, 20_000, { fromMs: 15_000, toMs: 40_000 }],
+  [1e-9, 0, { fromMs: 0, toMs: 100 }],
+  [4, 50_000, { fromMs: -20_000, toMs: 110_000 }],
+])('zooms by %d around %d within the limits', (factor, aroundMs, expected) => {
+  expect(zoomed(scale, { factor, aroundMs, limits: { fromMs: -20_000, toMs: 110_000 } })).toEqual(expected);
+});

@@ -1,0 +1,147 @@
+/** Places the ticks, the marks and the labels of a lane chart, in CSS pixels from the start of its track. */
+import { stopwatch } from '../../format/time.ts';
+import type { TimeRange } from '../chart-model.ts';
+import type { Mark, Span, SpanStyle } from './lane-model.ts';
+
+export interface Scale extends TimeRange {
+  readonly width: number;
+  /** Pixels per rem. */
+  readonly rem: number;
+}
+
+export interface Box {
+  readonly left: number;
+  readonly width: number;
+}
+
+export const positionOf = ({ fromMs, toMs, width }: Scale, atMs: number) =>
+  ((atMs - fromMs) / (toMs - fromMs)) * width;
+
+export const timeAt = ({ fromMs, toMs, width }: Scale, x: number) =>
+  fromMs + Math.min(1, Math.max(0, x / Math.max(1, width))) * (toMs - fromMs);
+
+export const overlaps = (a: Box, b: Box) => a.left < b.left + b.width && b.left < a.left + a.width;
+
+/** An estimate that includes the padding, because measuring every label would force a layout. */
+export function labelWidth({ rem }: Scale, { label, icon }: Pick<Span, 'label' | 'icon'>): number {
+  const wide = label.match(/[\u2e80-\uffef]/g)?.length ?? 0;
+  return (0.75 + (icon ? 1 : 0) + wide * 0.7 + (label.length - wide) * 0.37) * rem;
+}
+
+const tickStepsMs = [
+  10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 10e3, 15e3, 30e3, 60e3, 120e3, 300e3, 600e3, 1800e3,
+];
+const tickDistanceRemMin = 5.5;
+
+/** The ticks are at whole steps from `originMs`. */
+export function ticksOf(scale: Scale, originMs: number) {
+  const leastMs = ((scale.toMs - scale.fromMs) * tickDistanceRemMin * scale.rem) / Math.max(1, scale.width);
+  const stepMs = tickStepsMs.find((step) => step >= leastMs) ?? Math.ceil(leastMs / 3600e3) * 3600e3;
+  const times: number[] = [];
+  const firstMs = originMs + Math.ceil((scale.fromMs - originMs) / stepMs) * stepMs;
+  for (let atMs = firstMs; atMs <= scale.toMs; atMs += stepMs) times.push(atMs);
+  return { stepMs, times };
+}
+
+/** `0`, `+60 ms`, `−2 s`, `+31.25 s` or `+02:30`. */
+export function offsetText(offsetMs: number, stepMs: number): string {
+  const ms = Math.round(Math.abs(offsetMs));
+  if (ms === 0) return '0';
+  const sign = offsetMs < 0 ? '−' : '+';
+  if (stepMs >= 30_000) return sign + stopwatch(ms);
+  return ms < 1_000 ? `${sign}${ms} ms` : `${sign}${ms / 1_000} s`;
+}
+
+export interface PlacedMark {
+  readonly mark: Mark;
+  readonly x: number;
+  /** Null if there is no room for the label. */
+  readonly label: (Box & { readonly row: 0 | 1 }) | null;
+}
+
+/** A label goes to the right or the left of its mark, in the first of two rows that has room. */
+export function placeMarks(scale: Scale, marks: readonly Mark[]): readonly PlacedMark[] {
+  const placed: PlacedMark[] = [];
+  const visible = marks.filter(({ atMs }) => atMs >= scale.fromMs && atMs <= scale.toMs);
+  for (const mark of visible.toSorted((a, b) => Number(a.isMinor) - Number(b.isMinor))) {
+    const x = positionOf(scale, mark.atMs);
+    const width = labelWidth(scale, mark);
+    // The right comes first, because a label on the left would appear to precede an earlier mark.
+    const choices = [x, x - width].flatMap((left) => ([0, 1] as const).map((row) => ({ left, width, row })));
+    const label = choices.find(
+      (box) =>
+        box.left >= 0 &&
+        box.left + width <= scale.width &&
+        !placed.some((other) => other.label?.row === box.row && overlaps(other.label, box)),
+    );
+    placed.push({ mark, x, label: label ?? null });
+  }
+  return placed.sort((a, b) => a.x - b.x);
+}
+
+export interface PlacedSpan extends Box {
+  readonly span: Span;
+  /** The offset of the label in the span. Null if it has no room. */
+  readonly labelLeft: number | null;
+}
+
+/** An interruption stays visible, however short it is. */
+const interruptions: readonly SpanStyle[] = ['stopped', 'down', 'warn', 'impairedLeader', 'unknown'];
+export const isInterruption = ({ style }: Span) => interruptions.includes(style);
+const interruptionWidthMin = 3;
+/** A truncated label needs this much room. */
+const labelRemMin = 4.5;
+
+/** The longest stop that is too short for its label gets the label beside it, as the `callout`. */
+export function placeSpans(scale: Scale, spans: readonly Span[]) {
+  const boxes = spans
+    .filter(({ fromMs, toMs }) => toMs > scale.fromMs && fromMs < scale.toMs)
+    .map((span) => {
+      const left = Math.max(0, positionOf(scale, span.fromMs));
+      const width = Math.min(scale.width, positionOf(scale, span.toMs)) - left;
+      return { span, left, width: Math.max(width, isInterruption(span) ? interruptionWidthMin : 0) };
+    });
+  const [short] = boxes
+    .filter(({ span, width }) => span.style === 'stopped' && width < labelWidth(scale, span))
+    .sort((a, b) => b.span.toMs - b.span.fromMs - (a.span.toMs - a.span.fromMs));
+  const callout = short === undefined ? null : calloutOf(scale, short);
+  const placed = boxes.map((box): PlacedSpan => {
+    const isCovered = callout !== null && overlaps(callout, { ...box, width: labelWidth(scale, box.span) });
+    const labelLeft = isCovered && callout.left <= box.left + 1 ? callout.left + callout.width - box.left : 0;
+    const end = isCovered && labelLeft === 0 ? Math.min(box.width, callout.left - box.left) : box.width;
+    const fits = end - labelLeft >= Math.min(labelRemMin * scale.rem, labelWidth(scale, box.span));
+    return { ...box, labelLeft: fits && box !== short ? labelLeft : null };
+  });
+  return { placed, callout };
+}
+
+function calloutOf(scale: Scale, { span, left, width }: Omit<PlacedSpan, 'labelLeft'>) {
+  const needed = labelWidth(scale, span);
+  const fitsAfter = left + width + needed <= scale.width;
+  return { label: span.label, width: needed, left: fitsAfter ? left + width : left - needed };
+}
+
+/** The shortest range that can be shown. */
+const rangeMsMin = 100;
+
+/** Multiplies the length of the range by `factor`, keeps `aroundMs` in its place, and stays within `limits`. */
+export function zoomed(
+  range: TimeRange,
+  {
+    factor,
+    aroundMs,
+    limits,
+  }: { readonly factor: number; readonly aroundMs: number; readonly limits: TimeRange },
+): TimeRange {
+  const beforeMs = range.toMs - range.fromMs;
+  const lengthMs = Math.max(rangeMsMin, beforeMs * factor);
+  const fromMs = aroundMs - ((aroundMs - range.fromMs) * lengthMs) / beforeMs;
+  return within({ fromMs, toMs: fromMs + lengthMs }, limits);
+}
+
+/** Moves the range into `limits`, and shortens it if it is longer. */
+export function within(range: TimeRange, limits: TimeRange): TimeRange {
+  const lengthMs = Math.max(rangeMsMin, Math.min(range.toMs - range.fromMs, limits.toMs - limits.fromMs));
+  const fromMs = Math.round(Math.max(limits.fromMs, Math.min(range.fromMs, limits.toMs - lengthMs)));
+  return { fromMs, toMs: fromMs + Math.round(lengthMs) };
+}

@@ -1,0 +1,80 @@
+/** The names and the spans of a lane chart. */
+import { memo } from 'react';
+import { classNames } from '../class-names.ts';
+import { isInterruption, placeSpans, type Scale } from './lane-layout.ts';
+import type { Lane, SpanStyle } from './lane-model.ts';
+
+const styles: Readonly<Record<SpanStyle, string>> = {
+  ok: 'bg-ok-soft text-ok',
+  held: 'bg-ok font-semibold text-surface',
+  neutral: 'bg-line/55 text-ink-2',
+  leader: 'bg-accent font-semibold text-on-accent',
+  impairedLeader: 'bg-accent-soft bg-striped font-semibold text-accent',
+  warn: 'bg-warn-soft font-medium text-warn ring-1 ring-warn/35 ring-inset',
+  stopped: 'bg-bad-soft bg-striped font-semibold text-bad ring-1 ring-bad/45 ring-inset',
+  down: 'bg-bad-soft font-semibold text-bad ring-1 ring-bad/25 ring-inset',
+  unknown: 'border border-dashed border-line-strong bg-surface bg-hatched text-ink-3 italic',
+};
+
+/** A pattern or a pale colour cannot be seen in a span that is narrower than this. */
+const solidWidthMax = 6;
+const solidStyles: Partial<Record<SpanStyle, string>> = {
+  stopped: 'bg-bad',
+  down: 'bg-bad',
+  warn: 'bg-warn',
+};
+
+const rowClass = (lanes: readonly Lane[], index: number) =>
+  classNames(
+    'relative flex max-h-6 min-h-3.5 shrink-0 grow basis-0 items-center',
+    index > 0 && (lanes[index - 1]?.group === lanes[index]?.group ? 'mt-0.5' : 'mt-1.5'),
+  );
+
+export function LaneNames({ lanes }: { readonly lanes: readonly Lane[] }) {
+  return lanes.map(({ key, name }, index) => (
+    <div key={key} title={name} className={rowClass(lanes, index)}>
+      <span className="truncate text-xs leading-3.5 text-ink-2">{name}</span>
+    </div>
+  ));
+}
+
+/** Memoized because the cursor moves in every frame of a replay. */
+export const LaneRows = memo(function LaneRows(props: {
+  readonly lanes: readonly Lane[];
+  readonly scale: Scale;
+}) {
+  return props.lanes.map(({ key, spans }, index) => {
+    const { placed, callout } = placeSpans(props.scale, spans);
+    return (
+      <div key={key} data-lane={key} className={rowClass(props.lanes, index)}>
+        {placed.map(({ span, left, width, labelLeft }) => (
+          <span
+            key={span.fromMs}
+            title={span.label}
+            className={classNames(
+              'absolute inset-y-0 flex items-center gap-1 overflow-hidden rounded-xs',
+              (width < solidWidthMax && solidStyles[span.style]) || styles[span.style],
+              isInterruption(span) && 'z-1',
+            )}
+            style={{
+              left,
+              width: width < solidWidthMax ? width : width - 1,
+              paddingLeft: labelLeft === null ? 0 : labelLeft + 6,
+            }}
+          >
+            {labelLeft !== null && span.icon && <span.icon size="0.75rem" className="shrink-0" />}
+            {labelLeft !== null && <span className="truncate">{span.label}</span>}
+          </span>
+        ))}
+        {callout !== null && (
+          <span
+            className="absolute inset-y-0 z-1 flex items-center justify-center bg-surface font-semibold whitespace-nowrap text-bad"
+            style={{ left: callout.left, width: callout.width }}
+          >
+            {callout.label}
+          </span>
+        )}
+      </div>
+    );
+  });
+});

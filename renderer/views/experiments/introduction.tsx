@@ -1,0 +1,39 @@
+/** What the account shows before the first failure: the experiments' questions, and the way to the first drill. */
+import { Flag } from 'lucide-react';
+import { majorityOf } from '../../../cluster/base/majority.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { experiments, offeredExperiments } from '../../store/experiments.ts';
+import { routeHash } from '../../store/route.ts';
+import { selectEnsemble } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+
+export function Introduction() {
+  const t = useTranslate();
+  const ensemble = useSelect(selectEnsemble);
+  if (ensemble === null) return null;
+  const { leader, health } = ensemble;
+  return (
+    <>
+      <p className="text-ink-2">
+        {leader !== null &&
+          t('overview.summary', { member: leader, majority: majorityOf(health.total), total: health.total })}
+      </p>
+      <p className="text-ink-2">{t('outcome.invitation')}</p>
+      <dl className="my-1 grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1.5 rounded-md bg-canvas px-3 py-2.5">
+        {offeredExperiments(ensemble).map((name) => (
+          <div key={name} className="contents">
+            <dt className="font-semibold">{t(experiments[name].title)}</dt>
+            <dd className="text-ink-2">{t(experiments[name].question)}</dd>
+          </div>
+        ))}
+      </dl>
+      <a
+        href={routeHash({ screen: 'drills', drill: 'D01', run: null })}
+        className="flex h-7 items-center gap-1.5 self-start font-medium text-accent hover:underline"
+      >
+        <Flag size="0.875rem" aria-hidden />
+        {t('outcome.firstDrill')}
+      </a>
+    </>
+  );
+}

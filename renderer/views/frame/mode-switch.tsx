@@ -1,0 +1,23 @@
+/** The switch between manual recovery and the autopilot. */
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectIsAutopilotOn } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
+import type { CommandHandle } from '../use-command.ts';
+
+/** The caller shows the error of `setting`. */
+export function ModeSwitch({ setting }: { readonly setting: CommandHandle<'autopilot.set'> }) {
+  const t = useTranslate();
+  return (
+    <Segmented
+      label={t('mode.label')}
+      value={useSelect(selectIsAutopilotOn) ? 'autopilot' : 'manual'}
+      changes
+      choices={[
+        { value: 'manual', label: t('mode.manual') },
+        { value: 'autopilot', label: t('mode.autopilot') },
+      ]}
+      onChoose={(chosen) => void setting.send({ policy: null, on: chosen === 'autopilot' })}
+    />
+  );
+}

@@ -1,0 +1,68 @@
+/** The timeline of an ensemble, and the buttons that zoom it. */
+import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
+import { useMemo } from 'react';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { IconButton } from '../../ui/button.tsx';
+import { LaneChart, type LaneCursor, zoomFactor } from '../../ui/lanes/lane-chart.tsx';
+import { Message } from '../../ui/message.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useFormats } from '../use-formats.ts';
+import { describeLanes } from './describe-lanes.ts';
+import type { LanesHandle } from './use-lanes.ts';
+
+export function EnsembleLanes(props: {
+  readonly handle: LanesHandle;
+  readonly originMs: number | null;
+  readonly cursor: LaneCursor | undefined;
+}) {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const { duration, clock } = useFormats();
+  const { lanes, range, failure } = props.handle;
+  const data = useMemo(
+    () => lanes && range && describeLanes(lanes, range, { t, localize, duration }),
+    [lanes, range, t, localize, duration],
+  );
+  if (failure !== null)
+    return <Message kind="failed" title={t('lanes.failed')} detail={<FailureText failure={failure} />} />;
+  if (!data || range === null) return <Message kind="waiting" title={t('app.loading')} />;
+  return (
+    <div className="flex min-h-0 grow flex-col overflow-y-auto px-3 pt-1 pb-2">
+      <LaneChart
+        label={t('lanes.title')}
+        data={data}
+        range={range}
+        originMs={props.originMs}
+        clock={clock}
+        cursor={props.cursor}
+        zoom={props.handle}
+      />
+    </div>
+  );
+}
+
+/** The buttons zoom around the cursor, or else around the first stop of the writes or the first mark. */
+export function ZoomButtons(props: { readonly handle: LanesHandle; readonly cursorMs: number | null }) {
+  const t = useTranslate();
+  const { lanes, range, reset, onZoom } = props.handle;
+  if (lanes === undefined || range === null) return null;
+  const stop = lanes.writes.find(({ state }) => state === 'stopped');
+  const aroundMs =
+    [props.cursorMs, stop?.fromMs, ...lanes.marks.map(({ atMs }) => atMs)].find(
+      (atMs) => typeof atMs === 'number' && atMs >= range.fromMs && atMs <= range.toMs,
+    ) ?? range.toMs;
+  return (
+    <div className="flex items-center">
+      {lanes.isCoarse && <span className="mr-1 truncate text-xs text-ink-3">{t('lanes.coarse')}</span>}
+      <IconButton label={t('lanes.zoomOut')} onClick={() => onZoom(zoomFactor, aroundMs)}>
+        <ZoomOut size="1rem" aria-hidden />
+      </IconButton>
+      <IconButton label={t('lanes.zoomIn')} onClick={() => onZoom(1 / zoomFactor, aroundMs)}>
+        <ZoomIn size="1rem" aria-hidden />
+      </IconButton>
+      <IconButton label={t('lanes.fit')} disabled={reset === null} onClick={() => reset?.()}>
+        <Maximize2 size="0.875rem" aria-hidden />
+      </IconButton>
+    </div>
+  );
+}

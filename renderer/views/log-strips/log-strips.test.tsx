@@ -1,0 +1,38 @@
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { ScriptedConsole } from '../testing/scripted-console.tsx';
+
+let scripted: ScriptedConsole;
+
+afterEach(() => {
+  cleanup();
+  scripted.close();
+});
+
+async function open(change: { readonly unassisted?: true } = {}): Promise<void> {
+  scripted = new ScriptedConsole();
+  const current = { commit: 900, logTerms: [{ term: 2, from: 1, to: 100 }, { term: 3, from: 101, to: 900 }] };
+  const stale = { commit: 100, logTerms: [{ term: 2, from: 1, to: 103 }] };
+  const members = scripted.server.ensemble.members.map((member) => ({
+    ...member,
+    report: member.report && { ...member.report, ...(member.id === 3 ? stale : current) },
+  }));
+  scripted.server.publish({ members, ...change });
+  render(scripted.open(''));
+  await scripted.advance(0);
+  await scripted.advance(0);
+}
+
+it('says where a log diverges, and opens the entry that was clicked', async () => {
+  await open();
+  const strips = screen.getByRole('link', { name: /Member 3 ?The log ends at 103 in term 2.*3 entries diverge/ });
+  expect(strips.getAttribute('href')).toBe('#/log?index=101');
+  fireEvent.click(within(strips).getAllByTitle('102')[2] ?? strips);
+  await scripted.advance(0);
+  expect(location.hash).toBe('#/log?index=102&member=3');
+});
+
+it('is withheld in an unassisted drill', async () => {
+  await open({ unassisted: true });
+  expect(screen.queryByText(/diverge/)).toBeNull();
+});

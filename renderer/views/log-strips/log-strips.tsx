@@ -1,0 +1,164 @@
+/** The ends of the members' logs as strips that are coloured by term. A click opens that place in the log. */
+import { type MouseEvent, useRef } from 'react';
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import type { IndexRange } from '../../../cluster/api/history/log.ts';
+import { countBelow, countIndexes, mergeRanges } from '../../../cluster/api/history/log-ranges.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { routeHash } from '../../store/route.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { useRowHeight } from '../../ui/use-row-height.ts';
+import { useSize } from '../../ui/use-size.ts';
+import { lagWarningThreshold } from '../lag-figure.tsx';
+import { termColour } from '../log/term-tag.tsx';
+import { useFormatIndex } from '../log/use-log-format.ts';
+import { conditionOf, isCurrent } from '../member-state.ts';
+import { useOperations } from '../operations-context.tsx';
+import { useIsReplay } from '../replay-context.tsx';
+import { useFailures } from '../use-failures.ts';
+import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
+
+/** In rem. The name and the note of a strip take `margins`. */
+const sizes = { cell: 1.25, margins: 12.5 } as const;
+
+const logOf = ({ report }: MemberView): StripLog => ({
+  runs: report?.logTerms ?? [],
+  commit: report?.commit ?? 0,
+});
+
+export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const frame = useRef<HTMLDivElement>(null);
+  const widthRem = useSize(frame).width / useRowHeight(1);
+  const isPast = useIsReplay();
+  const discarded = useFailures()
+    .at(-1)
+    ?.account?.data.filter(({ kind }) => kind === 'discarded');
+  const logs = members.map(logOf);
+  const leaderLog = logs[members.findIndex(({ id }) => id === leader)];
+  const columns = stripColumns(logs, Math.max(6, Math.floor((widthRem - sizes.margins) / sizes.cell)));
+  const diverged = logs.map((log) => divergenceOf(log, leaderLog)).find((range) => range !== null);
+  function open(event: MouseEvent): void {
+    const { index, member } = (event.target as Element).closest<HTMLElement>('[data-index]')?.dataset ?? {};
+    if (index === undefined) return;
+    event.preventDefault();
+    navigate({ screen: 'log', index: Number(index), member: Number(member) });
+  }
+  return (
+    <div ref={frame} className="mx-3 shrink-0 pb-2 text-2xs">
+      {/* The recordings of earlier releases have no terms. */}
+      {columns.length > 0 && (
+        <a
+          href={routeHash({ screen: 'log', index: diverged?.from ?? null, member: null })}
+          onClick={open}
+          className="flex flex-col gap-0.5 rounded-xs"
+        >
+          <span className="flex items-baseline gap-2">
+            <span className="shrink-0 text-xs font-semibold">{t('nav.allLogs')}</span>
+            <span title={t('strips.key')} className="truncate text-ink-3">{t('strips.key')}</span>
+          </span>
+          {members.map((member) => (
+            <Strip
+              key={member.id}
+              member={member}
+              columns={columns}
+              leaderLog={leaderLog}
+              discarded={isPast ? undefined : discarded?.find((change) => change.member === member.id)}
+              isLow={members.length > 3}
+            />
+          ))}
+        </a>
+      )}
+    </div>
+  );
+}
+
+function Strip(props: {
+  readonly member: MemberView;
+  readonly columns: readonly Column[];
+  readonly leaderLog: StripLog | undefined;
+  /** What the member has discarded in the latest failure. */
+  readonly discarded: { readonly count: number; readonly index: number | null } | undefined;
+  readonly isLow: boolean;
+}) {
+  const t = useTranslate();
+  const formatIndex = useFormatIndex();
+  const { member, columns, leaderLog, discarded } = props;
+  const log = logOf(member);
+  const last = log.runs.at(-1);
+  const diverged = divergenceOf(log, leaderLog);
+  const leaderRanges = mergeRanges(leaderLog?.runs ?? []);
+  const behind = countIndexes(leaderRanges) - countBelow(leaderRanges, (last?.to ?? 0) + 1);
+  const isRunning = isCurrent(conditionOf(member, null));
+  const notes = [
+    last === undefined && { text: t('common.unknown'), color: 'text-ink-3' },
+    diverged && { text: t('strips.diverged', { count: countIndexes([diverged]) }), color: 'text-bad' },
+    behind > (isRunning ? lagWarningThreshold : 0) && {
+      text: t('overview.behind', { count: behind }),
+      color: 'text-warn',
+    },
+    discarded && {
+      text: t('strips.discarded', { count: discarded.count }),
+      color: 'text-warn',
+      ...discarded,
+    },
+  ];
+  const note = notes.find((candidate) => typeof candidate === 'object' && candidate !== null);
+  return (
+    <span className={classNames('flex items-stretch leading-none', props.isLow ? 'h-3.5' : 'h-4.5')}>
+      <span className="w-16 shrink-0 self-center text-ink-2">{t('common.member', { id: member.id })}</span>
+      <span aria-hidden className={classNames('flex', !isRunning && 'opacity-60')}>
+        {columns.map((column, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the cells stay in place while the log moves through them.
+          <Cell key={at} member={member.id} column={column} log={log} diverged={diverged} />
+        ))}
+      </span>
+      <span className="sr-only">
+        {last &&
+          t('strips.text', {
+            last: formatIndex(last.to),
+            term: t('overview.termOf', { term: last.term }),
+            commit: formatIndex(log.commit),
+          })}
+      </span>
+      {note && (
+        <span
+          data-index={('index' in note ? note.index : diverged?.from) ?? last?.to}
+          data-member={member.id}
+          className={classNames('ml-1.5 self-center font-semibold whitespace-nowrap', note.color)}
+        >
+          {note.text}
+        </span>
+      )}
+    </span>
+  );
+}
+
+function Cell(props: {
+  readonly member: number;
+  readonly column: Column;
+  readonly log: StripLog;
+  readonly diverged: IndexRange | null;
+}) {
+  const formatIndex = useFormatIndex();
+  const { member, column, log, diverged } = props;
+  const { from, to } = column;
+  const run = runAt(log, from);
+  const size = 'mr-0.5 flex w-4.5 items-center justify-center rounded-xs text-[0.625rem] font-semibold';
+  if (run === undefined) return <span className={size} />;
+  const colour = termColour(run.term);
+  const isDiverged = diverged !== null && from >= diverged.from;
+  const filled = { background: `color-mix(in srgb, ${colour} 76%, black)`, color: 'white' };
+  const outlined = { border: `1.5px ${isDiverged ? 'dashed var(--bad)' : `solid ${colour}`}` };
+  return (
+    <span
+      data-index={from}
+      data-member={member}
+      title={from < to ? `${formatIndex(from)}–${formatIndex(to)}` : formatIndex(from)}
+      className={classNames(size, 'hover:outline-2 hover:outline-ink', isDiverged && 'bg-bad-soft text-bad')}
+      style={from < to ? undefined : from <= log.commit ? filled : outlined}
+    >
+      {from < to ? '···' : run.term}
+    </span>
+  );
+}

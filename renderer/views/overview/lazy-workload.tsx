@@ -1,0 +1,25 @@
+/** The workload's panel. It is loaded lazily, so that the chart library does not delay the ring. */
+import { lazy, Suspense } from 'react';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+
+const Workload = lazy(async () => ({ default: (await import('./workload-panel.tsx')).Workload }));
+
+export function LazyWorkload() {
+  const t = useTranslate();
+  return (
+    <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
+      <Workload />
+    </Suspense>
+  );
+}
+
+export function LazyWorkloadPanel() {
+  const t = useTranslate();
+  return (
+    <Panel title={t('workload.title')} className="grow overflow-hidden">
+      <LazyWorkload />
+    </Panel>
+  );
+}

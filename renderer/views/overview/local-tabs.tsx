@@ -1,0 +1,108 @@
+/** The tabs of a local ensemble's Overview: its members, the clients of a failure and the workload. */
+import { Plus } from 'lucide-react';
+import { lazy, Suspense, useRef, useState } from 'react';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectEnsemble, selectIsLive, selectIsPractice } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { ClientTable } from '../experiments/client-table.tsx';
+import { SampleData } from '../experiments/sample-data.tsx';
+import { ReplayState } from '../replay/replay-view.tsx';
+import type { Replay } from '../replay/use-replay.ts';
+import { useUnavailableReason } from '../use-capability.ts';
+import { ConnectString } from './ensemble-dashboard.tsx';
+import { LazyChangeDialog } from './lazy-dialogs.tsx';
+import { LazyWorkload } from './lazy-workload.tsx';
+import { MemberTable } from './member-table.tsx';
+import { type OverviewTab, OverviewTabs } from './overview-tabs.tsx';
+
+const ApplicationSummary = lazy(async () => ({
+  default: (await import('../application-summary.tsx')).ApplicationSummary,
+}));
+
+/** The experiment on locks has two clients, and the workload has one lane. */
+const reservedClientLanes = 3;
+
+export function LocalTabs(props: {
+  readonly replay: Replay;
+  readonly failure: FailureExplanation | undefined;
+}) {
+  const t = useTranslate();
+  const { replay, failure } = props;
+  const isPractice = useSelect(selectIsPractice);
+  const live = useSelect(selectIsLive);
+  const memberCount = useSelect((state) => selectEnsemble(state)?.members.length ?? 0);
+  const isLive = replay.atMs === null;
+  // Reading the tree opens a session, which would add transactions to an idle ensemble.
+  const hasApplication = useSelect(
+    ({ workload: { view } }) => view?.state === 'running' && Boolean(view.application),
+  );
+  const members: OverviewTab = {
+    value: 'members',
+    label: t('lanes.members'),
+    content: (
+      <ReplayState replay={replay}>
+        <div className="min-h-0 overflow-y-auto">
+          <MemberTable />
+        </div>
+      </ReplayState>
+    ),
+    tools: isLive && <MemberTools />,
+  };
+  const practiceTabs: readonly OverviewTab[] = [
+    { value: 'clients', label: t('table.clients'), content: <ClientTable account={failure?.account} /> },
+    {
+      value: 'workload',
+      label: t('workload.title'),
+      content: (
+        <ReplayState replay={replay}>
+          <div className="flex min-h-0 flex-col overflow-y-auto pt-2 *:shrink-0">
+            <LazyWorkload />
+            <Suspense>
+              {isLive && hasApplication && <ApplicationSummary path="/" className="border-t border-line" />}
+            </Suspense>
+          </div>
+        </ReplayState>
+      ),
+      tools: isLive && <SampleData />,
+    },
+  ];
+  return (
+    <OverviewTabs
+      {...props}
+      tables={isPractice ? [members, ...practiceTabs] : [members]}
+      first={isPractice ? 'timeline' : 'members'}
+      laneCount={1 + memberCount + (isPractice ? reservedClientLanes : 0)}
+      className={classNames(!live && 'grayscale')}
+    />
+  );
+}
+
+function MemberTools() {
+  const t = useTranslate();
+  const button = useRef<HTMLButtonElement>(null);
+  const canAdd = useUnavailableReason('membership') === null;
+  const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
+  // Otherwise the ring has the connection string.
+  const connect = useSelect(({ ensemble: { view } }) => (view?.unassisted ? view.connect : null));
+  const [adding, setAdding] = useState(false);
+  if (connect !== null) return <ConnectString connect={connect} />;
+  if (!canAdd || isDrill) return null;
+  return (
+    <>
+      <Button
+        ref={button}
+        changes
+        icon={<Plus size="0.875rem" aria-hidden />}
+        onClick={() => setAdding(true)}
+      >
+        {t('overview.add')}
+      </Button>
+      {adding && (
+        <LazyChangeDialog change={{ kind: 'add' }} returnTo={button} onClose={() => setAdding(false)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,104 @@
+/** The lower part of the Overview: the timeline, with the tables as tabs beside it. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { isChartAnnotation } from '../../../cluster/api/history/events.ts';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectNow } from '../../store/selectors.ts';
+import { useSelect, useStore } from '../../store/store-context.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { type Tab, Tabs } from '../../ui/tabs.tsx';
+import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
+import { useLanes } from '../lanes/use-lanes.ts';
+import { PlaybackControls } from '../replay/playback-controls.tsx';
+import type { Replay } from '../replay/use-replay.ts';
+import { EventsTab } from '../timeline/timeline.tsx';
+import { useFormats } from '../use-formats.ts';
+
+/** A position this close to the present returns to the live view. */
+const liveThresholdMs = 300;
+
+export interface OverviewTab extends Tab<string> {
+  /** Shown at the end of the tab bar. */
+  readonly tools?: ReactNode;
+}
+
+export function OverviewTabs(props: {
+  readonly tables: readonly OverviewTab[];
+  /** The tab that is shown at first, unless the Overview opens in a replay. */
+  readonly first: string;
+  readonly failure?: FailureExplanation | undefined;
+  /** A remote ensemble has no recording. */
+  readonly replay?: Replay;
+  /** The panel has room for this many lanes, so that it keeps its height when a client appears. */
+  readonly laneCount: number;
+  readonly className?: string;
+}) {
+  const t = useTranslate();
+  const store = useStore();
+  const { clock } = useFormats();
+  const { failure, replay, tables } = props;
+  const cursorMs = replay?.shownAtMs ?? replay?.atMs ?? null;
+  const [tab, setTab] = useState(cursorMs === null ? props.first : 'timeline');
+  const handle = useLanes({ failure, cursorMs, isEnabled: tab === 'timeline' });
+  const cursor = replay && {
+    label: t('replay.track'),
+    text: cursorMs === null ? t('replay.live') : clock(cursorMs),
+    atMs: cursorMs,
+    onSeek: (atMs: number | null) => {
+      const presentMs = Math.max(selectNow(store.getState()), handle.lanes?.recorded.toMs ?? 0);
+      replay.seek(atMs === null || atMs > presentMs - liveThresholdMs ? null : atMs);
+    },
+  };
+  const tabs: readonly OverviewTab[] = [
+    {
+      value: 'timeline',
+      label: t('lanes.title'),
+      content: <EnsembleLanes handle={handle} originMs={failure?.atMs ?? null} cursor={cursor} />,
+      tools: (
+        <>
+          {replay?.atMs === null && <span className="truncate text-xs text-ink-3">{t('lanes.drag')}</span>}
+          <ZoomButtons handle={handle} cursorMs={cursorMs} />
+        </>
+      ),
+    },
+    ...tables,
+    { value: 'events', label: t('timeline.title'), content: <EventsTab /> },
+  ];
+  return (
+    <section
+      aria-label={t('lanes.tabs')}
+      style={{ height: heightOf(props.laneCount, 1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0)) }}
+      className={classNames(
+        'flex min-w-0 shrink-0 flex-col overflow-hidden rounded-lg border border-line bg-surface',
+        props.className,
+      )}
+    >
+      <Tabs
+        label={t('lanes.tabs')}
+        value={tab}
+        tabs={tabs}
+        onChoose={setTab}
+        aside={
+          <div className="flex min-w-0 items-center gap-2">
+            {replay && <Playback replay={replay} />}
+            {tabs.find(({ value }) => value === tab)?.tools}
+          </div>
+        }
+      />
+    </section>
+  );
+}
+
+/** Further lanes make the panel higher only as far as the ring still fits above it. */
+function heightOf(reserved: number, lanes: number): string {
+  const needed = (count: number) => `${5.75 + 1.2 * count}rem`;
+  return `max(${needed(reserved)}, 30dvh, min(${needed(lanes)}, 100dvh - 28.4rem))`;
+}
+
+/** The recording may have events that the console has dropped, and lack the latest ones. */
+function Playback({ replay }: { readonly replay: Replay }) {
+  const events = useSelect(({ timeline }) => timeline.events);
+  const recorded = replay.outline?.events;
+  const marks = useMemo(() => [...(recorded ?? []), ...events].filter(isChartAnnotation), [recorded, events]);
+  return <PlaybackControls replay={replay} marks={marks} />;
+}
