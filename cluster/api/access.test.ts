@@ -23,7 +23,7 @@ it('allows a read-only client only these commands', () => {
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
-    instance.list jars.read log.acknowledgement log.find log.read log.search
+    instance.list jars.read lanes.read log.acknowledgement log.find log.read log.search
     moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.next recovery.plan
     recovery.planRefounding recovery.planServers recovery.read recovery.survey rehearsal.check
     rehearsal.read remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take

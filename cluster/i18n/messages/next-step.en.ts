@@ -39,6 +39,7 @@ export const nextStepMessages = defineMessages('nextStep', {
     'Member {member} has been the leader of an ensemble of its own. Its data is moved to its `aside` folder, so the ensemble will not have the writes that it accepted alone.',
 
   start: 'Start member {member}',
+  startUncheckedWhy: 'It checks its own data directory, and then receives the writes that it has missed.',
   startWhy: 'Its data directory is usable, so it only needs the writes that it has missed.',
   startForQuorumWhy: 'Its data directory is usable, and the ensemble needs a majority of its voters.',
   startBehindWhy: 'It lacks data, but the other members have a leader from which it can synchronize.',

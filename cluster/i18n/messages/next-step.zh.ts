@@ -39,6 +39,7 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
     '成员 {member} 曾独自组成集群并担任领导者。它的数据将移到其 `aside` 文件夹，因此集群不会包含它单独接受的写入。',
 
   start: '启动成员 {member}',
+  startUncheckedWhy: '它会先自检数据目录，再补齐落后的写入。',
   startWhy: '它的数据目录可用，因此只需补上错过的写入。',
   startForQuorumWhy: '它的数据目录可用，而集群需要多数投票成员。',
   startBehindWhy: '它缺少数据，但其他成员已有领导者，它可以从领导者同步。',

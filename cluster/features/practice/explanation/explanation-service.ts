@@ -226,7 +226,8 @@ export class ExplanationService {
         if (fault.how !== 'cut' && (fault.how !== 'loseReply' || record.done.length > 0)) return;
       }
       const sentence = repairMessages.ended({ fault: termText(fault.kind) });
-      if (ending !== 'resolved') this.open?.addRepair(faultRepair(record, { ending, atMs }), 'heal');
+      if (ending !== 'resolved')
+        this.open?.addRepair(faultRepair(record, { ending, atMs }), { kind: 'heal', atMs });
       else this.open?.addChange({ kind: 'heal', atMs, member: record.members[0] ?? 0, sentence });
     }
   }
@@ -396,7 +397,13 @@ export class ExplanationService {
 
   #addRepair(event: Parameters<RepairActors['repairOf']>[0], kind: 'start' | 'resume' | 'exit'): void {
     if (kind !== 'exit') this.#pausedAtMs.delete(event.member ?? 0);
-    this.open?.addRepair(this.#actors.repairOf(event), kind);
+    const { open } = this;
+    if (open === null) return;
+    // A start is reported when the member is ready, which can be seconds after it was requested.
+    const spans = this.#local.lanes.memberSpans(event.member ?? 0, { fromMs: open.atMs, toMs: event.atMs });
+    const launch = kind === 'start' ? spans.slice(-2).find(({ state }) => state === 'starting') : undefined;
+    const repair = this.#actors.repairOf({ ...event, atMs: launch?.fromMs ?? event.atMs });
+    open.addRepair(repair, { kind, atMs: event.atMs });
   }
 
   #begin(cause: Cause): Failure {

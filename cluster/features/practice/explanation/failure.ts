@@ -276,15 +276,10 @@ export class Failure {
     this.outcome.repaired();
   }
 
-  /** `kind` selects its row in the sequence diagram. */
-  addRepair(repair: Repair, kind: Mark['kind']): void {
+  /** `effect` is the change that the repair has led to. */
+  addRepair(repair: Repair, effect: Pick<Mark, 'kind' | 'atMs'>): void {
     this.repairs.add(repair);
-    this.addChange({
-      kind,
-      atMs: repair.atMs,
-      member: repair.members[0] ?? 0,
-      sentence: describeRepair(repair),
-    });
+    this.addChange({ ...effect, member: repair.members[0] ?? 0, sentence: describeRepair(repair) });
   }
 
   addCause(reported: Cause, nowMs: number): void {

@@ -69,6 +69,13 @@ describe('the lanes of the members and the writes', () => {
     expect(scene.account?.summary?.writesStopped.durationMs).toBe(300);
   });
 
+  it('mark a start when its process is launched', () => {
+    const scene = healthy().set([ledIn(2), down, following(1, 2)], 'degraded');
+    scene.event('memberKilled', 2).run(1);
+    scene.set([ledIn(2), { process: { kind: 'starting', pid: 2 } }, following(1, 2)], 'degraded').run(3);
+    expect(scene.event('memberStarted', 2).lanes().marks.at(-1)).toBe('2000 Started member 2');
+  });
+
   it('show an isolated leader as cut off, and its writes as stopped', () => {
     expect(isolateLeader(healthy().run(1)).run(1).lanes()).toMatchObject({
       writes: '0 available, 1000 stopped',

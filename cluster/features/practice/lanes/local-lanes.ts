@@ -44,7 +44,12 @@ export class LocalLanes {
     const state = availabilityOf(view, members);
     const stalledSinceMs = this.#stalledSinceMs(view);
     const changedAtMs = Math.min(atMs, ...[...members.values()].map(({ sinceMs }) => sinceMs));
-    const isWorse = state !== 'available' && state !== this.lanes.writes.latest;
+    const running = view.members.filter(
+      ({ id, standing }) => standing === 'voter' && !absent.has(members.get(id)?.value.state ?? 'down'),
+    );
+    // A leader steps down before its suspended followers count as silent, so a known stop can begin earlier.
+    const lacksQuorum = running.length < majorityOf(view.health.total);
+    const isWorse = lacksQuorum || (state !== 'available' && state !== this.lanes.writes.latest);
     const writes =
       state === 'available' && stalledSinceMs !== null
         ? ({ state: 'stopped', sinceMs: stalledSinceMs } as const)

@@ -144,7 +144,7 @@ function promptSteps({ ensemble, members }: EnsembleSituation): readonly NextSte
   return [
     ...plain
       .filter(({ state, isUntouched }) => state === 'down' && isUntouched)
-      .map(({ id }) => steps.operate('start', id, messages.startWhy)),
+      .map(({ id }) => steps.operate('start', id, messages.startUncheckedWhy)),
     ...plain
       .filter(({ view }) => view.process.kind === 'starting')
       .map(({ id }) => steps.wait(messages.waitForProcess({ member: id }))),

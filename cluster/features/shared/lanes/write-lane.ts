@@ -31,8 +31,8 @@ export class WriteLane {
   }
 
   set(atMs: number, state: Availability): void {
-    if (state === 'stopped' && this.latest !== 'stopped')
-      for (const timeMs of this.#recent) if (timeMs >= atMs) this.#addNearStop(timeMs);
+    const later = this.#recent.slice(this.#recent.findLastIndex((timeMs) => timeMs < atMs) + 1);
+    if (state === 'stopped') for (const timeMs of later) this.#addNearStop(timeMs);
     this.#states.set(atMs, { state });
   }
 
