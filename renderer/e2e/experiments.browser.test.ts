@@ -42,7 +42,9 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await outcome()
       .getByRole('heading', { name: /^The leader \(member \d\) was killed/ })
       .waitFor();
-    await expect.poll(() => outcome().getByRole('definition').allInnerTexts()).toEqual([expect.stringMatching(/^[\d.]+ m?s$/), '0', '0']);
+    await expect
+      .poll(() => outcome().getByRole('definition').allInnerTexts())
+      .toEqual([expect.stringMatching(/^[\d.]+ m?s$/), '0', '0']);
     await lane(/^Writes: .*Stopped [\d.]+ m?s; [\d:.]+ Acknowledged/).waitFor();
     await lane(/^Member \d: .*Follower.*Leader/).waitFor();
     await lane(/^Member \d: .*Leader.*Down$/).waitFor();
@@ -98,9 +100,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     const details = page.getByRole('dialog');
     await details.getByText(/znode \/worker was lost .* has no successor/).waitFor();
     await register();
-    await details
-      .getByText(/^Recovered: \/worker/)
-      .waitFor();
+    await details.getByText(/^Recovered: \/worker/).waitFor();
     await page.keyboard.press('Escape');
   });
 

@@ -2,7 +2,14 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { fullLanes } from '../store/testing/lane-samples.ts';
-import { noon, sampleEntry, sampleEvent, sampleMember, samplePage, sampleReport } from '../store/testing/samples.ts';
+import {
+  noon,
+  sampleEntry,
+  sampleEvent,
+  sampleMember,
+  samplePage,
+  sampleReport,
+} from '../store/testing/samples.ts';
 import { fullChromiumPath, launchChromium } from '../testing/chromium.ts';
 import { goTo } from '../testing/live-console.ts';
 import { heapBytes, measurePage, type PagePerformance } from '../testing/page-performance.ts';
@@ -156,7 +163,9 @@ describe('console performance', () => {
     const logTerms = [1, 2, 3].map((term) => ({ term, from: term * 1_000 - 999, to: term * 1_000 }));
     const ids = [1, 2, 3, 4, 5, 6, 7];
     const reportedAtMs = Date.now() + 3_600_000;
-    server.publish({ members: ids.map((id) => sampleMember(id, { reportedAtMs, report: sampleReport({ logTerms }) })) });
+    server.publish({
+      members: ids.map((id) => sampleMember(id, { reportedAtMs, report: sampleReport({ logTerms }) })),
+    });
     server.responses.set('lanes.read', fullLanes(ids, Date.now()));
     await open('#/overview');
     const slider = page.getByRole('slider', { name: 'Playback position' });

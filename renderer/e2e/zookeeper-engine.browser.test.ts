@@ -22,7 +22,10 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)('the console on Apache ZooKe
   it("uses ZooKeeper's terms and hides what is unavailable", async () => {
     await button(/^Healthy/).waitFor();
     await page.getByRole('heading', { name: /zookeeper 3\.\d+\.\d+/ }).waitFor();
-    await page.getByText(/^Leader · epoch \d/).first().waitFor();
+    await page
+      .getByText(/^Leader · epoch \d/)
+      .first()
+      .waitFor();
     await page.getByRole('link', { name: /Member 1 ?The log ends at 0x/ }).waitFor();
     await page.getByRole('tab', { name: 'Members' }).click();
     await page.getByRole('columnheader', { name: 'Epoch' }).waitFor();

@@ -1,7 +1,7 @@
 /** Chromium launcher and accessibility check for browser tests. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
 import { buildFolders, repositoryRoot } from '../../build/make.js';
 import { recordCoverage } from './page-coverage.ts';
 import { watchPageErrors } from './page-errors.ts';

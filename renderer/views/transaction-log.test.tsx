@@ -69,7 +69,9 @@ it('shows an entry on which all members agree once, with its time and its client
   const shared = transaction(first + 1, { path: '/shop/settings/banner', client: 'worker-a' });
   const [one, other] = [1, 2].map((timeMs) => transaction(first + 2, { timeMs }));
   await open([one, one, other].map((last, at) => page(at + 1, last ? [shared, last] : [])));
-  expect(cellsOf('^0x100000001')).toEqual([expect.stringMatching(/\d\d:\d\d\.\d{3}.*\/shop\/settings\/banner.*worker-a$/)]);
+  expect(cellsOf('^0x100000001')).toEqual([
+    expect.stringMatching(/\d\d:\d\d\.\d{3}.*\/shop\/settings\/banner.*worker-a$/),
+  ]);
   expect(cellsOf('0x100000002')).toHaveLength(3);
 });
 

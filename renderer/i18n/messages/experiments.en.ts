@@ -83,7 +83,8 @@ export const en = {
   'sample.added': 'Added {path}',
   'sample.removed': 'Removed {path}',
 
-  'overview.summary': 'Member {member} leads, and commits a write once {majority} of {total} voters have stored it.',
+  'overview.summary':
+    'Member {member} leads, and commits a write once {majority} of {total} voters have stored it.',
   'overview.legend.vote': 'vote',
   'member.moreActions': 'More actions',
   'member.fewerActions': 'Fewer actions',

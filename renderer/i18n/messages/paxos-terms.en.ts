@@ -51,7 +51,7 @@ export const en = {
   'log.helpTitle@paxos': 'How Multi-Paxos works',
   'log.help.entry@paxos': '1. Slots',
   'log.help.entryText@paxos':
-    "The leader proposes each write for the next slot, and acceptors accept slots in order. Each row is one slot. It has a column for each member only where their logs differ.",
+    'The leader proposes each write for the next slot, and acceptors accept slots in order. Each row is one slot. It has a column for each member only where their logs differ.',
   'log.help.term@paxos': '2. Ballots',
   'log.help.termText@paxos':
     'A proposer becomes leader when a majority has promised its ballot. It adopts the highest accepted values from the promises and adds a no-op. A value keeps the ballot that first proposed it.',

@@ -71,7 +71,10 @@ export function fullLanes(members: readonly number[], toMs: number): Lanes {
     ...range,
     recorded: range,
     writes,
-    members: members.map((member) => ({ member, spans: alternate(['leader', 'down'], { term: 1, condition: null }) })),
+    members: members.map((member) => ({
+      member,
+      spans: alternate(['leader', 'down'], { term: 1, condition: null }),
+    })),
     clients: [1, 1, 1, 1, 990, 6].map((count, at) => ({
       kind: count === 1 ? 'client' : count === 6 ? 'muster' : 'others',
       session: count === 1 ? String(at) : null,

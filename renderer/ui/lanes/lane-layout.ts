@@ -90,7 +90,7 @@ const interruptions: readonly SpanStyle[] = ['stopped', 'down', 'warn', 'impaire
 export const isInterruption = ({ style }: Span) => interruptions.includes(style);
 const interruptionWidthMin = 3;
 /** A truncated label needs this much room. */
-const labelRemMin = 4.5;
+const labelRemMin = 5.5;
 
 /** The longest stop that is too short for its label gets the label beside it, as the `callout`. */
 export function placeSpans(scale: Scale, spans: readonly Span[]) {

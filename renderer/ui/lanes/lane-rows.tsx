@@ -13,11 +13,12 @@ const styles: Readonly<Record<SpanStyle, string>> = {
   warn: 'bg-warn-soft font-medium text-warn ring-1 ring-warn/35 ring-inset',
   stopped: 'bg-bad-soft bg-striped font-semibold text-bad ring-1 ring-bad/45 ring-inset',
   down: 'bg-bad-soft font-semibold text-bad ring-1 ring-bad/25 ring-inset',
-  unknown: 'border border-dashed border-line-strong bg-surface bg-hatched text-ink-3 italic',
+  unknown: 'border border-dashed border-line-strong bg-surface bg-hatched text-ink-3',
 };
 
 /** A pattern or a pale colour cannot be seen in a span that is narrower than this. */
 const solidWidthMax = 6;
+const iconWidthMin = 16;
 const solidStyles: Partial<Record<SpanStyle, string>> = {
   stopped: 'bg-bad',
   down: 'bg-bad',
@@ -53,6 +54,7 @@ export const LaneRows = memo(function LaneRows(props: {
             title={span.label}
             className={classNames(
               'absolute inset-y-0 flex items-center gap-1 overflow-hidden rounded-xs',
+              labelLeft === null && 'justify-center',
               (width < solidWidthMax && solidStyles[span.style]) || styles[span.style],
               isInterruption(span) && 'z-1',
             )}
@@ -62,7 +64,9 @@ export const LaneRows = memo(function LaneRows(props: {
               paddingLeft: labelLeft === null ? 0 : labelLeft + 6,
             }}
           >
-            {labelLeft !== null && span.icon && <span.icon size="0.75rem" className="shrink-0" />}
+            {span.icon && (labelLeft !== null || width >= iconWidthMin) && (
+              <span.icon size="0.75rem" className="shrink-0" />
+            )}
             {labelLeft !== null && <span className="truncate">{span.label}</span>}
           </span>
         ))}

@@ -57,7 +57,7 @@ function Figures({
   ] as const;
   const colors = { ok: 'bg-canvas text-ok', warn: 'bg-warn-soft text-warn', bad: 'bg-bad-soft text-bad' };
   return (
-    <dl className="grid grid-cols-[1fr_auto_1fr] gap-1.5 @max-sm:grid-cols-3">
+    <dl className="grid grid-cols-[repeat(3,auto)] gap-1.5 @max-sm:grid-cols-3">
       {figures.map(({ label, value, tone }) => (
         <div
           key={label}

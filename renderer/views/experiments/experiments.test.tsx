@@ -147,11 +147,16 @@ describe('the experiments', () => {
     const { server } = scripted;
     server.responses.set('workload.stop', sampleVerdict);
     await open();
-    const choose = (value: string) => fireEvent.change(screen.getByRole('combobox', { name: 'Traffic' }), { target: { value } });
+    const choose = (value: string) =>
+      fireEvent.change(screen.getByRole('combobox', { name: 'Traffic' }), { target: { value } });
     choose('finance');
     await click('Kill the leader');
     await scripted.updateServer(() => {
-      server.workload = { ...idleWorkload, state: 'running', request: workloadRequest.parse({ profile: 'finance' }) };
+      server.workload = {
+        ...idleWorkload,
+        state: 'running',
+        request: workloadRequest.parse({ profile: 'finance' }),
+      };
       server.publish();
     });
     choose('iot');
@@ -315,7 +320,9 @@ describe('the account', () => {
     const state = { endedAtMs: noon, hasUndismissedLoss: false, isChanging: false };
     const answers = { service: '', data: '', clients: '' };
     const account = { ...lists, ...state, answers, summary: { ...summary, ...change } };
-    scripted.server.responses.set('explanation.list', [{ id: 1, atMs: noon, isOver: true, sentences: [], account }]);
+    scripted.server.responses.set('explanation.list', [
+      { id: 1, atMs: noon, isOver: true, sentences: [], account },
+    ]);
     await open();
     return within(screen.getByRole('region', { name: 'What happened' }));
   }
@@ -343,13 +350,22 @@ describe('the account', () => {
   });
 
   it('compares the times to health', async () => {
-    await show({ comparison: { manual: timeToHealth(0, 12_000), autopilot: timeToHealth(1, 4_200), text: '' } });
-    expect(screen.getByText('Time to health').parentElement?.textContent).toBe('Time to healthManual12 sAutopilot4.2 s');
+    await show({
+      comparison: { manual: timeToHealth(0, 12_000), autopilot: timeToHealth(1, 4_200), text: '' },
+    });
+    expect(screen.getByText('Time to health').parentElement?.textContent).toBe(
+      'Time to healthManual12 sAutopilot4.2 s',
+    );
   });
 });
 
 it("moves the focus among the ring's clients with the arrow keys", async () => {
-  const clients = ['a', 'b'].map((name, at) => ({ session: `${at}`, name, role: 'application', isServed: true }));
+  const clients = ['a', 'b'].map((name, at) => ({
+    session: `${at}`,
+    name,
+    role: 'application',
+    isServed: true,
+  }));
   scripted.server.responses.set('session.byMember', [{ member: 1, total: 2, unserved: 0, clients }]);
   await open();
   const first = await screen.findByRole('button', { name: 'a, on member 1' });

@@ -5,12 +5,12 @@ import type { FailureExplanation } from '../../../cluster/api/history/explanatio
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { experiments } from '../../store/experiments.ts';
 import type { ExperimentRun } from '../../store/frame.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
-import { useSelect } from '../../store/store-context.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { AccountSummary } from './account-summary.tsx';
 import { Introduction } from './introduction.tsx';

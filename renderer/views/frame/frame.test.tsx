@@ -52,7 +52,9 @@ it('opens Clusters at the released route of the connections', async () => {
 it('links to the first drill from the first screen', async () => {
   await open('#/overview');
   await scripted.advance(0);
-  expect(screen.getByRole('link', { name: 'Take the first drill' }).getAttribute('href')).toBe('#/drills/D01');
+  expect(screen.getByRole('link', { name: 'Take the first drill' }).getAttribute('href')).toBe(
+    '#/drills/D01',
+  );
 });
 
 it('withholds the Diagnose screen in an unassisted drill', async () => {
@@ -74,7 +76,7 @@ describe('the list of events', () => {
     expect(seen).toEqual(['hidden', 'collapsed', 'hidden', 'open', 'collapsed', 'open', 'hidden']);
   });
 
-  it('starts hidden on a drill\'s Overview, which has it as a tab', async () => {
+  it("starts hidden on a drill's Overview, which has it as a tab", async () => {
     scripted.server.purpose = 'drill';
     await open('#/overview');
     expect(timeline()).toBe('hidden');

@@ -1,7 +1,8 @@
 /** Reads the lanes of a failure or of the recent past, and keeps the range to which the user has zoomed. */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import type { Lanes, TimeRange } from '../../../cluster/api/history/lanes.ts';
+import { selectIsPractice } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect, useStore } from '../../store/store-context.tsx';
 import { within, zoomed } from '../../ui/lanes/lane-layout.ts';
@@ -11,7 +12,7 @@ import { useQuery } from '../use-query.ts';
 const pollMs = { failure: 500, busy: 2_000, idle: 10_000 } as const;
 /** The wheel changes the range in every frame, so the server is asked only once it rests. */
 const settleMs = 150;
-/** Without an account, the range begins shortly before the first warning of this recent time. */
+/** A drill and a remote ensemble have no account, so their range begins shortly before the first warning of this recent time. */
 const warningAgeMsMax = 600_000;
 const warningMarginMs = 10_000;
 
@@ -34,7 +35,8 @@ export function useLanes(options: {
   const [choice, setChoice] = useState<{ id: number | null; range: TimeRange } | null>(null);
   const chosen = choice?.id === id ? choice.range : null;
   const asked = useSettled(chosen);
-  const warningMs = useSelect((state) => (id === null ? selectWarningMs(state) : null));
+  const isPractice = useSelect(selectIsPractice);
+  const warningMs = useSelect((state) => (isPractice ? null : selectWarningMs(state)));
   const isBusy = useSelect(
     ({ workload, ensemble }) =>
       workload.view?.state === 'running' || ensemble.view?.health.level !== 'healthy',
@@ -54,12 +56,21 @@ export function useLanes(options: {
     if (lastEvent > 0) refetch();
   }, [lastEvent, refetch]);
 
-  const range = chosen ?? lanes ?? null;
+  const fitted = useMemo(
+    () => lanes && (isPractice && id === null ? afterStart(lanes) : lanes),
+    [lanes, isPractice, id],
+  );
+  const range = chosen ?? fitted ?? null;
   const choose = (next: TimeRange | null) => setChoice(next && { id, range: next });
   // The response for a range in the past is not polled, so its end of the record is not the present.
-  const limitsOf = ({ recorded }: Lanes) => ({ ...recorded, toMs: Math.max(recorded.toMs, store.getState().nowMs) });
+  const limitsOf = ({ recorded }: Lanes) => ({
+    ...recorded,
+    toMs: Math.max(recorded.toMs, store.getState().nowMs),
+  });
   const pan = (byMs: number) =>
-    range && lanes && choose(within({ fromMs: range.fromMs + byMs, toMs: range.toMs + byMs }, limitsOf(lanes)));
+    range &&
+    lanes &&
+    choose(within({ fromMs: range.fromMs + byMs, toMs: range.toMs + byMs }, limitsOf(lanes)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a move of the cursor moves the range.
   useEffect(() => {
     if (cursorMs === null || range === null) return;
@@ -81,6 +92,12 @@ export function useLanes(options: {
     onZoom: (factor: number, aroundMs: number) =>
       range && lanes && choose(zoomed(range, { factor, aroundMs, limits: limitsOf(lanes) })),
   };
+}
+
+/** The first election of a new ensemble is no failure, so the range begins after it. */
+function afterStart({ fromMs, toMs, recorded, writes }: Lanes): TimeRange {
+  const served = writes.find(({ state }) => state === 'available' || state === 'acknowledged');
+  return { fromMs: fromMs <= recorded.fromMs && served !== undefined ? served.fromMs : fromMs, toMs };
 }
 
 function useSettled(range: TimeRange | null): TimeRange | null {

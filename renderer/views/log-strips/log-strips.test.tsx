@@ -11,7 +11,13 @@ afterEach(() => {
 
 async function open(change: { readonly unassisted?: true } = {}): Promise<void> {
   scripted = new ScriptedConsole();
-  const current = { commit: 900, logTerms: [{ term: 2, from: 1, to: 100 }, { term: 3, from: 101, to: 900 }] };
+  const current = {
+    commit: 900,
+    logTerms: [
+      { term: 2, from: 1, to: 100 },
+      { term: 3, from: 101, to: 900 },
+    ],
+  };
   const stale = { commit: 100, logTerms: [{ term: 2, from: 1, to: 103 }] };
   const members = scripted.server.ensemble.members.map((member) => ({
     ...member,
@@ -25,7 +31,9 @@ async function open(change: { readonly unassisted?: true } = {}): Promise<void> 
 
 it('says where a log diverges, and opens the entry that was clicked', async () => {
   await open();
-  const strips = screen.getByRole('link', { name: /Member 3 ?The log ends at 103 in term 2.*3 entries diverge/ });
+  const strips = screen.getByRole('link', {
+    name: /Member 3 ?The log ends at 103 in term 2.*3 entries diverge/,
+  });
   expect(strips.getAttribute('href')).toBe('#/log?index=101');
   fireEvent.click(within(strips).getAllByTitle('102')[2] ?? strips);
   await scripted.advance(0);

@@ -55,7 +55,9 @@ export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble
         >
           <span className="flex items-baseline gap-2">
             <span className="shrink-0 text-xs font-semibold">{t('nav.allLogs')}</span>
-            <span title={t('strips.key')} className="truncate text-ink-3">{t('strips.key')}</span>
+            <span title={t('strips.key')} className="truncate text-ink-3">
+              {t('strips.key')}
+            </span>
           </span>
           {members.map((member) => (
             <Strip

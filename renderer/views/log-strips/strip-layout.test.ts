@@ -24,14 +24,27 @@ describe('the columns', () => {
   });
 
   it('skip the unused zxids between two epochs', () => {
-    const columns = stripColumns([log(zxid(2, 1), [1, zxid(1, 1), zxid(1, 2)], [2, zxid(2, 1), zxid(2, 1)])], 9);
+    const columns = stripColumns(
+      [log(zxid(2, 1), [1, zxid(1, 1), zxid(1, 2)], [2, zxid(2, 1), zxid(2, 1)])],
+      9,
+    );
     expect(columns.map(({ from }) => from)).toEqual([zxid(1, 1), zxid(1, 2), zxid(2, 1)]);
   });
 });
 
 it.each([
-  ['an uncommitted tail that the leader has overwritten', log(99, [4, 1, 103]), leader, { from: 101, to: 103 }],
-  ['a term that the leader never had', log(100, [4, 1, 100], [5, 101, 102]), log(200, [4, 1, 100], [6, 101, 200]), { from: 101, to: 102 }],
+  [
+    'an uncommitted tail that the leader has overwritten',
+    log(99, [4, 1, 103]),
+    leader,
+    { from: 101, to: 103 },
+  ],
+  [
+    'a term that the leader never had',
+    log(100, [4, 1, 100], [5, 101, 102]),
+    log(200, [4, 1, 100], [6, 101, 200]),
+    { from: 101, to: 102 },
+  ],
   ['a log that only lags', log(90, [4, 1, 100]), leader, null],
   ['a follower that reported after its leader', log(900, [4, 1, 100], [5, 101, 905]), leader, null],
   ['entries before the known part of the leader’s log', log(10, [1, 1, 20]), log(900, [5, 500, 900]), null],

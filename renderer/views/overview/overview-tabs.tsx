@@ -67,7 +67,12 @@ export function OverviewTabs(props: {
   return (
     <section
       aria-label={t('lanes.tabs')}
-      style={{ height: heightOf(props.laneCount, 1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0)) }}
+      style={{
+        height: heightOf(
+          props.laneCount,
+          1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0),
+        ),
+      }}
       className={classNames(
         'flex min-w-0 shrink-0 flex-col overflow-hidden rounded-lg border border-line bg-surface',
         props.className,

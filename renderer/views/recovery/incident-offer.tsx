@@ -26,5 +26,9 @@ export function selectHasOutageToDiagnose(state: AppState): boolean {
 
 export function IncidentOffer({ isCompact = false }: { readonly isCompact?: boolean }) {
   const ensemble = useSelect(selectEnsemble);
-  return <Suspense>{ensemble !== null && <DiagnoseEnsemble sources={localSources(ensemble)} isCompact={isCompact} />}</Suspense>;
+  return (
+    <Suspense>
+      {ensemble !== null && <DiagnoseEnsemble sources={localSources(ensemble)} isCompact={isCompact} />}
+    </Suspense>
+  );
 }

@@ -10,7 +10,13 @@ import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
 
 /** `isCompact` leaves out the frame and the explanation. */
-export function DiagnoseEnsemble({ sources, isCompact }: { readonly sources: string[]; readonly isCompact: boolean }) {
+export function DiagnoseEnsemble({
+  sources,
+  isCompact,
+}: {
+  readonly sources: string[];
+  readonly isCompact: boolean;
+}) {
   const t = useIncidentTranslate();
   const { navigate } = useOperations();
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
@@ -21,7 +27,13 @@ export function DiagnoseEnsemble({ sources, isCompact }: { readonly sources: str
     if (opened.ok) navigate(incidentRoute(opened.value.id));
   };
   return (
-    <div className={isCompact ? undefined : 'flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-line bg-surface px-3 py-2'}>
+    <div
+      className={
+        isCompact
+          ? undefined
+          : 'flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-line bg-surface px-3 py-2'
+      }
+    >
       <Button
         tone={isDrill || isCompact ? 'quiet' : 'primary'}
         icon={<Stethoscope size="0.875rem" aria-hidden />}
