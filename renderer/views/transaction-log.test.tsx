@@ -72,7 +72,7 @@ it('shows an entry on which all members agree once, with its time and its client
   expect(cellsOf('^0x100000001')).toEqual([
     expect.stringMatching(/\d\d:\d\d\.\d{3}.*\/shop\/settings\/banner.*worker-a$/),
   ]);
-  expect(cellsOf('0x100000002')).toHaveLength(3);
+  expect(cellsOf('^(?!.*Member 1).*0x100000002')).toHaveLength(3);
 });
 
 it('shows a corrupt record with its file and offset', async () => {

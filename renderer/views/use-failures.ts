@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import type { FailureExplanation } from '../../cluster/api/history/explanations.ts';
 import { selectQuery } from '../store/queries.ts';
 import { selectIsPractice } from '../store/selectors.ts';
+import type { AppState } from '../store/state.ts';
 import { useSelect } from '../store/store-context.tsx';
 import { useQuery } from './use-query.ts';
 
@@ -29,6 +30,12 @@ export function useFailures(): readonly FailureExplanation[] {
   }, [lastEvent, refetch]);
   return query.last?.value ?? [];
 }
+
+const none: readonly FailureExplanation[] = [];
+
+/** The latest response to `useFailures`. A component that selects it renders only when an account changes. */
+export const selectFailures = ({ queries }: AppState) =>
+  selectQuery(queries, 'explanation.list', input).last?.value ?? none;
 
 export const hasLostData = ({ account }: FailureExplanation) =>
   account?.data.some(({ kind }) => kind !== 'discarded') === true;

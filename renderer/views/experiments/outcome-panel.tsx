@@ -12,6 +12,7 @@ import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
+import { useFailures } from '../use-failures.ts';
 import { AccountSummary } from './account-summary.tsx';
 import { Introduction } from './introduction.tsx';
 import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
@@ -26,7 +27,8 @@ const AccountDetails = lazy(async () => ({
 
 const noteStyle = 'w-full rounded-md bg-accent-soft px-2.5 py-1 text-xs';
 
-export function OutcomePanel({ failures, shown, experiment, onShow }: ShownFailure) {
+export function OutcomePanel({ shown, experiment, onShow }: ShownFailure) {
+  const failures = useFailures();
   const t = useTranslate();
   const localize = useLocalize();
   const step = useNextStep();

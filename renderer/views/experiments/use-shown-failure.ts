@@ -1,13 +1,13 @@
 /** Chooses the failure that the Overview's account and timeline show. */
 import { useState } from 'react';
 import { useSelect } from '../../store/store-context.tsx';
-import { useFailures } from '../use-failures.ts';
+import { selectFailures } from '../use-failures.ts';
 
 export type ShownFailure = ReturnType<typeof useShownFailure>;
 
 export function useShownFailure() {
   const [choice, setChoice] = useState<{ id: number; latest: number | undefined } | null>(null);
-  const failures = useFailures();
+  const failures = useSelect(selectFailures);
   const lastRun = useSelect((state) => state.frame.experiment);
   // If a failure is still active when an experiment starts, the injected fault may be recorded as part of it.
   const sinceRun = failures.filter(
@@ -19,7 +19,6 @@ export function useShownFailure() {
   // A new failure replaces the one that the user has chosen.
   const shown = failures.find(({ id }) => id === choice?.id && choice.latest === latest?.id) ?? latest;
   return {
-    failures,
     shown,
     /** The experiment that caused the shown failure, or that has not caused one yet. */
     experiment: shown === latest ? experiment : null,

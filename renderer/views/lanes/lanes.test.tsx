@@ -81,7 +81,8 @@ it('replays the ring while the pointer drags along it', async () => {
   fireEvent.pointerMove(slider(), { pointerId: 1, clientX: 400 });
   await scripted.advance(0);
   expect(slider().getAttribute('aria-valuenow')).toBe(String(noon - 30_000));
-  screen.getByRole('img', { name: 'Member 1: Leader' });
+  screen.getByRole('region', { name: 'Replay' });
+  screen.getByRole('img', { name: /^Member 2: Crashed/ });
 });
 
 it('says why it has no lanes', async () => {

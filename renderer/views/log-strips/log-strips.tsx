@@ -5,6 +5,7 @@ import type { IndexRange } from '../../../cluster/api/history/log.ts';
 import { countBelow, countIndexes, mergeRanges } from '../../../cluster/api/history/log-ranges.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
@@ -14,7 +15,7 @@ import { useFormatIndex } from '../log/use-log-format.ts';
 import { conditionOf, isCurrent } from '../member-state.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useIsReplay } from '../replay-context.tsx';
-import { useFailures } from '../use-failures.ts';
+import { selectFailures } from '../use-failures.ts';
 import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
 
 /** In rem. The name and the note of a strip take `margins`. */
@@ -31,7 +32,7 @@ export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble
   const frame = useRef<HTMLDivElement>(null);
   const widthRem = useSize(frame).width / useRowHeight(1);
   const isPast = useIsReplay();
-  const discarded = useFailures()
+  const discarded = useSelect(selectFailures)
     .at(-1)
     ?.account?.data.filter(({ kind }) => kind === 'discarded');
   const logs = members.map(logOf);

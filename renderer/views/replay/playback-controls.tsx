@@ -1,6 +1,8 @@
 /** The buttons and the shortcuts of a replay: play, pause, the previous and the next event, and the speed. */
 import { Pause, Play, SkipBack, SkipForward } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectNow } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Select } from '../../ui/field.tsx';
 import { useShortcut } from '../use-shortcut.ts';
@@ -14,13 +16,14 @@ export function PlaybackControls(props: {
 }) {
   const t = useTranslate();
   const { replay, marks } = props;
+  const nowMs = useSelect(selectNow);
   const parts = replay.outline?.parts ?? [];
   const firstMs = parts[0]?.fromMs ?? Number.POSITIVE_INFINITY;
   const isPast = replay.atMs !== null;
-  const atMs = replay.shownAtMs ?? replay.atMs ?? Number.POSITIVE_INFINITY;
+  const atMs = replay.shownAtMs ?? replay.atMs ?? nowMs;
   const stops = [...marks, ...replay.steps].map((stop) => stop.atMs).sort((a, b) => a - b);
   const before = stops.findLast((stop) => stop < Math.floor(atMs) && stop >= firstMs) ?? null;
-  const after = stops.find((stop) => stop > atMs) ?? null;
+  const after = isPast ? (stops.find((stop) => stop > atMs) ?? null) : null;
   const seekPrevious = before === null ? null : () => replay.seek(before);
   const seekNext = after === null ? null : () => replay.seek(after);
   const play = isPast && parts.length > 0 ? () => replay.play(!replay.isPlaying) : null;
