@@ -33,12 +33,12 @@ describe('remote ensemble', () => {
     await enter('#/log');
     const rail = within(screen.getByRole('navigation', { name: 'Screens' }));
     expect(rail.getAllByRole('link').map((link) => link.textContent)).toEqual([
-      'Clusters',
-      'Incidents',
       'Overview',
       'Znodes',
       'Logs',
       'Metrics',
+      'Clusters',
+      'Incidents',
       'Settings',
     ]);
     expect(screen.getByText('Transaction log is not available for this ensemble')).toBeDefined();

@@ -32,10 +32,11 @@ describe('spans', () => {
 
 it('labels the major marks first, and never lets two labels overlap', () => {
   const marks = [0, 1, 2, 3, 4, 5].map(
-    (at): Mark => ({ atMs: 50_000 + at, label: 'Member 1', text: '', tone: 'bad', icon: X, isMinor: at < 2 }),
+    (at): Mark => ({ atMs: 50_000, label: 'Member 1', text: '', tone: 'bad', icon: X, isMinor: at < 2 }),
   );
-  const labels = placeMarks(scale, marks).map(({ label }) => label);
-  expect(labels.map((label) => label !== null)).toEqual([false, false, true, true, true, true]);
+  const placed = placeMarks(scale, marks);
+  const labels = placed.map(({ label }) => label);
+  expect(placed.filter(({ label }) => label === null).map(({ mark }) => mark)).toEqual(marks.slice(0, 2));
   const shown = labels.filter((label) => label !== null);
   expect(shown.filter((a) => shown.some((b) => a !== b && a.row === b.row && overlaps(a, b)))).toEqual([]);
 });

@@ -107,7 +107,10 @@ export function placeSpans(scale: Scale, spans: readonly Span[]) {
   const callout = short === undefined ? null : calloutOf(scale, short);
   const placed = boxes.map((box): PlacedSpan => {
     const isCovered = callout !== null && overlaps(callout, { ...box, width: labelWidth(scale, box.span) });
-    const labelLeft = isCovered && callout.left <= box.left + 1 ? callout.left + callout.width - box.left : 0;
+    const labelLeft =
+      isCovered && callout.left <= box.left + interruptionWidthMin
+        ? callout.left + callout.width - box.left
+        : 0;
     const end = isCovered && labelLeft === 0 ? Math.min(box.width, callout.left - box.left) : box.width;
     const fits = end - labelLeft >= Math.min(labelRemMin * scale.rem, labelWidth(scale, box.span));
     return { ...box, labelLeft: fits && box !== short ? labelLeft : null };

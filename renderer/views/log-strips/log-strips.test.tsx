@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
 let scripted: ScriptedConsole;
@@ -9,8 +9,11 @@ afterEach(() => {
   scripted.close();
 });
 
-async function open(change: { readonly unassisted?: true } = {}): Promise<void> {
+beforeEach(() => {
   scripted = new ScriptedConsole();
+});
+
+async function open(change: { readonly unassisted?: true } = {}): Promise<void> {
   const current = {
     commit: 900,
     logTerms: [
@@ -38,6 +41,19 @@ it('says where a log diverges, and opens the entry that was clicked', async () =
   fireEvent.click(within(strips).getAllByTitle('102')[2] ?? strips);
   await scripted.advance(0);
   expect(location.hash).toBe('#/log?index=102&member=3');
+});
+
+it('says how many entries a member has discarded', async () => {
+  const place = { member: 1, index: 101, restore: null, writes: [] };
+  const data = [{ ...place, kind: 'discarded', count: 5, isLowerBound: false, text: 'A long sentence.' }];
+  const answers = { service: '', data: '', clients: '' };
+  const state = { endedAtMs: 1, hasUndismissedLoss: false, isChanging: false };
+  const account = { ...state, answers, data, events: [], clients: [], clientCount: 0 };
+  scripted.server.responses.set('explanation.list', [
+    { id: 1, atMs: 0, isOver: true, sentences: [], account },
+  ]);
+  await open();
+  expect(screen.getByText('5 entries discarded').getAttribute('data-index')).toBe('101');
 });
 
 it('is withheld in an unassisted drill', async () => {

@@ -103,7 +103,7 @@ function Strip(props: {
     discarded && {
       text: t('strips.discarded', { count: discarded.count }),
       color: 'text-warn',
-      ...discarded,
+      index: discarded.index,
     },
   ];
   const note = notes.find((candidate) => typeof candidate === 'object' && candidate !== null);
@@ -161,7 +161,7 @@ function Cell(props: {
       className={classNames(size, 'hover:outline-2 hover:outline-ink', isDiverged && 'bg-bad-soft text-bad')}
       style={from < to ? undefined : from <= log.commit ? filled : outlined}
     >
-      {from < to ? '···' : run.term}
+      {from < to ? '…' : run.term}
     </span>
   );
 }

@@ -21,7 +21,6 @@ const rem = 16;
 /** Diagram sizes from a 480 px window up to a wall display. */
 const sizes = [
   { width: 440, height: 320 },
-  { width: 615, height: 176 },
   { width: 600, height: 230 },
   { width: 600, height: 300 },
   { width: 640, height: 420 },
@@ -29,7 +28,12 @@ const sizes = [
   { width: 1_300, height: 700 },
   { width: 2_400, height: 1_300 },
 ];
-const cases = sizes.flatMap((size) => [1, 2, 3, 4, 5, 6, 7].map((members) => ({ ...size, members })));
+const counts = [1, 2, 3, 4, 5, 6, 7];
+const cases = [
+  ...sizes.flatMap((size) => counts.map((members) => ({ ...size, members }))),
+  // The lowest ring of the Overview at 1280×720.
+  ...counts.map((members) => ({ width: 615, height: members > 5 ? 224 : 176, members })),
+];
 
 function boxAround({ x, y }: Point, half: Point, what: string): Box {
   return { what, left: x - half.x, right: x + half.x, top: y - half.y, bottom: y + half.y };

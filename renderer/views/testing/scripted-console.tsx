@@ -18,6 +18,7 @@ import '../backups/backups-screen.tsx';
 import '../cluster-list/cluster-alerts.tsx';
 import '../cluster-list/clusters-screen.tsx';
 import '../drills/panel/drill-panel.tsx';
+import '../drills/drill-clock.tsx';
 import '../drills/drills-screen.tsx';
 import '../drills/evidence-bar.tsx';
 import '../experiments/account-details.tsx';
