@@ -9,7 +9,7 @@ import {
   endedSessionsMax,
   type Interruption,
   type ObservedSession,
-} from '../client-history/session-history.ts';
+} from './session-history.ts';
 import { LockHolders } from './lock-holders.ts';
 
 const changesPerClientMax = 200;
