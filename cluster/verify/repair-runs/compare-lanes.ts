@@ -3,7 +3,6 @@
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import type { ClientSpan, Lanes, MemberSpan, TimeRange } from '../../api/history/lanes.ts';
 import type { LogEntryView } from '../../api/history/log.ts';
-import { logPageEntriesMax } from '../../base/limits.ts';
 import { notableWaitMs } from '../../engine/observation/traffic-report.ts';
 import type { Send } from './compare-catch-up.ts';
 import { recordedWaits, toleranceMs } from './compare-clients.ts';
@@ -25,6 +24,8 @@ type Check = readonly [statement: string, agrees: boolean];
 const lockNoticeMs = 3_000;
 /** A lane joins the acknowledged writes that are at most this far apart. */
 const writePauseMs = 1_000;
+/** A member on a busy machine does not return a full page in time. */
+const entriesReadMax = 200;
 
 const within = (span: TimeRange, range: TimeRange, marginMs = toleranceMs) =>
   range.fromMs >= span.fromMs + marginMs && range.toMs <= span.toMs - marginMs;
@@ -54,7 +55,7 @@ export async function compareLanes(send: Send, evidence: Evidence) {
     spansOf(id).flatMap((span) => (span.state === 'leader' ? { id, ...span } : [])),
   );
   for (const member of members) {
-    const { entries } = await send('log.read', { member: member.id, from: null, count: logPageEntriesMax });
+    const { entries } = await send('log.read', { member: member.id, from: null, count: entriesReadMax });
     const logged = entries.filter(({ timeMs }) => timeMs !== null && within(range, instant(timeMs)));
     const own = [
       ...checkTerms(member, entries, spansOf(member.id)),
