@@ -5,12 +5,8 @@ import { take } from '../../../base/take.ts';
 import { laneMessages as messages } from '../../../i18n/messages/lanes.en.ts';
 import type { EnsembleLanes } from '../../shared/lanes/ensemble-lanes.ts';
 import { joinEqual, overlay, RangeSet, Track, totalMs } from '../../shared/lanes/spans.ts';
-import {
-  endedSessionsMax,
-  type Interruption,
-  type ObservedSession,
-} from './session-history.ts';
 import { LockHolders } from './lock-holders.ts';
+import { endedSessionsMax, type Interruption, type ObservedSession } from './session-history.ts';
 
 const changesPerClientMax = 200;
 

@@ -6,9 +6,9 @@ import { type LogEntryView, logFilter, logSearchResultsMax } from '../../../api/
 import type { EndedSession, MemberClients } from '../../../api/history/observed-sessions.ts';
 import type { SessionList } from '../../../api/tree/sessions.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
-import { ClientLanes } from './client-lanes.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 import { ApplicationRecovery, type RecoveryListener } from './application-recovery.ts';
+import { ClientLanes } from './client-lanes.ts';
 import type { ClientSource } from './client-source.ts';
 import {
   type HoldingsListener,
