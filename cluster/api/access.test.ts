@@ -11,7 +11,7 @@ it('classifies commands that modify members, links, settings or znodes as writes
 
 it('allows a read-only client only these commands', () => {
   const readCommands = `
-    action.plan archive.list backup.compare backup.list backup.plan backup.verify change.plan
+    action.plan archive.list backup.compare backup.list backup.plan backup.verify change.plan clientTest.read
     connection.close connection.collectLogs connection.forget connection.health connection.lastBackup
     connection.list connection.open connection.passphrases connection.protect connection.save
     connection.try connection.tryHosts copies.close copies.save copies.select

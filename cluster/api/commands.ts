@@ -12,6 +12,7 @@ import { wordCommands } from './ensemble/four-letter-words.ts';
 import { instanceCommands } from './ensemble/instances.ts';
 import { serverFileCommands } from './ensemble/server-files.ts';
 import { terminalCommands } from './ensemble/terminal.ts';
+import { clientTestCommands } from './faults/application-tests.ts';
 import { faultCommands } from './faults/fault-commands.ts';
 import { explanationCommands } from './history/explanations.ts';
 import { historyCommands } from './history/history-commands.ts';
@@ -67,6 +68,7 @@ export const commands = {
   ...ensembleCommands,
   ...wordCommands,
   ...faultCommands,
+  ...clientTestCommands,
   ...recoveryCommands,
   ...nextStepCommands,
   ...workloadCommands,

@@ -79,6 +79,9 @@ export function createHandlers(
       );
     },
     'experiment.cutLockHolder': () => supervisor.lockExperiment.start(),
+    'clientTest.start': ({ target }) => supervisor.clientTest.start(target),
+    'clientTest.read': async () => ok(supervisor.clientTest.view),
+    'clientTest.stop': async () => ok(await supervisor.clientTest.stop()),
     'ensemble.reset': () => supervisor.reset(),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),

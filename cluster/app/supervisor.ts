@@ -29,6 +29,7 @@ import { queryMember } from '../control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '../control/supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../control/supervisor/timeline.ts';
 import { machineMonotonicMs } from '../engine/member/protocol/member-messages.ts';
+import { ClientTestService } from '../features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '../features/practice/autopilot/autopilot.ts';
 import { BackupService } from '../features/practice/backups/backup-service.ts';
 import { LockExperiment } from '../features/practice/experiments/lock-experiment.ts';
@@ -57,6 +58,8 @@ import { WorkloadService } from '../features/shared/workload/workload-service.ts
 import { nextStepErrors } from '../i18n/messages/next-step.en.ts';
 import { supervisorErrors } from '../i18n/messages/supervisor.en.ts';
 import { EnsembleMonitor } from './ensemble-monitor.ts';
+
+type Traffic = Parameters<FaultService['addTraffic']>[0];
 
 /** How long a new ensemble may take to become healthy. */
 const resetTimeoutMs = 60_000;
@@ -114,6 +117,7 @@ export class Supervisor {
   readonly nextStep: NextStepService;
   readonly explanations: ExplanationService;
   readonly lockExperiment: LockExperiment = new LockExperiment(this);
+  readonly clientTest: ClientTestService = new ClientTestService(this);
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
@@ -126,6 +130,7 @@ export class Supervisor {
   readonly backgroundTasks = new BackgroundTasks((event) => this.#timeline.add(event));
   readonly #monitor: EnsembleMonitor;
   readonly #viewListeners = new ViewListeners();
+  readonly #trafficListeners = new Set<(report: Traffic) => void>();
   readonly #checks = new CheckScheduler(() => void this.backgroundTasks.run(() => this.#check()));
   #closing: Promise<void> | null = null;
   #resetting: Outcome<{ readonly archive: string }> | null = null;
@@ -221,10 +226,19 @@ export class Supervisor {
     });
   }
 
-  #addTraffic(report: Parameters<FaultService['addTraffic']>[0]): void {
+  #addTraffic(report: Traffic): void {
     this.explanations.addTraffic(report);
     this.faults.addTraffic(report);
+    for (const listener of this.#trafficListeners) listener(report);
   }
+
+  /** The record of the clients already includes the report that a listener receives. */
+  onTraffic(listener: (report: Traffic) => void): Stop {
+    this.#trafficListeners.add(listener);
+    return () => this.#trafficListeners.delete(listener);
+  }
+
+  readonly query: ExplanationSource['query'] = (member, query) => queryMember(this.#context, member, query);
 
   #serverLogTerms(): ServerLogTerms | null {
     const run = (task: () => Promise<void>) => void this.backgroundTasks.run(task);
@@ -248,7 +262,7 @@ export class Supervisor {
         return acls.ok ? ok(acls.value.map((acl) => acl !== null)) : acls;
       },
       readLogs: (query) => this.readProcessLogs(query),
-      query: (member, query) => queryMember(this.#context, member, query),
+      query: this.query,
       storage: this.inspection.storage,
       event: (event) => this.#timeline.add(event),
       run: (task) => void this.backgroundTasks.run(task),
@@ -399,6 +413,7 @@ export class Supervisor {
 
   async #reset(): Outcome<{ readonly archive: string }> {
     const [store, processes] = [this.#ensembleStore, this.#memberProcesses];
+    await this.clientTest.stop();
     this.#isDiscarding = true;
     await Promise.all([this.workload.discard(), this.lockExperiment.close(), this.changes.idle()]);
     await Promise.all(processes.members.map((member) => member.stop()));
@@ -442,7 +457,7 @@ export class Supervisor {
 
   async #close(): Promise<void> {
     this.autopilot.close();
-    await this.#resetting;
+    await Promise.all([this.#resetting, this.clientTest.stop()]);
     // Stop the clients first, while the members can still delete their data.
     await Promise.all([this.faults.stopLoads(), this.lockExperiment.close(), this.workload.close()]);
     const services = [this.changes, this.tree, this.backups, this.jobs, this.#memberProcesses];

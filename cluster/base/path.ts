@@ -33,6 +33,11 @@ export function parentPath(path: string): string {
   return offset <= 0 ? rootPath : path.slice(0, offset);
 }
 
+/** For a subtree that a user has typed like a directory. */
+export function withoutTrailingSlash(path: string): string {
+  return path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
+}
+
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

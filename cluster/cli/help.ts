@@ -17,7 +17,7 @@ const examples = `Examples:
 
 /** `heal` and `repair` are listed under `fault`. */
 const groups: Readonly<Record<string, string>> = {
-  'Practice ensemble: drills and faults': 'up drill fault explain partition directory workload check',
+  'Practice ensemble: drills and faults': 'up drill test fault explain partition directory workload check',
   'Practice ensemble: administration':
     'start stop kill restart pause resume member transfer campaign snapshot server logs settings autopilot certificates rebuild reset archive',
   'Your cluster: inspect (with --connection; without it, the practice ensemble)':

@@ -17,6 +17,7 @@ interface CommandModule {
 export const commandModules: readonly CommandModule[] = [
   { names: ['up'], load: async () => (await import('./ensemble/up.ts')).addUpCommand },
   { names: ['explain'], load: async () => (await import('./ensemble/explain.ts')).addExplainCommand },
+  { names: ['test'], load: async () => (await import('./applications/test-command.ts')).addTestCommand },
   { names: ['status'], load: async () => (await import('./ensemble/status.ts')).addStatusCommand },
   {
     names: ['doctor', 'diagnose', 'runbook'],

@@ -29,7 +29,9 @@ export function ignoreClosedOutput(): void {
 
 export async function runCli(args: readonly string[]): Promise<void> {
   clearWarnings();
-  const format = formatOf({ json: args.includes('--json') });
+  // The arguments after `--` can be those of an application.
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const format = formatOf({ json: own.includes('--json') });
   const mistake = await intendedCommand(args);
   if (mistake !== null) return reportFailure(mistake, format);
   try {

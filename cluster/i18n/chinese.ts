@@ -7,6 +7,7 @@ import { account } from './messages/account.zh.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { application } from './messages/application.zh.ts';
+import { applicationTest } from './messages/application-test.zh.ts';
 import { autopilot } from './messages/autopilot.zh.ts';
 import { backup } from './messages/backup.zh.ts';
 import { base } from './messages/base.zh.ts';
@@ -87,6 +88,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   advice,
   api,
   application,
+  applicationTest,
   autopilot,
   backup,
   bulkWrite,

@@ -42,7 +42,8 @@ export const faultCommands = {
     drill: { isScriptable: true, isForbiddenToOperators: true, changesServerFiles: true },
     timeoutMinutes: 3,
     input: faultRequest,
-    output: faultRecord,
+    /** A path that selects several sessions injects one fault into each. */
+    output: faultRecord.extend({ others: z.array(faultRecord).optional() }),
   },
   'fault.plan': {
     description: 'Previews the targets of a fault, or why it would be refused.',

@@ -216,6 +216,10 @@ export const explanationCommands = {
       /** The reasons against a recovery, other than the outstanding items. */
       obstacles: z.array(displayText).readonly(),
       outstanding: z.array(outstandingItem).readonly(),
+      /** The connected sessions of applications, and what they own and watch in the subtree. */
+      present: z.object({ sessions: z.number(), ephemerals: z.number(), watches: z.number() }),
+      /** These do not fail the check, but show that the applications may not have recovered. */
+      notes: z.array(displayText).readonly(),
       /** What the check has observed, and what it cannot observe. */
       scope: z.array(displayText).readonly(),
     }),

@@ -3,15 +3,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandOutput } from '../../api/commands.ts';
 import type { OutstandingItem } from '../../api/history/observed-sessions.ts';
+import { withoutTrailingSlash } from '../../base/path.ts';
 import { ok } from '../../base/result.ts';
+import { countText } from '../shared/count-text.ts';
 import { type InstanceOptions, withInstance } from '../shared/instance-client.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 
 const pollMs = 200;
+const itemsListedMax = 5;
 
 export type CheckOptions = InstanceOptions & { readonly timeout?: number; readonly path?: string };
 
-export function checkRecovery({ timeout = 30_000, path = '/', ...options }: CheckOptions): Promise<void> {
+export function checkRecovery({
+  timeout = 30_000,
+  path: given = '/',
+  ...options
+}: CheckOptions): Promise<void> {
+  const path = withoutTrailingSlash(given);
   return withInstance(options, async ({ send }) => {
     for (const untilMs = performance.now() + timeout; ; await sleep(pollMs)) {
       const checked = await send('explanation.check', { path });
@@ -27,24 +35,30 @@ export function checkRecovery({ timeout = 30_000, path = '/', ...options }: Chec
   });
 }
 
-/** Items with the same advice are listed together, and followed by it. */
+/** Items with the same advice are listed together, and followed by it. Many of them take one line. */
 export function outstandingLines(items: readonly OutstandingItem[]): readonly string[] {
-  return [...new Set(items.map(({ advice }) => String(advice)))].flatMap((advice) => [
-    ...items.filter((item) => String(item.advice) === advice).map(({ text }) => String(text)),
-    `  ${advice}`,
-  ]);
+  return [...new Set(items.map(({ advice }) => String(advice)))].flatMap((advice) => {
+    const texts = items.filter((item) => String(item.advice) === advice).map(({ text }) => String(text));
+    const more = `${texts[0]} At least ${texts.length - 1} more are missing in this way; --json lists them.`;
+    return [...(texts.length > itemsListedMax ? [more] : texts), `  ${advice}`];
+  });
 }
 
 function checkText(
-  { isRecovered, obstacles, outstanding, scope }: CommandOutput<'explanation.check'>,
+  { isRecovered, obstacles, outstanding, present, notes, scope }: CommandOutput<'explanation.check'>,
   path: string,
 ): string {
   const subtree = path === '/' ? '' : ` in ${path}`;
+  const passed = `the ensemble is healthy, no fault is active, and nothing is outstanding${subtree}`;
+  const holdings = `${countText(present.ephemerals, 'ephemeral znode')} and ${countText(present.watches, 'watch', 'watches')}`;
+  const headline =
+    notes.length === 0 ? `Recovered: ${passed}.` : `No recovery was observed, although ${passed}:`;
   return [
-    isRecovered
-      ? `Recovered: the ensemble is healthy, no fault is active, and nothing is outstanding${subtree}.`
-      : `Not recovered${subtree}:`,
-    ...[...obstacles, ...outstandingLines(outstanding)].map((line) => `  ${line}`),
-    scope.join(' '),
+    isRecovered ? headline : `Not recovered${subtree}:`,
+    ...[...obstacles, ...outstandingLines(outstanding), ...notes].map((line) => `  ${line}`),
+    [
+      ...scope,
+      ...(present.sessions === 0 ? [] : [`The connected applications have ${holdings}${subtree}.`]),
+    ].join(' '),
   ].join('\n');
 }

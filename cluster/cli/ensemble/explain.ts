@@ -23,7 +23,8 @@ Without a number, it prints the latest failure, and the summary of each earlier 
 During a drill, the account is withheld until the debrief.
 
 With --check, the exit code is 0 once the ensemble is healthy, no fault is active, the clients have had time to react,
-their ephemeral znodes and watches have come back, and no session is queued behind itself. It is 1 after the timeout.
+they have as many ephemeral znodes, candidates and watches as before, and no session is queued behind itself. It is 1
+after the timeout, and for a --path that no application has used.
 
 Examples:
   $ muster explain

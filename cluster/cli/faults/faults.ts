@@ -94,6 +94,7 @@ interface InjectOptions extends InstanceOptions {
 const injectHelp = `
 The kind client has four modes. disconnect drops the client's connection, cut blocks its session on every member until
 the fault is undone, expire ends its session, and loseReply applies its next write and discards the reply.
+A subtree selects every session that owns or watches a znode in it.
 
 Examples:
   $ muster fault inject delayLinks leader delayMs=200 --for 30s
@@ -106,7 +107,7 @@ function addInject(command: Command): void {
     .argument('<kind>', 'fault kind from `muster fault list --kinds`')
     .argument(
       '<target>',
-      'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2; for the kind client, a session id, an ephemeral znode or a lock',
+      'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2; for the kind client, a session id, an ephemeral znode, a lock or a subtree',
       parseTarget,
     )
     .argument('[settings...]', 'fault settings as name=value')
@@ -121,7 +122,7 @@ function addInject(command: Command): void {
         const injected = await send('fault.inject', { fault, target, durationMs, probability, seed });
         if (!injected.ok) return injected;
         printResult(formatOf(options), {
-          human: injectedText(injected.value),
+          human: [injected.value, ...(injected.value.others ?? [])].map(injectedText).join('\n'),
           json: { fault: injected.value },
         });
         return ok(null);

@@ -33,7 +33,7 @@ import { connectionStore } from './select-connection.ts';
 export function instanceContext(
   options: EngineOptions & TerminalOption = {},
 ): InstanceContext & { readonly connections: ConnectionService } & Pick<IncidentService, 'hostChanges'> {
-  const worker = { spawn: runtime.spawn, memberModule: bundledPath('../node/member.js') };
+  const worker = workerOptions();
   const folders = {
     assetsFolder: bundledPath('../renderer'),
     instancesFolder: instancesFolder(hostContext()),
@@ -77,6 +77,9 @@ export function instanceContext(
   };
   return context;
 }
+
+/** How the members and the jobs are started. */
+export const workerOptions = () => ({ spawn: runtime.spawn, memberModule: bundledPath('../node/member.js') });
 
 export function outageRehearsals(context: () => InstanceContext): OutageRehearsals {
   return new OutageRehearsals({

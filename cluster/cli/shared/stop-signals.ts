@@ -15,7 +15,7 @@ export interface StopSignals {
 const duplicateSignalMs = 500;
 
 /** The shell convention: 128 + SIGINT. */
-const interruptedCode = 130;
+export const interruptedCode = 130;
 
 export function stopSignals(): StopSignals {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -16,6 +16,7 @@ export function combineFaults(parts: readonly Partial<MemberFaults>[]): MemberFa
       links: [...before.links, ...next.links],
       clients: combineClients(before.clients, next.clients),
       sessions: [...before.sessions, ...next.sessions],
+      applications: next.applications ?? before.applications,
       disk: combineDisks(before.disk, next.disk),
       clock: combineClocks(before.clock, next.clock),
       apply: combineApply(before.apply, next.apply),

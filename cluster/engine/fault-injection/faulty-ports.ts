@@ -72,7 +72,7 @@ export class FaultyPorts {
       JSON.stringify(before[part]) !== JSON.stringify(faults[part]);
     if (hasChanged('links')) this.#links?.setLinks(faults.links);
     if (hasChanged('clients')) this.clients.setFaults(faults.clients);
-    if (hasChanged('sessions')) this.sessions.setFaults(faults.sessions);
+    if (hasChanged('sessions') || hasChanged('applications')) this.sessions.setFaults(faults);
     if (hasChanged('disk')) this.#storage.setFaults(faults.disk);
     if (hasChanged('clock')) this.#wallClock.setFault(faults.clock);
     if (hasChanged('apply')) this.#consensus?.setApply(faults.apply);

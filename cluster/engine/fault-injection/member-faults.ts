@@ -10,6 +10,8 @@ export interface MemberFaults {
   readonly links: readonly LinkFault[];
   readonly clients: ClientFaults;
   readonly sessions: readonly SessionFault[];
+  /** Null unless a test of an application is running. */
+  readonly applications: ApplicationFaults | null;
   readonly disk: DiskFaults;
   readonly clock: ClockFault;
   readonly apply: ApplyFault;
@@ -55,6 +57,14 @@ export interface SessionFault {
   readonly losesReplyIn: string | null;
 }
 
+/** While a test runs, the member also reports each request of the applications. */
+export interface ApplicationFaults {
+  /** The handshakes that ask for a new session get no response. */
+  readonly holdsNewSessions: boolean;
+  /** The next request of this kind loses its reply. Without `sessions`, it can be that of any application. */
+  readonly lostReply: { readonly kind: string; readonly sessions: readonly string[] | null } | null;
+}
+
 /** At real time `t`, the wall clock reads `t + offsetMs + (t - sinceMs) × (rate - 1)`. */
 export interface ClockFault {
   readonly offsetMs: number;
@@ -93,6 +103,7 @@ export const noMemberFaults: MemberFaults = {
   links: [],
   clients: { share: 0, delayMs: 0 },
   sessions: [],
+  applications: null,
   disk: noDiskFaults,
   clock: { offsetMs: 0, rate: 1, sinceMs: 0 },
   apply: { kind: 'normal' },

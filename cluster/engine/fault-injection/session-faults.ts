@@ -3,12 +3,17 @@
  * affected connection stays open and delivers nothing. It is closed when the fault ends, because it has lost bytes.
  */
 
-import type { SessionFault } from './member-faults.ts';
+import type { MemberFaults } from './member-faults.ts';
+
+type Faults = Pick<MemberFaults, 'sessions' | 'applications'>;
 
 /** The part of a `ConnectionObserver` that the faults need. */
 interface PacketReader {
   readonly sessionId: string | null;
+  readonly isApplication: boolean;
+  isTraced: boolean;
   losesReplyIn: string | null;
+  losesReplyTo: string | null;
   fromClient(bytes: Uint8Array): void;
   toClient(bytes: Uint8Array): number;
   closed(): void;
@@ -16,7 +21,7 @@ interface PacketReader {
 
 export class FaultySessions {
   readonly #connections = new Set<SessionFilter>();
-  #faults: readonly SessionFault[] = [];
+  #faults: Faults = { sessions: [], applications: null };
 
   /** `disconnect` closes both sides of the connection. */
   filter(reader: PacketReader, disconnect: () => void): SessionFilter {
@@ -29,14 +34,14 @@ export class FaultySessions {
     return connection;
   }
 
-  setFaults(faults: readonly SessionFault[]): void {
+  setFaults(faults: Faults): void {
     this.#faults = faults;
     for (const connection of this.#connections) connection.update();
   }
 }
 
 interface FilterHost {
-  faults(): readonly SessionFault[];
+  faults(): Faults;
   disconnect(): void;
   onClosed(): void;
 }
@@ -73,9 +78,16 @@ export class SessionFilter {
   }
 
   update(): void {
-    const faults = this.#host.faults().filter(({ session }) => session === this.#reader.sessionId);
-    this.#reader.losesReplyIn = faults[0]?.losesReplyIn ?? null;
-    if (faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
-    else if (this.isBlocked && faults.length === 0) this.#host.disconnect();
+    const reader = this.#reader;
+    const all = this.#host.faults();
+    const faults = all.sessions.filter(({ session }) => session === reader.sessionId);
+    const test = reader.isApplication ? all.applications : null;
+    const isTarget = test?.lostReply?.sessions?.includes(reader.sessionId ?? '') ?? true;
+    reader.losesReplyIn = faults[0]?.losesReplyIn ?? null;
+    reader.isTraced = test !== null;
+    reader.losesReplyTo = isTarget ? (test?.lostReply?.kind ?? null) : null;
+    const isHeld = test?.holdsNewSessions === true && reader.sessionId === null;
+    if (isHeld || faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
+    else if (this.isBlocked && faults.length === 0 && reader.losesReplyTo === null) this.#host.disconnect();
   }
 }

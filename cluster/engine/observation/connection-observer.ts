@@ -23,6 +23,7 @@ import { decodeFrame } from '../store/wire/packet.ts';
 import { decodeRequest } from '../store/wire/request.ts';
 import { readWatchEvent } from '../store/wire/watch-event.ts';
 import { FrameScanner } from './frame-scanner.ts';
+import { type TracedRequest, traceRequest } from './traced-requests.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
 import { recordWrite, replyHeaderBytes } from './write-packets.ts';
@@ -55,12 +56,17 @@ const labelAttemptsMax = 8;
 const slowHandshakeMs = 500;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
+const tracedPerReportMax = 50_000;
 
 export class ConnectionObserver {
   /** The decimal id of the session that the client has, or has asked to resume. */
   sessionId: string | null = null;
   /** The client does not receive the reply to its next successful write in this subtree, nor any later packet. */
   losesReplyIn: string | null = null;
+  /** The requests of an application are reported one by one. */
+  isTraced = false;
+  /** Like `losesReplyIn`, for the next answered request of this kind. It needs `isTraced`. */
+  losesReplyTo: string | null = null;
   readonly #host: ObserverHost;
   readonly #address: string;
   readonly #requests = new FrameScanner(requestBytesMax, (bytes, start, end) =>
@@ -71,7 +77,12 @@ export class ConnectionObserver {
   #phase: 'fresh' | 'observed' | 'ignored' = 'fresh';
   #role: ClientRole | null = null;
   #session:
-    | (Field & { readonly id: string; readonly password: Uint8Array; readonly openedAtMs: number })
+    | (Field & {
+        readonly id: string;
+        readonly password: Uint8Array;
+        readonly openedAtMs: number;
+        readonly timeoutMs: number;
+      })
     | null = null;
   /** The requests without a response, as a linked list. Flow control limits their number. */
   #oldest: PendingRequest | null = null;
@@ -80,6 +91,7 @@ export class ConnectionObserver {
   #waited: ConnectionReport['waited'] = null;
   #reportedWaiting: WaitStart | null = null;
   #lostReply: Uint8Array | null = null;
+  readonly #traced: TracedRequest[] = [];
   /** The number of bytes of the current chunk that precede the discarded reply. */
   #bytesBeforeLoss: number | null = null;
   #label: string | null = null;
@@ -100,6 +112,11 @@ export class ConnectionObserver {
     return this.#oldest !== null && this.#phase === 'observed';
   }
 
+  /** False until the handshake has shown who the client is. */
+  get isApplication(): boolean {
+    return this.#role === 'application';
+  }
+
   fromClient(bytes: Uint8Array): void {
     // A frame's length prefix starts with a zero byte; a four-letter word and a TLS handshake do not.
     if (this.#phase === 'fresh') this.#phase = bytes[0] === 0 ? 'observed' : 'ignored';
@@ -108,7 +125,7 @@ export class ConnectionObserver {
     this.#requests.push(bytes);
   }
 
-  /** Returns the number of bytes that the client receives. It is less than the chunk only because of `losesReplyIn`. */
+  /** Returns the number of bytes that the client receives. It is less than the chunk only because of a fault. */
   toClient(bytes: Uint8Array): number {
     if (this.#bytesBeforeLoss !== null) return 0;
     if (this.#phase === 'observed') this.#replies.push(bytes);
@@ -144,6 +161,7 @@ export class ConnectionObserver {
       role: this.#role ?? 'application',
       label: this.#label || null,
       openedAtMs: this.#session.openedAtMs,
+      timeoutMs: this.#session.timeoutMs,
       closedAtMs: this.#closedAtMs,
       isClosing: this.#isClosing,
       waiting,
@@ -152,6 +170,7 @@ export class ConnectionObserver {
       watches: this.#watches.summary,
       watchChanges: this.#role === 'application' ? watchChanges : [],
       lostReply: this.#lostReply,
+      ...(this.#traced.length > 0 && { requests: this.#traced.splice(0) }),
     };
     this.#lostReply = null;
     this.#reportedWaiting = waiting;
@@ -207,6 +226,7 @@ export class ConnectionObserver {
         this.#loseReply(request, { bytes, at: start })
       )
         return;
+      if (this.isTraced && this.#trace(request, bytes.subarray(start, end))) return;
       this.#oldest = request.next;
       if (request.next === null) this.#newest = null;
       // Of the requests that arrived together, the last one has waited longest.
@@ -227,24 +247,47 @@ export class ConnectionObserver {
     }
   }
 
-  /** Returns whether the reply is the one to discard. Its request then stays outstanding. */
+  /** Returns whether the reply was discarded. */
+  #trace(pending: PendingRequest, reply: Uint8Array): boolean {
+    const traced = traceRequest(pending.bytes.subarray(pending.start, pending.end), reply);
+    if (traced === null) return false;
+    if (traced.kind !== this.losesReplyTo || traced.outcome !== 'answered') {
+      if (this.#traced.length < tracedPerReportMax) this.#traced.push(traced);
+      this.#host.defer(this);
+      return false;
+    }
+    this.#traced.push({ ...traced, outcome: 'lost' });
+    this.#discard(this.#writesOf(pending, { bytes: reply, at: 0 }));
+    return true;
+  }
+
+  /** Returns whether the reply is the one to discard. */
   #loseReply(pending: PendingRequest, reply: Field): boolean {
-    if (this.#session === null || this.losesReplyIn === null) return false;
+    const records = this.#writesOf(pending, reply);
+    for (const write = new WriteCursor(records); write.next(); ) {
+      if (this.losesReplyIn === null || !isWithin(write.path, this.losesReplyIn)) continue;
+      this.#discard(records);
+      return true;
+    }
+    return false;
+  }
+
+  /** The request of a discarded reply stays outstanding. */
+  #discard(writes: Uint8Array): void {
+    this.#lostReply = writes;
+    this.#bytesBeforeLoss = Math.max(0, this.#replies.frameAt);
+    this.#changed();
+  }
+
+  #writesOf(pending: PendingRequest, reply: Field): Uint8Array {
+    if (this.#session === null) return new Uint8Array();
     const recorder = new WriteRecorder();
     recordWrite(recorder, {
       request: { bytes: pending.bytes, at: pending.start },
       reply,
       session: this.#session,
     });
-    const records = recorder.take();
-    for (const write = new WriteCursor(records); write.next(); ) {
-      if (!isWithin(write.path, this.losesReplyIn)) continue;
-      this.#lostReply = records;
-      this.#bytesBeforeLoss = Math.max(0, this.#replies.frameAt);
-      this.#changed();
-      return true;
-    }
-    return false;
+    return recorder.take();
   }
 
   #open(frame: Uint8Array): void {
@@ -263,6 +306,7 @@ export class ConnectionObserver {
       bytes: Uint8Array.from(session.id),
       at: 0,
       openedAtMs: this.#host.nowMs(),
+      timeoutMs: hello.value.timeoutMs,
     };
     this.#isUnconfirmed =
       this.#oldest === null && this.#session.openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
@@ -287,6 +331,7 @@ export class ConnectionObserver {
         if (setsWatch(request)) this.#changeWatches(request);
         return;
       case opcodes.addWatch:
+      case opcodes.checkWatches:
       case opcodes.removeWatches:
         this.#changeWatches(request);
         return;

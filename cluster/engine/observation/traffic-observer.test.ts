@@ -13,6 +13,7 @@ import { appendRequest } from '../store/wire/request-client.ts';
 import { encodeWatchEvent } from '../store/wire/watch-event.ts';
 import { TrafficObserver } from './traffic-observer.ts';
 import type { TrafficReport } from './traffic-report.ts';
+import { watchBits } from './watched-paths.ts';
 import { WriteCursor, writeKinds } from './write-records.ts';
 
 /** A connection with the session 7, whose packets arrive in chunks of `chunkBytes`. */
@@ -224,4 +225,33 @@ it('delivers the replies before a lost one, and never the whole of that one, in 
     expect(delivered).toBeLessThan(bytesOf(3));
     expect(state()).toMatchObject({ writes: 1, lostReply: expect.any(Uint8Array) });
   }
+});
+
+it('reports each request of a traced connection, and loses the reply to the first answered one of a kind', () => {
+  const { connection, exchange, state } = connect();
+  connection.isTraced = true;
+  connection.losesReplyTo = 'create-ephemeral-sequential';
+  exchange({ kind: 'exists', path: '/zookeeper/config', watch: true }, { kind: 'error', error: 'noNode' });
+  exchange({ kind: 'exists', path: '/l', watch: true }, { kind: 'error', error: 'noNode' });
+  exchange(lock, { kind: 'error', error: 'noNode' });
+  exchange(lock, { kind: 'created', path: '/l/lock-0000000001', stat: null });
+  expect(state()).toMatchObject({
+    timeoutMs: 4_000,
+    requests: [
+      { kind: 'exists-watch', path: '/l', outcome: 'answered' },
+      { kind: 'create-ephemeral-sequential', path: '/l/lock-', outcome: 'refused' },
+      { kind: 'create-ephemeral-sequential', path: '/l/lock-0000000001', outcome: 'lost' },
+    ],
+  });
+  expect(connection.toClient(Uint8Array.of(0))).toBe(0);
+});
+
+it('marks a watch that the client has checked, until it is set again', () => {
+  const { exchange, state } = connect();
+  const watch = () => exchange({ kind: 'addWatch', path: '/a', mode: 'persistent' }, { kind: 'watchAdded' });
+  watch();
+  exchange({ kind: 'checkWatches', path: '/a', watcherKind: 'any' }, { kind: 'empty' });
+  expect(state()?.watchChanges).toEqual([['/a', watchBits.persistent | watchBits.checked]]);
+  watch();
+  expect(state()?.watchChanges).toEqual([['/a', watchBits.persistent]]);
 });

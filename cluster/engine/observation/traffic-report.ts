@@ -1,6 +1,7 @@
 /** What a member, or the proxy of a ZooKeeper server, reports about its clients. All times are wall-clock times. */
 
 import type { ClientRole } from '../store/wire/connect-client.ts';
+import type { TracedRequest } from './traced-requests.ts';
 
 /** A request that takes at least this long counts as a time without service. */
 export const notableWaitMs = 200;
@@ -22,6 +23,8 @@ export interface ConnectionReport {
   /** The identifier that the client has stored in the znode of a lock, if everybody may read it. */
   readonly label: string | null;
   readonly openedAtMs: number;
+  /** The negotiated session timeout. */
+  readonly timeoutMs: number;
   readonly closedAtMs: number | null;
   /** The client has asked to close its session. */
   readonly isClosing: boolean;
@@ -37,6 +40,8 @@ export interface ConnectionReport {
   readonly watchChanges: readonly (readonly [path: string, bits: number])[];
   /** The write whose reply an injected fault has discarded since the last report, in the format of `write-records.ts`. */
   readonly lostReply: Uint8Array | null;
+  /** The requests that were answered since the last report. Only a test of the application asks for them. */
+  readonly requests?: readonly TracedRequest[];
 }
 
 /** A change of an embedded member's log that steady replication does not cause. The indexes are inclusive. */

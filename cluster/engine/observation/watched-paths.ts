@@ -5,7 +5,11 @@ import type { WatchEvent } from '../store/records.ts';
 import type { ClientRequest } from '../store/requests.ts';
 import type { ConnectionReport } from './traffic-report.ts';
 
-/** `creation` is an `exists` watch on a missing znode. The protocol treats it as a `data` watch. */
+/**
+ * `creation` is an `exists` watch on a missing znode. The protocol treats it as a `data` watch. Apache's clients remove
+ * one of their watchers with `checkWatches`, which leaves the server's watch in place. So a `checked` path may or may not
+ * have a watcher in the client.
+ */
 export const watchBits = {
   creation: 1,
   change: 2,
@@ -14,6 +18,7 @@ export const watchBits = {
   persistent: 8,
   persistentRecursive: 16,
   any: 31,
+  checked: 32,
 } as const;
 const firedBits: Readonly<Record<WatchEvent['kind'], number>> = {
   nodeCreated: watchBits.data,
@@ -45,6 +50,7 @@ export class WatchedPaths {
     else if (request.kind === 'getChildren') this.#add(request.path, watchBits.children);
     else if (request.kind === 'addWatch') this.#add(request.path, watchBits[request.mode]);
     else if (request.kind === 'removeWatches') this.#remove(request.path, watchBits[request.watcherKind]);
+    else if (request.kind === 'checkWatches') this.#check(request.path);
     else if (request.kind === 'setWatches') {
       for (const path of request.data) this.#add(path, watchBits.change);
       for (const path of request.exist) this.#add(path, watchBits.creation);
@@ -61,14 +67,21 @@ export class WatchedPaths {
   #add(path: string, added: number): void {
     if (this.#bitsByPath.size >= pathsMax) return;
     this.#changed.add(path);
-    this.#bitsByPath.set(path, (this.#bitsByPath.get(path) ?? 0) | added);
+    this.#bitsByPath.set(path, ((this.#bitsByPath.get(path) ?? 0) & watchBits.any) | added);
+  }
+
+  #check(path: string): void {
+    const bits = this.#bitsByPath.get(path);
+    if (bits === undefined) return;
+    this.#changed.add(path);
+    this.#bitsByPath.set(path, bits | watchBits.checked);
   }
 
   #remove(path: string, removed: number): void {
     if (!this.#bitsByPath.has(path)) return;
     this.#changed.add(path);
     const left = (this.#bitsByPath.get(path) ?? 0) & ~removed;
-    if (left === 0) this.#bitsByPath.delete(path);
+    if ((left & watchBits.any) === 0) this.#bitsByPath.delete(path);
     else this.#bitsByPath.set(path, left);
   }
 }

@@ -13,10 +13,10 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   reconnectionCause: 'a client reconnected while every member was healthy',
 
   ephemeral: 'The ephemeral znode {path} was lost with session {session} and has no successor.',
-  ephemeralAdvice: 'Usually the client creates it only at startup; create it again in every new session.',
-  watch: 'The path {path} lost the watch of session {session} and has no watcher again.',
-  watchAdvice:
-    'Usually the client expects the watch to outlive its session; read the path with a new watch in every new session.',
+  ephemeralAdvice:
+    'Create it again in every new session. After NodeExists, check whether an earlier session still owns it.',
+  watch: 'The path {path} lost the watch of session {session} and no new watcher has replaced it.',
+  watchAdvice: 'A watch ends with its session; read the path with a new watch in every new session.',
   reconnectedWatchAdvice:
     'Some libraries, such as kazoo, drop their watches with the connection; read the path with a new watch after every reconnection.',
   ownLock:
@@ -24,7 +24,7 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   duplicate:
     'Session {session} got no reply when it created {first} in {path}, and then created {second}. If that path is a lock, the session is queued behind its own znode.',
   ownLockAdvice:
-    'Usually the client repeats a create after ConnectionLoss; put a unique id in the name, and look for it among the children before retrying.',
+    'Put a unique id in the name, and look for it among the children before repeating a create after ConnectionLoss.',
   notRecovered: 'Not recovered: {paths}.',
   returned: 'Recovered: {paths}.',
 
@@ -37,6 +37,11 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   unverified: 'Muster could not read the znodes of the clients: {problem}',
   tooManyItems:
     'More than {count} znodes and watches were lost, and Muster follows only that many. `muster explain --all --dismiss` clears them.',
+  unusedSubtree:
+    'No application has had a znode or a watch in {path}. Check the path, which includes any chroot.',
+  noApplication: 'No application is connected.',
+  freeLocks: 'These locks have stayed free since their contenders lost their sessions: {paths}.',
+  shorterQueues: 'These locks have fewer contenders than before: {paths}.',
   observed: {
     one: 'Muster observes 1 session of an application.',
     other: 'Muster observes {count} sessions of applications.',
@@ -81,7 +86,7 @@ export const clientRecoveryErrors = defineErrors('clientRecovery', {
   },
   noOwner: {
     code: 'refused',
-    what: 'No session owns {target}: it is neither an ephemeral znode nor a lock that has a holder.',
+    what: 'No session owns or watches {target} or a znode below it.',
     todo: 'List the clients with `muster session list`.',
   },
   severalHolders: {

@@ -15,17 +15,16 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   reconnectionCause: '成员均正常，但有客户端重连',
 
   ephemeral: '临时 znode {path} 已随会话 {session} 丢失，且没有后继者。',
-  ephemeralAdvice: '通常是客户端只在启动时创建它；请在每个新会话中重新创建。',
-  watch: '路径 {path} 失去了会话 {session} 的监视，且至今没有监视者。',
-  watchAdvice: '通常是客户端以为监视在会话结束后仍然有效；请在每个新会话中重新读取该路径并设置监视。',
+  ephemeralAdvice: '请在每个新会话中重新创建。收到 NodeExists 后，请检查它是否仍属于之前的会话。',
+  watch: '路径 {path} 失去了会话 {session} 的监视，且没有新的监视者接替。',
+  watchAdvice: '监视随会话结束而失效；请在每个新会话中重新读取该路径并设置监视。',
   reconnectedWatchAdvice:
     '某些客户端库（如 kazoo）会在连接断开时丢弃监视；请在每次重连后重新读取该路径并设置监视。',
   ownLock:
     '会话 {session} 在 {path} 中排在自己的 znode 之后：它在重连前创建了 {first}，之后又创建了 {second}。',
   duplicate:
     '会话 {session} 在 {path} 中创建 {first} 时没有收到响应，随后又创建了 {second}。如果该路径是锁，该会话就排在了自己的 znode 之后。',
-  ownLockAdvice:
-    '通常是客户端在 ConnectionLoss 之后重复执行创建；请在名称中加入唯一标识，并在重试前先在子节点中查找它。',
+  ownLockAdvice: '请在名称中加入唯一标识，并在 ConnectionLoss 之后重试创建前，先在子节点中查找它。',
   notRecovered: '尚未恢复：{paths}。',
   returned: '已恢复：{paths}。',
 
@@ -37,6 +36,10 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   unverified: 'Muster 无法读取客户端的 znode：{problem}',
   tooManyItems:
     '丢失的 znode 和监视超过 {count} 个，Muster 只跟踪这么多。`muster explain --all --dismiss` 可将其清除。',
+  unusedSubtree: '没有应用在 {path} 中有过 znode 或监视。请检查该路径，它应包含 chroot。',
+  noApplication: '没有已连接的应用。',
+  freeLocks: '这些锁的竞争者失去会话后，锁一直空闲：{paths}。',
+  shorterQueues: '这些锁的竞争者比之前少：{paths}。',
   observed: 'Muster 正在观察 {count} 个应用会话。',
   unobserved: '在 Apache ZooKeeper 上，它无法观察使用 TLS 或服务器自身端口的客户端。',
 
@@ -63,7 +66,7 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   unusedPath: { what: '设置 `path` 只适用于丢失响应。', todo: '请去掉它，或使用 mode=loseReply。' },
   unknownSession: { what: '会话 {target} 不存在或已结束。', todo: '请用 `muster session list` 列出客户端。' },
   noOwner: {
-    what: '没有会话拥有 {target}：它既不是临时 znode，也不是有持有者的锁。',
+    what: '没有会话拥有或监视 {target} 或其下的 znode。',
     todo: '请用 `muster session list` 列出客户端。',
   },
   severalHolders: { what: '有多个会话持有锁 {target}：{sessions}。', todo: '请指定其中一个会话。' },

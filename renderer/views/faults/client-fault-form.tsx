@@ -1,4 +1,4 @@
-/** Injects one of the four faults that target a single client. */
+/** Injects one of the four faults that target a single client, or starts a test of that client. */
 
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
+import { ClientTestPanel } from './client-test-panel.tsx';
 import { clientEffects } from './fault-description.ts';
 
 const actions = [
@@ -19,21 +20,9 @@ const actions = [
 
 export function ClientFaultForm(props: { readonly target: string; readonly onInjected: () => void }) {
   const t = useTranslate();
-  const { state, send } = useCommand('fault.inject');
   const [target, setTarget] = useState(isClientTarget(props.target) ? props.target : '');
-  const [how, setHow] = useState<FaultOf<'client'>['how']>('disconnect');
-  const [path, setPath] = useState('');
   return (
-    <form
-      aria-label={t('faults.name.client')}
-      className="flex flex-col gap-2"
-      onSubmit={async (event) => {
-        event.preventDefault();
-        const fault = { kind: 'client', how, path: (how === 'loseReply' && path) || '/' } as const;
-        const injected = await send({ fault, target, durationMs: null, probability: 1, seed: null });
-        if (injected.ok) props.onInjected();
-      }}
-    >
+    <div className="flex flex-col gap-3">
       <Field
         label={t('faults.client.target')}
         control={(ids) => (
@@ -46,6 +35,29 @@ export function ClientFaultForm(props: { readonly target: string; readonly onInj
           />
         )}
       />
+      <ClientTestPanel target={target}>
+        <SingleFault target={target} onInjected={props.onInjected} />
+      </ClientTestPanel>
+    </div>
+  );
+}
+
+function SingleFault({ target, onInjected }: { readonly target: string; readonly onInjected: () => void }) {
+  const t = useTranslate();
+  const { state, send } = useCommand('fault.inject');
+  const [how, setHow] = useState<FaultOf<'client'>['how']>('disconnect');
+  const [path, setPath] = useState('');
+  return (
+    <form
+      aria-label={t('faults.name.client')}
+      className="flex flex-col gap-2"
+      onSubmit={async (event) => {
+        event.preventDefault();
+        const fault = { kind: 'client', how, path: (how === 'loseReply' && path) || '/' } as const;
+        const injected = await send({ fault, target, durationMs: null, probability: 1, seed: null });
+        if (injected.ok) onInjected();
+      }}
+    >
       <fieldset aria-label={t('faults.field.how')} className="flex flex-col gap-2">
         {actions.map(([action, label]) => (
           <label key={action} className="flex items-start gap-2">

@@ -1,4 +1,4 @@
-/** The dialog that injects a fault into one client, and then shows the account on the Overview. */
+/** The dialog that tests one client, or injects a fault into it and then shows the account on the Overview. */
 
 import { lazy, useRef, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -22,6 +22,7 @@ interface Client {
 export function useClientFault() {
   const t = useTranslate();
   const { navigate } = useOperations();
+  const isPractice = useSelect(selectIsPractice);
   const opener = useRef<HTMLElement | null>(null);
   const [client, setClient] = useState<Client | null>(null);
   const close = () => setClient(null);
@@ -49,19 +50,12 @@ export function useClientFault() {
       </Dialog>
     </DialogBoundary>
   );
-  return { open, dialog };
-}
-
-/** Only the practice ensemble has this button. */
-export function ClientFaultButton({ target, label }: { readonly target: string; readonly label: string }) {
-  const { open, dialog } = useClientFault();
-  if (!useSelect(selectIsPractice)) return null;
-  return (
-    <>
+  /** Only the practice ensemble has this button. */
+  const button = (target: string, label: string) =>
+    isPractice && (
       <Button changes onClick={({ currentTarget }) => open({ target }, currentTarget)}>
         {label}
       </Button>
-      {dialog}
-    </>
-  );
+    );
+  return { open, button, dialog };
 }

@@ -9,7 +9,7 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { ClientFaultButton } from '../faults/use-client-fault.tsx';
+import { useClientFault } from '../faults/use-client-fault.tsx';
 import { useCan } from '../use-can.ts';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useFormats } from '../use-formats.ts';
@@ -33,6 +33,8 @@ export function SessionPanel(props: {
   const canExpire = useUnavailableReason('sessionExpiry') === null;
   const hasLog = useCan('log');
   const [expiring, setExpiring] = useState(false);
+  // A test of the client ends this session, and its dialog must stay.
+  const fault = useClientFault();
   const detail = query.last?.value ?? null;
   const title = t('sessions.session', { id: hexId(id) });
   return (
@@ -54,9 +56,7 @@ export function SessionPanel(props: {
           <>
             <SessionDetails session={detail.session} atMs={detail.atMs} />
             <div className="flex flex-wrap gap-2 empty:hidden">
-              {!detail.session.isOwn && (
-                <ClientFaultButton target={hexId(id)} label={t('faults.client.open')} />
-              )}
+              {!detail.session.isOwn && fault.button(hexId(id), t('faults.client.open'))}
               {canExpire && (
                 <Button changes onClick={() => setExpiring(true)}>
                   {t('sessions.expire')}
@@ -79,6 +79,7 @@ export function SessionPanel(props: {
         )}
         {hasLog && <RecentEntries session={id} />}
       </ScrollRegion>
+      {fault.dialog}
     </aside>
   );
 }

@@ -37,6 +37,14 @@ export const memberFaults = z.object({
   links: z.array(link).readonly(),
   clients: z.object({ share: probability, delayMs: milliseconds.nullable() }),
   sessions: z.array(z.object({ session: z.string(), losesReplyIn: z.string().nullable() })).readonly(),
+  applications: z
+    .object({
+      holdsNewSessions: z.boolean(),
+      lostReply: z
+        .object({ kind: z.string(), sessions: z.array(z.string()).readonly().nullable() })
+        .nullable(),
+    })
+    .nullable(),
   disk,
   clock: z.object({ offsetMs: z.number(), rate: z.number().nonnegative(), sinceMs: z.number() }),
   apply,

@@ -1,5 +1,6 @@
 /** The writes that clients saw acknowledged, and which of them a later history of the ensemble lacks. */
 
+import { isWithin } from '../../../base/path.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { WriteCursor, writeKinds } from '../../../engine/observation/write-records.ts';
 
@@ -79,6 +80,14 @@ export class AcknowledgedWrites {
     for (const { writes, ...report } of this.#batches.toReversed())
       for (const write = new WriteCursor(writes); write.next(); ) if (write.zxid === zxid) return report;
     return null;
+  }
+
+  /** Whether the record has a write of a matching session in the subtree. */
+  has(root: string, matches: (session: string) => boolean): boolean {
+    for (const { writes } of this.#batches)
+      for (const write = new WriteCursor(writes); write.next(); )
+        if (isWithin(write.path, root) && matches(write.session)) return true;
+    return false;
   }
 
   since(fromMs: number): readonly Uint8Array[] {

@@ -9,20 +9,20 @@ import { isEnsembleServing } from '../../../api/findings/findings.ts';
 import { sessionsListedMax } from '../../../api/tree/sessions.ts';
 import { durationText } from '../../../base/duration-text.ts';
 import { sequenceOf } from '../../../base/lock-recipes.ts';
-import { isWithin } from '../../../base/path.ts';
+import { isWithin, parentPath, rootPath } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';
 import { take } from '../../../base/take.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { clientRecoveryMessages as messages } from '../../../i18n/messages/client-recovery.en.ts';
 import type { ClientSource } from './client-source.ts';
 import { type MissingItem, MissingItems, missingItemsMax } from './missing-items.ts';
-import type { SessionHistory } from './session-history.ts';
+import type { ObservedSession, SessionHistory } from './session-history.ts';
 import { shortList } from './session-text.ts';
 
 /** Apache's client waits up to two seconds before it reconnects. */
-const reactionMs = 3_000;
+export const reactionMs = 3_000;
 /** A client may repeat a create whose reply it has lost after a longer pause. */
-const retryMs = 8_000;
+export const retryMs = 8_000;
 const updatePeriodMs = 400;
 const itemsAtOnceMax = 1_000;
 
@@ -69,7 +69,7 @@ export class ApplicationRecovery {
     for (const item of pending)
       if (!isServing || faults.some((fault) => blocksClient(fault, item))) item.waitedFromMs = nowMs;
     if (!isServing || pending.length + this.missing.unread.size === 0) return;
-    this.missing.discardWatched();
+    this.missing.replaceWatches();
     this.#updateDueMs = Number.POSITIVE_INFINITY;
     this.#source.run(async () => {
       try {
@@ -81,7 +81,8 @@ export class ApplicationRecovery {
     });
   }
 
-  check(path: string): CommandOutput<'explanation.check'> {
+  /** `hasWritten` says whether an application has written in the subtree. */
+  check(path: string, hasWritten: () => boolean): CommandOutput<'explanation.check'> {
     const { health, engine } = this.#source.view();
     const { live, ephemerals } = this.#sessions();
     const applications = live.filter(({ role }) => role === 'application');
@@ -99,6 +100,8 @@ export class ApplicationRecovery {
         : [messages.disconnected({ clients: shortList(disconnected.map(({ name }) => name)) })]),
       ...(this.missing.isIncomplete ? [messages.tooManyItems({ count: missingItemsMax })] : []),
     ];
+    if (path !== rootPath && !this.missing.used.mayHave(path) && !hasWritten())
+      obstacles.push(messages.unusedSubtree({ path }));
     if (this.#readProblem !== null && items.length + this.missing.unread.size > 0)
       obstacles.push(messages.unverified({ problem: this.#readProblem }));
     const mayRetry = [...ephemerals.all].some(
@@ -112,9 +115,37 @@ export class ApplicationRecovery {
       isRecovered: obstacles.length + items.length === 0,
       obstacles,
       outstanding: items.slice(0, itemsAtOnceMax).map(({ description }) => description),
+      ...this.#evidence(path, applications),
       scope: [
         messages.observed({ count: applications.length }),
         ...(engine === 'zookeeper' ? [messages.unobserved] : []),
+      ],
+    };
+  }
+
+  /** What the connected applications have in the subtree, and why that may not be a recovery. */
+  #evidence(path: string, applications: readonly ObservedSession[]) {
+    const { ephemerals } = this.#sessions();
+    const connected = applications.filter(({ connection }) => connection.closedAtMs === null);
+    const inSubtree = (paths: Iterable<string>) => [...paths].filter((it) => isWithin(it, path));
+    const owned = connected.flatMap(({ id }) => inSubtree(ephemerals.pathsOf(id)));
+    const watches = connected.flatMap(({ watched }) => inSubtree(watched.keys())).length;
+    const queues = new Set([...ephemerals.all].map((znode) => parentPath(znode.path)));
+    const locks = inSubtree(this.missing.leftLocks.keys());
+    const note = (message: typeof messages.freeLocks, paths: readonly string[]) =>
+      paths.length === 0 ? [] : [message({ paths: shortList(paths) })];
+    return {
+      present: { sessions: connected.length, ephemerals: owned.length, watches },
+      notes: [
+        ...(connected.length === 0 ? [messages.noApplication] : []),
+        ...note(
+          messages.freeLocks,
+          locks.filter((lock) => !queues.has(lock)),
+        ),
+        ...note(
+          messages.shorterQueues,
+          locks.filter((lock) => queues.has(lock)),
+        ),
       ],
     };
   }

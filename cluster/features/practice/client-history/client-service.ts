@@ -1,5 +1,6 @@
 /** Records what every client of a local ensemble experiences, and finds the sessions that have expired. */
 
+import type { CommandOutput } from '../../../api/commands.ts';
 import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../api/findings/findings.ts';
 import { type LogEntryView, logFilter, logSearchResultsMax } from '../../../api/history/log.ts';
@@ -92,6 +93,11 @@ export class ClientService {
   add(report: TrafficReport): void {
     this.writes.add(report);
     this.sessions.add(report);
+  }
+
+  check(path: string): CommandOutput<'explanation.check'> {
+    const isApplication = (id: string) => this.sessions.identify(id).role === 'application';
+    return this.recovery.check(path, () => this.writes.has(path, isApplication));
   }
 
   /** The clients of each member, the applications first. A disconnected client stays with its last member. */

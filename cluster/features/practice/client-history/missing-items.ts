@@ -1,17 +1,20 @@
 /**
  * The ephemeral znodes and watches that applications have lost, until they come back, and the queues in which a session
- * waits for itself. An item is about a path: any session can bring it back, so no session is attributed to a program.
+ * waits for itself. One new znode or watcher of any session replaces one lost item, so the numbers are compared without
+ * attributing a session to a program.
  */
 
 import type { OutstandingItem } from '../../../api/history/observed-sessions.ts';
 import { hexId } from '../../../base/ids.ts';
 import { sequenceOf } from '../../../base/lock-recipes.ts';
-import { ancestorsOf, isWithin, nameOf, parentPath } from '../../../base/path.ts';
+import { isWithin, nameOf, parentPath } from '../../../base/path.ts';
 import { watchBits } from '../../../engine/observation/watched-paths.ts';
 import { clientRecoveryMessages as messages } from '../../../i18n/messages/client-recovery.en.ts';
 import type { Ephemeral } from './ephemeral-owners.ts';
 import { findOwnQueues } from './own-queue.ts';
 import type { HoldingsListener, Interruption, ObservedSession, SessionHistory } from './session-history.ts';
+import { UsedPaths } from './used-paths.ts';
+import { isRecursive, WatchSuccessors } from './watch-successors.ts';
 import { patternOf, ZnodeRoles } from './znode-roles.ts';
 
 export const missingItemsMax = 100_000;
@@ -43,9 +46,15 @@ export class MissingItems implements HoldingsListener {
   readonly unread = new Set<string>();
   /** Some losses were not recorded because of `missingItemsMax`. */
   isIncomplete = false;
+  readonly used = new UsedPaths();
+  /** The locks that have lost more contenders than have joined since, each with the times of those losses. */
+  readonly leftLocks = new Map<string, readonly number[]>();
   readonly #source: Source;
+  readonly #watchers = new WatchSuccessors();
+  /** The keys of the lost watches, by their path. */
+  readonly #unwatched = new Map<string, Set<string>>();
   readonly #roles = new ZnodeRoles();
-  /** The keys are paths. That of an `ownLock` is its second znode. */
+  /** The keys are paths. That of an `ownLock` is its second znode, and that of a watch starts with its session. */
   readonly #items = {
     ephemeral: new Map<string, MissingItem>(),
     watch: new Map<string, MissingItem>(),
@@ -64,6 +73,8 @@ export class MissingItems implements HoldingsListener {
   }
 
   created(znode: Ephemeral): void {
+    if (this.#source.sessions().get(znode.session)?.role === 'application') this.used.add(znode.path);
+    if (this.leftLocks.size > 0) this.#rejoin(znode);
     if (this.#reconnections.has(znode.session) && sequenceOf(znode.path) !== null) {
       this.unread.add(znode.session);
       // A check must not pass while the leader's list is being read.
@@ -76,17 +87,32 @@ export class MissingItems implements HoldingsListener {
   }
 
   deleted(path: string): void {
-    if (this.#items.watch.get(path)?.requiresZnode) this.#remove('watch', path, false);
+    for (const key of this.#unwatched.get(path) ?? [])
+      if (this.#items.watch.get(key)?.requiresZnode) this.#remove('watch', key, false);
     for (const { description } of this.#items.ownLock.values())
       if (description.path === parentPath(path)) this.unread.add(description.session);
   }
 
-  watched({ id, watched }: ObservedSession, path: string): void {
+  watched(session: ObservedSession, path: string): void {
+    const { id, watched } = session;
+    this.used.add(path);
     this.#roles.addWatch(path, { watched, owned: () => this.#source.sessions().ephemerals.pathsOf(id) });
+    this.#watchers.add(id, path, this.#source.nowMs());
     const covered = isRecursive(watched.get(path))
-      ? [...this.#items.watch.keys()].filter((it) => isWithin(it, path))
+      ? [...this.#unwatched.keys()].filter((it) => isWithin(it, path))
       : [path];
-    for (const key of covered) this.#remove('watch', key, true);
+    for (const it of covered) this.#replaceWatch(it, session);
+  }
+
+  /** A session's own lost watch is preferred, so that the one that remains names the right session. */
+  #replaceWatch(path: string, watcher: ObservedSession): void {
+    const keys = this.#unwatched.get(path);
+    if (keys === undefined) return;
+    const replaced = [`${watcher.id} ${path}`, ...keys].find((key) => {
+      const fromMs = this.#items.watch.get(key)?.fromMs;
+      return fromMs !== undefined && this.#watchers.claim(watcher, { path, fromMs });
+    });
+    if (replaced !== undefined) this.#remove('watch', replaced, true);
   }
 
   reconnected(interruption: Interruption): void {
@@ -97,11 +123,11 @@ export class MissingItems implements HoldingsListener {
       [...(this.#reconnections.get(session.id) ?? []), interruption].slice(-reconnectionsKeptMax),
     );
     this.unread.add(session.id);
+    this.#watchers.forget(session.id);
     this.#loseWatches(session, { fromMs, owned: this.#source.sessions().ephemerals.pathsOf(session.id) });
   }
 
   ended(sessions: ReadonlyMap<ObservedSession, readonly string[]>): void {
-    const before = this.#items.ephemeral.size;
     for (const [session, owned] of sessions) {
       const { id, role, end, unserved } = session;
       this.unread.delete(id);
@@ -110,6 +136,7 @@ export class MissingItems implements HoldingsListener {
           ({ description }) =>
             description.session === id && (end?.kind === 'closed' || description.kind === 'ownLock'),
         );
+      this.#watchers.forget(id);
       if (role !== 'application' || end === null || end.kind === 'closed') continue;
       const fromMs = Math.min(end.atMs, unserved?.fromMs ?? end.atMs);
       this.#loseWatches(session, { fromMs, owned });
@@ -117,13 +144,31 @@ export class MissingItems implements HoldingsListener {
       for (const path of owned)
         if (!['lock', 'lease'].includes(this.#roles.of(path)))
           this.#loseEphemeral(path, { session: id, fromMs });
+        else if (this.leftLocks.size < missingItemsMax)
+          this.leftLocks.set(
+            parentPath(path),
+            [...(this.leftLocks.get(parentPath(path)) ?? []), fromMs].slice(-judgedAtOnceMax),
+          );
     }
     // A successor can be created before the expiry is found.
-    if (this.#items.ephemeral.size > before) this.#replaceWith([...this.#source.sessions().ephemerals.all]);
+    if ([...sessions].every(([{ end }, owned]) => end?.kind === 'closed' || owned.length === 0)) return;
+    const znodes = [...this.#source.sessions().ephemerals.all];
+    this.#replaceWith(znodes);
+    for (const znode of znodes) this.#rejoin(znode);
+  }
+
+  #rejoin(znode: Ephemeral): void {
+    const lock = parentPath(znode.path);
+    const [first, ...others] = this.leftLocks.get(lock) ?? [];
+    if (first === undefined || znode.isSuccessor || znode.atMs < first) return;
+    znode.isSuccessor = true;
+    if (others.length === 0) this.leftLocks.delete(lock);
+    else this.leftLocks.set(lock, others);
   }
 
   /** Takes the leader's list of a session's ephemeral znodes, which includes those whose reply was lost. */
   read(session: string, paths: readonly string[]): void {
+    for (const path of paths) this.used.add(path);
     const waiting = this.#addQueues(session, paths);
     for (const [key, { description }] of this.#items.ownLock)
       if (description.session === session && !waiting.includes(key)) this.#remove('ownLock', key, true);
@@ -158,15 +203,15 @@ export class MissingItems implements HoldingsListener {
     return queues.map(({ second }) => second);
   }
 
-  /** Removes the lost watches on paths that another connected client has been watching all along. */
-  discardWatched(): void {
-    const watched = new Map<string, number>();
-    for (const session of this.#source.sessions().live)
-      if (session.connection.closedAtMs === null)
-        for (const [path, bits] of session.watched) watched.set(path, bits | (watched.get(path) ?? 0));
-    for (const path of this.#items.watch.keys())
-      if (watched.has(path) || ancestorsOf(path).some((ancestor) => isRecursive(watched.get(ancestor))))
-        this.#remove('watch', path, true);
+  /** A new watcher can be set before the loss of the old one is found. */
+  replaceWatches(): void {
+    if (this.#unwatched.size === 0) return;
+    for (const session of this.#source.sessions().live) {
+      if (session.connection.closedAtMs !== null) continue;
+      const hasRecursive = [...session.watched.values()].some(isRecursive);
+      for (const path of hasRecursive ? this.#unwatched.keys() : session.watched.keys())
+        this.#replaceWatch(path, session);
+    }
   }
 
   discard(matches: (item: MissingItem) => boolean): void {
@@ -194,11 +239,15 @@ export class MissingItems implements HoldingsListener {
     const advice = end === null ? messages.reconnectedWatchAdvice : messages.watchAdvice;
     for (const [path, bits] of watched) {
       // The watches with which a client waits for a lock are a part of its place in the queue.
-      if (isQueued(path) || queues.has(path)) continue;
+      if (isQueued(path) || queues.has(path) || (bits & watchBits.checked) !== 0) continue;
       const text = messages.watch({ path, session: hexId(session) });
       // A client that has waited for a creation or a deletion needs no new watch once that has happened.
       const requiresZnode = bits >= watchBits.persistent ? null : bits !== watchBits.creation;
-      this.#add(path, { description: { kind: 'watch', path, session, text, advice }, fromMs, requiresZnode });
+      const key = `${session} ${path}`;
+      if (
+        this.#add(key, { description: { kind: 'watch', path, session, text, advice }, fromMs, requiresZnode })
+      )
+        this.#unwatched.set(path, (this.#unwatched.get(path) ?? new Set<string>()).add(key));
     }
   }
 
@@ -207,18 +256,13 @@ export class MissingItems implements HoldingsListener {
     for (const znode of znodes) if (this.#remove('ephemeral', znode.path, true)) znode.isSuccessor = true;
     for (const znode of znodes) {
       const lost = [...(this.#awaited.get(this.#successorKey(znode.path)) ?? [])];
-      if (this.#roles.of(znode.path) === 'candidate')
-        for (const path of lost) this.#remove('ephemeral', path, true);
-      else if (!znode.isSuccessor) {
-        const replaced = lost.findLast(
-          (path) => Number(this.#items.ephemeral.get(path)?.fromMs) <= znode.atMs,
-        );
-        if (replaced !== undefined && this.#remove('ephemeral', replaced, true)) znode.isSuccessor = true;
-      }
+      if (znode.isSuccessor) continue;
+      const replaced = lost.findLast((path) => Number(this.#items.ephemeral.get(path)?.fromMs) <= znode.atMs);
+      if (replaced !== undefined && this.#remove('ephemeral', replaced, true)) znode.isSuccessor = true;
     }
   }
 
-  /** An election continues with any candidate. */
+  /** A candidate can return under any name. */
   #successorKey(path: string): string {
     return this.#roles.of(path) === 'candidate' ? `${parentPath(path)}/` : patternOf(path);
   }
@@ -237,9 +281,10 @@ export class MissingItems implements HoldingsListener {
     this.#items[kind].delete(key);
     const awaited = kind === 'ephemeral' ? this.#awaited.get(this.#successorKey(key)) : undefined;
     if (awaited?.delete(key) && awaited.size === 0) this.#awaited.delete(this.#successorKey(key));
+    const { path } = item.description;
+    if (kind === 'watch' && this.#unwatched.get(path)?.delete(key) && this.#unwatched.get(path)?.size === 0)
+      this.#unwatched.delete(path);
     if (item.isOutstanding) this.#source.removed(item, hasReturned);
     return true;
   }
 }
-
-const isRecursive = (bits = 0): boolean => (bits & watchBits.persistentRecursive) !== 0;

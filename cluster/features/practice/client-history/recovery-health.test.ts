@@ -15,6 +15,6 @@ it.each(['healthy', 'degraded', 'noQuorum'])('passes the check only on a healthy
   const ignore = () => undefined;
   const sessions = { live: [], ephemerals: new EphemeralOwners(ignore) } as unknown as SessionHistory;
   const recovery = new ApplicationRecovery(source, () => sessions, { outstanding: ignore, removed: ignore });
-  const { isRecovered, obstacles } = recovery.check('/');
+  const { isRecovered, obstacles } = recovery.check('/', () => false);
   expect([isRecovered, obstacles]).toEqual(level === 'healthy' ? [true, []] : [false, [messages.notHealthy]]);
 });

@@ -6,7 +6,7 @@ import { take } from '../../../base/take.ts';
 
 const queuesMax = 10_000;
 /** This matches a UUID, or a long number such as a sequence number, a session id or a timestamp. */
-const generatedPart = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=[a-f]*\d)[\da-f]{6,}/gi;
+export const generatedPart = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=[a-f]*\d)[\da-f]{6,}/gi;
 
 /** The path without the parts of its name that a client generates anew for each znode. */
 export function patternOf(path: string): string {
@@ -36,7 +36,9 @@ export class ZnodeRoles {
     if (isLease(path)) return 'lease';
     const parent = parentPath(path);
     const kind = contenderKind(parent, nameOf(path));
-    if (kind === 'candidate') return kind;
+    // Curator's LeaderSelector and kazoo's Election are built on a lock, and have its names.
+    if (kind === 'candidate' || (kind !== null && contenderKind(parent, '0'.repeat(10)) === 'candidate'))
+      return 'candidate';
     return kind !== null || (this.#queues.has(parent) && sequenceOf(path) !== null) ? 'lock' : 'registration';
   }
 }

@@ -95,6 +95,8 @@ export class Effects {
     const { missing } = this.clients.recovery;
     failure.dismiss();
     missing.discard((item) => failure.recovery.has(item) || this.#failureAt(item.fromMs) === failure);
+    for (const [lock, times] of missing.leftLocks)
+      if (times.some((fromMs) => this.#failureAt(fromMs) === failure)) missing.leftLocks.delete(lock);
     if (missing.all.length === 0) missing.isIncomplete = false;
   }
 

@@ -21,7 +21,7 @@ export function explanationHandlers(
       ),
     'explanation.read': async (input) => live?.read(input) ?? fail(accountErrors.withheld()),
     'explanation.check': async ({ path }) =>
-      live === null ? fail(accountErrors.withheld()) : ok(live.clients.recovery.check(path)),
+      live === null ? fail(accountErrors.withheld()) : ok(live.clients.check(path)),
     'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
     'lanes.read': async (input) => explanations.readLanes(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),

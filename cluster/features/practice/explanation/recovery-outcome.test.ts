@@ -11,7 +11,7 @@ const connect = (scene: Scene, session: number, watched: Record<string, keyof ty
     watchChanges: Object.entries(watched).map(([path, kind]) => [path, watchBits[kind]]),
   });
 const reconnect = (scene: Scene) => scene.wait(1).client(1, 2, { openedAtMs: scene.nowMs });
-const check = (scene: Scene, path = '/') => scene.service.clients.recovery.check(path);
+const check = (scene: Scene, path = '/') => scene.service.clients.check(path);
 
 /** Lets the time for a reaction pass, including the reads from the leader. */
 async function outstanding(scene: Scene): Promise<readonly string[]> {
@@ -60,7 +60,8 @@ describe('a lost ephemeral znode', () => {
     ['a lock that stays free', ['/l/lock-0000000001'], 0],
     ['a lock of an unknown recipe that passes on', ['/l/m0000000001', '/l/m0000000002'], 0],
     ['a semaphore', ['/s/leases/lease-0000000001'], 0],
-    ['an election with another candidate', ['/e/latch-0000000001', '/e/latch-0000000002'], 0],
+    ['an election with fewer candidates', ['/e/latch-0000000001', '/e/latch-0000000002'], 1],
+    ['an election that is built on a lock', ['/election/lock-0000000001'], 1],
     ['an election without candidates', ['/e/latch-0000000001'], 1],
   ])('is judged in %s', async (_, paths, count) => {
     const scene = new Scene();
@@ -75,14 +76,34 @@ describe('a lost ephemeral znode', () => {
     expect(await expire(scene, 1)).toEqual([]);
     scene.activeFaults = [];
     expect(await outstanding(scene)).toEqual(['ephemeral /a/b']);
+    create(connect(scene, 2), 2, '/ab');
     expect([check(scene, '/a').isRecovered, check(scene, '/ab').isRecovered]).toEqual([false, true]);
     scene.service.dismiss(1);
     expect(await outstanding(scene)).toEqual([]);
   });
 });
 
+describe('the evidence of a check', () => {
+  it('lacks for a subtree in which no application has had a znode or a watch', async () => {
+    const scene = create(connect(new Scene(), 1, { '/config/a': 'change' }), 1, '/app/a');
+    await scene.write([{ session: 1, counter: 2, path: '/data/a' }]).settle();
+    const paths = ['/app', '/config', '/data', '/apps', '/app/b'];
+    expect(paths.filter((path) => check(scene, path).isRecovered)).toEqual(['/app', '/config', '/data']);
+    expect(check(scene, '/app').present).toEqual({ sessions: 1, ephemerals: 1, watches: 0 });
+  });
+
+  it('has a note while no application is connected, or a lock stays free', async () => {
+    const scene = create(connect(new Scene(), 1), 1, '/l/lock-0000000001');
+    const notes = () => check(scene).notes.map(String);
+    await expire(scene, 1);
+    expect(notes()).toEqual(['No application is connected.', expect.stringMatching(/stayed free.*: \/l\.$/)]);
+    create(connect(scene, 2), 2, '/l/lock-0000000002');
+    expect(notes()).toEqual([]);
+  });
+});
+
 describe('a lost watch', () => {
-  it('is outstanding unless its path has a watcher, or the awaited event has happened', async () => {
+  it('is outstanding until a new watcher replaces it, unless the awaited event has happened', async () => {
     const scene = new Scene();
     for (const path of ['/alone', '/shared', '/tree/leaf', '/created']) scene.znodes.set(path, 0);
     connect(scene, 1, {
@@ -94,9 +115,27 @@ describe('a lost watch', () => {
       '/absent': 'creation',
     });
     connect(scene, 2, { '/shared': 'change', '/tree': 'persistentRecursive' });
-    expect(await expire(scene, 1)).toEqual(['watch /alone', 'watch /absent']);
-    expect(await outstanding(connect(scene, 3, { '/alone': 'children' }))).toEqual(['watch /absent']);
-    expect(String(scene.account?.answers.clients)).toMatch(/^Not recovered: \/absent. Recovered: \/alone./);
+    const lost = ['watch /alone', 'watch /shared', 'watch /tree/leaf', 'watch /absent'];
+    expect(await expire(scene, 1)).toEqual(lost);
+    expect(await outstanding(connect(scene, 2, { '/shared': 'change' }))).toEqual(lost);
+    connect(scene, 3, { '/alone': 'children', '/shared': 'change', '/tree': 'persistentRecursive' });
+    expect(await outstanding(scene)).toEqual(['watch /absent']);
+    expect(String(scene.account?.answers.clients)).toMatch(/^Not recovered: \/absent. Recovered: \/alone,/);
+  });
+
+  it('is outstanding once for each replica that has not watched again, also if the loss is found late', async () => {
+    const scene = new Scene();
+    for (const session of [1, 2, 3]) connect(scene, session, { '/config': 'creation' });
+    for (const session of [1, 2]) scene.wait(1).client(session, 1, { closedAtMs: scene.nowMs });
+    await connect(scene.wait(1), 4, { '/config': 'creation' }).expire([1, 2]);
+    expect(await outstanding(scene)).toEqual(['watch /config']);
+  });
+
+  it('is not outstanding if the client has removed its watcher with checkWatches', async () => {
+    const scene = new Scene().client(1, 1, {
+      watchChanges: [['/cache', watchBits.persistent | watchBits.checked]],
+    });
+    expect(await outstanding(reconnect(scene))).toEqual([]);
   });
 
   it('is outstanding if a reconnection does not restore it, until the client closes its session', async () => {

@@ -1,50 +1,95 @@
-/** Finds the session that a `client` fault names by its id, an ephemeral znode or a lock. */
+/** Finds the sessions that a `client` fault names by an id, an ephemeral znode, a lock or a subtree. */
 
-import type { Outcome } from '../../../api/errors.ts';
-import { type FaultRecord, type FaultRequest, isClientTarget } from '../../../api/faults/faults.ts';
+import type { ApiError, Outcome } from '../../../api/errors.ts';
+import {
+  type FaultOf,
+  type FaultRecord,
+  type FaultRequest,
+  isClientTarget,
+} from '../../../api/faults/faults.ts';
 import { sessionsListedMax } from '../../../api/tree/sessions.ts';
 import { hexId } from '../../../base/ids.ts';
-import { lockQueue, sequenceOf } from '../../../base/lock-recipes.ts';
-import { nameOf, parentPath } from '../../../base/path.ts';
-import { fail, ok } from '../../../base/result.ts';
+import { isLease, lockQueue, sequenceOf } from '../../../base/lock-recipes.ts';
+import { childPathOf, isWithin, nameOf, parentPath, withoutTrailingSlash } from '../../../base/path.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
 import { queryMember } from '../../../control/supervisor/query-member.ts';
 import { clientRecoveryErrors } from '../../../i18n/messages/client-recovery.en.ts';
 import type { FaultContext } from './fault-context.ts';
 
+export type Client = NonNullable<FaultRecord['client']>;
+
 export const namesClient = ({ fault, target }: FaultRequest): boolean =>
   fault.kind === 'client' || isClientTarget(target);
 
-export async function findClient(
+export async function findClients(
   context: FaultContext,
-  { fault, target }: FaultRequest,
-): Outcome<FaultRecord['client']> {
+  { fault, target }: Pick<FaultRequest, 'fault' | 'target'>,
+): Outcome<readonly Client[]> {
   if (fault.kind !== 'client') return fail(clientRecoveryErrors.needsMembers({ target }));
   if (context.drill !== null) return fail(clientRecoveryErrors.inDrill());
   if (!isClientTarget(target)) return fail(clientRecoveryErrors.needsClient({ target }));
   if (fault.how !== 'loseReply' && fault.path !== '/') return fail(clientRecoveryErrors.unusedPath());
-  const id = target.startsWith('/') ? await findOwner(context, target) : ok(String(BigInt(target)));
-  if (!id.ok) return id;
-  const shown = await queryMember(context, null, { kind: 'showSession', id: id.value, namesMax: 1 });
+  const ids = target.startsWith('/')
+    ? await findSessions(context, withoutTrailingSlash(target))
+    : ok([String(BigInt(target))]);
+  if (!ids.ok) return ids;
+  const clients: Client[] = [];
+  for (const id of ids.value) {
+    const client = await describeClient(context, id, fault.how);
+    if (!client.ok) return client;
+    clients.push(client.value);
+  }
+  return ok(clients);
+}
+
+async function describeClient(
+  context: FaultContext,
+  id: string,
+  how: FaultOf<'client'>['how'],
+): Outcome<Client> {
+  const shown = await queryMember(context, null, { kind: 'showSession', id, namesMax: 1 });
   if (!shown.ok) return shown;
-  const named = { target: hexId(id.value) };
+  const named = { target: hexId(id) };
   if (shown.value.result.session === null) return fail(clientRecoveryErrors.unknownSession(named));
-  const session = context.sessions().get(id.value);
+  const session = context.sessions().get(id);
   if (session === undefined) return fail(clientRecoveryErrors.notObserved(named));
   if (session.role === 'console') return fail(clientRecoveryErrors.ownSession(named));
-  if (fault.how === 'disconnect' && session.connection.closedAtMs !== null)
+  if (how === 'disconnect' && session.connection.closedAtMs !== null)
     return fail(clientRecoveryErrors.notConnected({ client: session.name }));
   return ok({ session: session.id, name: session.name, ephemerals: shown.value.result.session.ephemerals });
 }
 
-async function findOwner(context: FaultContext, target: string): Outcome<string> {
+/** The owner of a znode or the holder of a lock comes before the other sessions that use the path. */
+async function findSessions(context: FaultContext, target: string): Outcome<readonly string[]> {
   const read = await readOwners(context);
   if (!read.ok) return read;
   const owner = read.value.get(target);
-  if (owner !== undefined) return ok(owner);
-  const children = new Map(
-    [...read.value].flatMap(([path, id]) =>
-      parentPath(path) === target ? [[nameOf(path), id] as const] : [],
-    ),
+  const holders = owner === undefined ? findHolder(read.value, target) : ok([owner]);
+  if (!holders.ok || holders.value.length > 0) return holders;
+  const owners = [...read.value].flatMap(([path, id]) => (isWithin(path, target) ? id : []));
+  const watchers = context
+    .sessions()
+    .live.filter(({ watched }) => [...watched.keys()].some((path) => isWithin(path, target)))
+    .map(({ id }) => id);
+  const ids = [...new Set([...owners, ...watchers])].filter(
+    (id) => context.sessions().get(id)?.role !== 'console',
+  );
+  return ids.length === 0 ? fail(clientRecoveryErrors.noOwner({ target })) : ok(ids);
+}
+
+function findHolder(
+  owners: ReadonlyMap<string, string>,
+  target: string,
+): Result<readonly string[], ApiError> {
+  const childrenOf = (parent: string) =>
+    new Map(
+      [...owners].flatMap(([path, id]) => (parentPath(path) === parent ? [[nameOf(path), id] as const] : [])),
+    );
+  const children = childrenOf(target);
+  // A client that waits for Curator's semaphore has a lease too, but also a place in its internal lock.
+  const waiting = new Set(childrenOf(childPathOf(target, 'locks')).values());
+  const leases = [...childrenOf(childPathOf(target, 'leases'))].flatMap(([name, id]) =>
+    isLease(name) && !waiting.has(id) ? id : [],
   );
   const queue = lockQueue(target, [...children.keys()]);
   // The user has named the path as a lock, so the lowest sequence number decides if the names are of no known recipe.
@@ -52,10 +97,10 @@ async function findOwner(context: FaultContext, target: string): Outcome<string>
     .filter((name) => sequenceOf(name) !== null)
     .sort((a, b) => Number(sequenceOf(a)) - Number(sequenceOf(b)));
   const names = queue?.contenders.slice(0, queue.holders) ?? sequential.slice(0, 1);
-  const holders = [...new Set(names.flatMap((name) => children.get(name) ?? []))];
+  const holders = [...new Set([...names.flatMap((name) => children.get(name) ?? []), ...leases])];
   if (holders.length > 1)
     return fail(clientRecoveryErrors.severalHolders({ target, sessions: holders.map(hexId).join(', ') }));
-  return holders[0] === undefined ? fail(clientRecoveryErrors.noOwner({ target })) : ok(holders[0]);
+  return ok(holders);
 }
 
 /** Maps each ephemeral znode to its session. The list has few znodes of each session, so the observed ones complete it. */

@@ -5,6 +5,7 @@ import { ok, type Result } from '../../../base/result.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { effectiveFaults } from '../../../engine/fault-injection/effective-faults.ts';
+import type { ApplicationFaults } from '../../../engine/fault-injection/member-faults.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
 import { applyFault } from './apply-fault.ts';
@@ -29,6 +30,8 @@ interface LifecycleOptions {
 export type FaultEnding = 'undone' | 'repaired' | 'timedOut' | 'resolved';
 
 export class FaultLifecycle {
+  /** These faults belong to a running test, and end with the process. So they need no entry in the journal. */
+  applications: ApplicationFaults | null = null;
   readonly #context: FaultContext;
   readonly #journal: FaultJournal;
   readonly #backgroundTasks: BackgroundTasks;
@@ -104,8 +107,12 @@ export class FaultLifecycle {
     trackProcessExits(memberProcesses, this.openFaults);
     this.#propagatedIds = memberProcesses.ids.join();
     const active = this.#journal.open.map(activeFaultOf);
+    const { applications } = this;
     // An unresponsive member reads the update later. The heal probes check the actual effect.
-    await memberProcesses.setFaults((id) => effectiveFaults(id, active, memberProcesses.ids));
+    await memberProcesses.setFaults((id) => ({
+      ...effectiveFaults(id, active, memberProcesses.ids),
+      applications,
+    }));
   }
 
   /** Returns the reason for each stuck fault, by fault ID. */

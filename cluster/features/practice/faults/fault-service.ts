@@ -3,6 +3,7 @@
  * idempotent and safe to call at any time.
  */
 
+import type { CommandOutput } from '../../../api/commands.ts';
 import { byImplementation } from '../../../api/engine/engines.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import type {
@@ -19,13 +20,14 @@ import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
 import { invalidInput } from '../../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { affectedLinks } from '../../../engine/fault-injection/affected-links.ts';
+import type { ApplicationFaults } from '../../../engine/fault-injection/member-faults.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { clientRecoveryErrors } from '../../../i18n/messages/client-recovery.en.ts';
 import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
 import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
 import { endLostReply } from './client-actions.ts';
-import { findClient, namesClient } from './client-target.ts';
+import { type Client, findClients, namesClient } from './client-target.ts';
 import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
 import type { EngineFaults, FaultContext } from './fault-context.ts';
 import type { FaultEntry } from './fault-entry.ts';
@@ -141,8 +143,8 @@ export class FaultService {
 
   /** Dry run of a fault: selects the same members and links as an injection with the same seed. */
   async plan(request: FaultRequest): Promise<FaultPlan> {
-    const client = namesClient(request) ? await findClient(this.#context, request) : ok(undefined);
-    const planned = client.ok ? this.#plan({ request, client: client.value, id: 'f0' }) : client;
+    const clients = namesClient(request) ? await findClients(this.#context, request) : ok([]);
+    const planned = clients.ok ? this.#plan({ request, client: clients.value[0], id: 'f0' }) : clients;
     if (!planned.ok) return { request, members: [], links: [], refusal: planned.error };
     const { record, peers } = planned.value;
     const { members } = record;
@@ -163,14 +165,49 @@ export class FaultService {
     return planFault(this.#context, { ...input, nowMs: Date.now() });
   }
 
-  /** Resolves once the fault is in effect. A failed injection is rolled back. */
-  async inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>> {
+  /** The sessions that a `client` fault with this target would affect. */
+  findClients(target: string): Promise<Result<readonly Client[], ApiError>> {
+    return findClients(this.#context, { fault: { kind: 'client', how: 'cut', path: '/' }, target });
+  }
+
+  /** Resolves once the fault is in effect. A failed injection is rolled back. Each selected session gets its own fault. */
+  async inject(request: FaultRequest): Promise<Result<CommandOutput<'fault.inject'>, ApiError>> {
     // A fault of members is recorded synchronously, so that a `heal` that follows at once includes it.
-    const client = namesClient(request) ? await findClient(this.#context, request) : ok(undefined);
-    if (!client.ok) return client;
+    const clients = namesClient(request) ? await findClients(this.#context, request) : ok([]);
+    if (!clients.ok) return clients;
+    const [first, ...rest] = clients.value;
+    for (const client of rest) {
+      const planned = this.#plan({ request, client, id: 'f0' });
+      if (!planned.ok) return planned;
+    }
+    const injected = await this.#injectOne(request, first);
+    if (!injected.ok || rest.length === 0) return injected;
+    const others: FaultRecord[] = [];
+    for (const client of rest) {
+      const other = await this.#injectOne(request, client);
+      if (other.ok) others.push(other.value);
+      else {
+        const ids = [injected.value, ...others].map(({ id }) => id);
+        await this.#lifecycle.undo(this.#lifecycle.openFaults.filter(({ id }) => ids.includes(id)));
+        return other;
+      }
+    }
+    return ok({ ...injected.value, others });
+  }
+
+  async #injectOne(
+    request: FaultRequest,
+    client: Client | undefined,
+  ): Promise<Result<FaultRecord, ApiError>> {
     if (this.#context.isClosing()) return fail(supervisorErrors.shuttingDown());
-    const planned = this.#plan({ request, client: client.value, id: this.#journal.nextId() });
+    const planned = this.#plan({ request, client, id: this.#journal.nextId() });
     return planned.ok ? this.#lifecycle.inject(planned.value) : planned;
+  }
+
+  /** Resolves once the members apply the faults of a test. Null ends the test. */
+  setApplicationFaults(faults: ApplicationFaults | null): Promise<void> {
+    this.#lifecycle.applications = faults;
+    return this.#lifecycle.propagate();
   }
 
   /** Refuses the whole schedule if the engine cannot inject one of its faults. */

@@ -19,7 +19,7 @@ import { archivedMembers, noArchive } from './removed-member-processes.ts';
 
 export interface PlanInput {
   readonly request: FaultRequest;
-  /** The session that `findClient` has found. Its fault applies on every member, or on none. */
+  /** The session that `findClients` has found. Its fault applies on every member, or on none. */
   readonly client: FaultRecord['client'];
   readonly id: string;
   readonly nowMs: number;

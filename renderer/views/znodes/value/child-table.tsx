@@ -20,7 +20,7 @@ import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Hint } from '../../../ui/hint.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
-import { ClientFaultButton } from '../../faults/use-client-fault.tsx';
+import { useClientFault } from '../../faults/use-client-fault.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { SessionLabel, useSessionsById } from '../../sessions/session-label.tsx';
 import { useAge } from '../../use-age.ts';
@@ -59,9 +59,10 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
   const columns = useColumns(recipe, sessions).filter(
     ({ key }) => (key !== 'position' || recipe !== null) && (key !== 'owner' || owners.length > 0),
   );
+  const fault = useClientFault();
   const open = (child: string) =>
     index === 0 ? navigate({ screen: 'znodes', path: child }) : panes.open(child);
-  if (total === 0) return null;
+  if (total === 0) return fault.dialog;
   return (
     <div className="flex min-h-40 grow basis-0 flex-col border-t border-line">
       <div className="flex flex-wrap items-center justify-between gap-2 px-3 pt-2">
@@ -75,7 +76,8 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
             </Hint>
           )}
         </p>
-        {recipe?.holders === 1 && <ClientFaultButton target={path} label={t('faults.client.openHolder')} />}
+        {recipe?.holders === 1 && fault.button(path, t('faults.client.openHolder'))}
+        {fault.dialog}
       </div>
       <DataTable
         label={t('stat.children')}

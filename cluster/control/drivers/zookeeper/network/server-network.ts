@@ -88,9 +88,9 @@ export class ServerNetwork {
   /** The sender's entries describe a link completely, because a cut is listed at both ends. */
   setFaults(faultsOf: (id: number) => MemberFaults): void {
     for (const { id } of this.#members) {
-      const { links, clients, sessions } = faultsOf(id);
+      const { links, clients, sessions, applications } = faultsOf(id);
       this.#clients.get(id)?.setFaults(clients);
-      this.#clients.get(id)?.sessions.setFaults(sessions);
+      this.#clients.get(id)?.sessions.setFaults({ sessions, applications });
       for (const to of this.#peersOf(id))
         this.#link(id, to).setFaults(
           links.filter(({ peer, direction }) => peer === to && direction === 'to'),

@@ -182,6 +182,7 @@ export class Scene {
       password: new Uint8Array(),
       label: null,
       openedAtMs: 0,
+      timeoutMs: 6_000,
       closedAtMs: null,
       isClosing: false,
     };

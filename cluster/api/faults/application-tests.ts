@@ -1,0 +1,73 @@
+/** Schemas for the result of testing an application, and the commands that test a connected client. */
+
+import { z } from 'zod';
+import { displayText } from '../display-text.ts';
+
+/** `muster test` replaces this in the application's arguments with the connection string. */
+export const connectPlaceholder = '{connect}';
+
+const testFinding = z.object({
+  kind: z.enum([
+    'registration',
+    'candidate',
+    'watcher',
+    'activity',
+    'ownLock',
+    'duplicate',
+    'exit',
+    'probe',
+    'noEvidence',
+  ]),
+  text: displayText,
+  /** What Muster has observed about the cause, and the next step. */
+  advice: displayText.nullable(),
+});
+export type TestFinding = z.infer<typeof testFinding>;
+
+const roundResult = z.object({
+  /** The value of `muster test --only`. */
+  name: z.string(),
+  fault: displayText,
+  status: z.enum(['passed', 'failed', 'notTested']),
+  durationMs: z.number(),
+  /** What has come back, or why the round was not tested. */
+  summary: displayText,
+  findings: z.array(testFinding).readonly(),
+});
+export type RoundResult = z.infer<typeof roundResult>;
+
+const clientTest = z.object({
+  client: displayText,
+  /** The finished rounds. */
+  rounds: z.array(roundResult).readonly(),
+  /** The running round and those after it. It is empty once the test has ended. */
+  pending: z.array(roundResult.pick({ name: true, fault: true })).readonly(),
+  isRunning: z.boolean(),
+});
+export type ClientTest = z.infer<typeof clientTest>;
+
+export const clientTestCommands = {
+  'clientTest.start': {
+    description:
+      'Takes a connected client through a list of faults, and compares it with its state before them.',
+    access: 'write',
+    drill: { isScored: false },
+    /** The target is a session id or a path, as for the fault `client`. */
+    input: z.object({ target: z.string().max(4_096) }),
+    output: z.null(),
+  },
+  'clientTest.read': {
+    description: 'Returns the running or the latest test of a client.',
+    access: 'read',
+    input: z.object({}),
+    output: clientTest.nullable(),
+  },
+  'clientTest.stop': {
+    description: 'Ends the test of a client, and undoes its fault.',
+    access: 'write',
+    drill: { isScored: false },
+    timeoutMinutes: 3,
+    input: z.object({}),
+    output: z.null(),
+  },
+} as const;

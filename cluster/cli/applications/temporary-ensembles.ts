@@ -1,0 +1,97 @@
+/** The ensembles of `muster test`: one for each round, without a console, in a folder that is removed afterwards. */
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { importRequest } from '../../api/recovery/backups.ts';
+import { createSupervisor } from '../../app/create-supervisor.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { durationText } from '../../base/duration-text.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { StopAsync } from '../../base/scope.ts';
+import { watchFolder } from '../../features/practice/application-test/processes/watchdog.ts';
+import { applicationTestErrors } from '../../i18n/messages/application-test.en.ts';
+import { zookeeperSource } from '../ensemble/engine-options.ts';
+import { workerOptions } from '../shared/instance-context.ts';
+import { type CliFailure, exitCodes, toCliFailure } from '../shared/outcome.ts';
+import type { TestOptions } from './test-options.ts';
+
+const healthTimeoutMs = 90_000;
+const healthPollMs = 200;
+/** An empty container is then removed during the shortest cut, as it is during a long outage in production. */
+const containerCheckMs = 3_000;
+
+type Opened = Promise<Result<{ readonly ensemble: Supervisor; readonly close: StopAsync }, CliFailure>>;
+
+export class TemporaryEnsembles {
+  readonly #options: TestOptions;
+  readonly #signal: AbortSignal;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'muster-test-'));
+  readonly #stopWatchdog = watchFolder(this.#folder);
+  #count = 0;
+  #next: Opened | null = null;
+
+  constructor(options: TestOptions, signal: AbortSignal) {
+    this.#options = options;
+    this.#signal = signal;
+  }
+
+  /** With `isFollowed`, the ensemble of the next round starts as soon as this one is ready. */
+  async open({ isFollowed }: { readonly isFollowed: boolean }): Opened {
+    const opened = await (this.#next ?? this.#start());
+    this.#next = opened.ok && isFollowed ? this.#start() : null;
+    return opened;
+  }
+
+  async close(): Promise<void> {
+    const unused = await this.#next;
+    if (unused?.ok) await unused.value.close();
+    await this.#stopWatchdog();
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  async #start(): Opened {
+    const { engine } = this.#options;
+    this.#count += 1;
+    const dataFolder = join(this.#folder, String(this.#count));
+    const created = await createSupervisor({
+      ...workerOptions(),
+      dataFolder,
+      engine,
+      zookeeper: { ...zookeeperSource(this.#options), signal: this.#signal },
+      name: null,
+      members: null,
+      clientPortBase: 0,
+      timing: null,
+      settings: engine === 'zookeeper' ? {} : { clients: { containerCheckMs } },
+      drill: null,
+    });
+    if (!created.ok) return fail({ exit: exitCodes.refused, ...created.error });
+    const ensemble = created.value;
+    const close = async () => {
+      await ensemble.close();
+      rmSync(dataFolder, { recursive: true, force: true, maxRetries: 3 });
+    };
+    const prepared = await this.#prepare(ensemble);
+    if (!prepared.ok) await close();
+    return prepared.ok ? ok({ ensemble, close }) : prepared;
+  }
+
+  async #prepare(ensemble: Supervisor): Promise<Result<null, CliFailure>> {
+    const healthy = await this.#untilHealthy(ensemble);
+    const file = this.#options.import;
+    if (!healthy.ok || file === undefined || this.#signal.aborted) return healthy;
+    const imported = await ensemble.backups.restorer.import(importRequest.parse({ file: resolve(file) }));
+    return imported.ok ? this.#untilHealthy(ensemble) : fail(toCliFailure(imported.error));
+  }
+
+  async #untilHealthy(ensemble: Supervisor): Promise<Result<null, CliFailure>> {
+    for (const untilMs = performance.now() + healthTimeoutMs; performance.now() < untilMs; ) {
+      const { health } = await ensemble.untilHealthy(healthPollMs);
+      if (health.level === 'healthy' || this.#signal.aborted) return ok(null);
+    }
+    return fail(
+      toCliFailure(applicationTestErrors.ensembleNotHealthy({ duration: durationText(healthTimeoutMs) })),
+    );
+  }
+}

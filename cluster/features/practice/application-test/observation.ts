@@ -1,0 +1,132 @@
+/** Fills the record of a round: the requests as the members report them, and samples while the round waits. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Outcome } from '../../../api/errors.ts';
+import { isEnsembleServing } from '../../../api/findings/findings.ts';
+import { sessionsListedMax } from '../../../api/tree/sessions.ts';
+import { isWithin, systemPath } from '../../../base/path.ts';
+import { ok } from '../../../base/result.ts';
+import type { Stop } from '../../../base/scope.ts';
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
+import type { DisplayText } from '../../../i18n/message.ts';
+import type { ObservedSession } from '../client-history/session-history.ts';
+import { RunRecord, type SessionState } from './rules/run-record.ts';
+import type { TestEnsemble } from './test-ensemble.ts';
+
+/** This is no divisor of the usual periods of an application, so the samples meet every phase of its loop. */
+const samplePauseMs = 130;
+const ephemeralsPerSessionMax = 100_000;
+
+export interface ObservationOptions {
+  readonly ensemble: TestEnsemble;
+  /** Every wait throws the reason of this signal once it is aborted. */
+  readonly signal: AbortSignal;
+  isTested(session: ObservedSession): boolean;
+}
+
+export class Observation {
+  readonly record = new RunRecord(Date.now());
+  readonly ensemble: TestEnsemble;
+  readonly signal: AbortSignal;
+  /** Why the latest sample could not be taken. */
+  problem: DisplayText | null = null;
+  readonly #isTested: ObservationOptions['isTested'];
+  /** When the latest connection of each session was opened. */
+  readonly #openedAtMs = new Map<string, number>();
+  #stop: Stop | null;
+
+  constructor({ ensemble, signal, isTested }: ObservationOptions) {
+    this.ensemble = ensemble;
+    this.signal = signal;
+    this.#isTested = isTested;
+    for (const { id, connection } of this.#applications) this.#openedAtMs.set(id, connection.openedAtMs);
+    this.#stop = ensemble.onTraffic((report) => this.#addTraffic(report));
+  }
+
+  /** The tested sessions that have a connection. */
+  get connected(): readonly ObservedSession[] {
+    return this.#applications.filter((session) => this.#isTested(session) && isConnected(session));
+  }
+
+  /** Ends the recording, for example before a probe opens sessions of its own. */
+  close(): void {
+    this.#stop?.();
+    this.#stop = null;
+  }
+
+  /** Takes samples until the condition holds. Returns false if it does not within the time. */
+  async until(holds: () => boolean, timeoutMs: number): Promise<boolean> {
+    for (const untilMs = performance.now() + timeoutMs; !holds(); await this.next())
+      if (performance.now() >= untilMs) return false;
+    return true;
+  }
+
+  async wait(durationMs: number): Promise<void> {
+    await this.until(() => false, durationMs);
+  }
+
+  /** Waits for the next sample, and takes it. */
+  async next(): Promise<void> {
+    await sleep(samplePauseMs, null, { signal: this.signal });
+    if (this.#stop === null) return;
+    const startedMs = performance.now();
+    const sessions = isEnsembleServing(this.ensemble.view()) ? await this.#readSessions() : null;
+    this.problem = sessions?.ok === false ? sessions.error.what : null;
+    if (sessions?.ok) this.record.addSample(sessions.value, Date.now());
+    else this.record.disturbedAtMs = Date.now();
+    // The samples of a large application take at most a quarter of the time.
+    const restMs = Math.min(3 * (performance.now() - startedMs) - samplePauseMs, 500);
+    if (restMs > 0) await sleep(restMs, null, { signal: this.signal });
+  }
+
+  get #applications(): readonly ObservedSession[] {
+    return this.ensemble.explanations.clients.sessions.live.filter(({ role }) => role === 'application');
+  }
+
+  #addTraffic({ connections, atMs }: TrafficReport): void {
+    const { record } = this;
+    for (const { session: id, role, openedAtMs, timeoutMs, requests = [] } of connections) {
+      const session = this.ensemble.explanations.clients.sessions.get(id);
+      if (role !== 'application' || session === undefined) continue;
+      const isTested = this.#isTested(session);
+      const beforeMs = this.#openedAtMs.get(id) ?? openedAtMs;
+      this.#openedAtMs.set(id, Math.max(beforeMs, openedAtMs));
+      if (isTested && openedAtMs > beforeMs)
+        record.disturbedAtMs = Math.max(record.disturbedAtMs, openedAtMs);
+      if (isTested) record.addSession({ timeoutMs }, atMs);
+      for (const request of requests) record.addRequest(request, { id, isTested }, atMs);
+    }
+  }
+
+  /** The znodes come from the leader, because a fault can hide the reply to a create or a delete from the observers. */
+  async #readSessions(): Outcome<readonly SessionState[]> {
+    const only = this.#applications.map(({ id }) => id);
+    const states: SessionState[] = [];
+    for (let at = 0; at < only.length; at += sessionsListedMax) {
+      const page = { after: null, count: sessionsListedMax, only: only.slice(at, at + sessionsListedMax) };
+      const listed = await this.ensemble.query(null, { kind: 'listSessions', ...page });
+      if (!listed.ok) return listed;
+      for (const { id, ephemerals, namingPaths } of listed.value.result.sessions) {
+        const shown =
+          ephemerals > namingPaths.length
+            ? await this.ensemble.query(null, { kind: 'showSession', id, namesMax: ephemeralsPerSessionMax })
+            : null;
+        if (shown?.ok === false) return shown;
+        const session = this.ensemble.explanations.clients.sessions.get(id);
+        if (session === undefined) continue;
+        states.push({
+          id,
+          isTested: this.#isTested(session),
+          isConnected: isConnected(session),
+          timeoutMs: session.connection.timeoutMs,
+          ephemerals: shown?.value.result.ephemerals ?? namingPaths,
+          watched: new Map([...session.watched].filter(([path]) => !isWithin(path, systemPath))),
+        });
+      }
+    }
+    return ok(states);
+  }
+}
+
+const isConnected = ({ connection, end }: ObservedSession): boolean =>
+  connection.closedAtMs === null && end === null;

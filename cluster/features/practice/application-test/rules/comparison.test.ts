@@ -1,0 +1,257 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { RequestKind, TracedRequest } from '../../../../engine/observation/traced-requests.ts';
+import { watchBits } from '../../../../engine/observation/watched-paths.ts';
+import { compare } from './comparison.ts';
+import { type Expectation, expectationOf, hasEvidence } from './expectation.ts';
+import { confirmFindings, mayBeVoluntary } from './longer-control.ts';
+import { chooseRounds } from './rounds.ts';
+import { RunRecord } from './run-record.ts';
+
+type Request = readonly [kind: RequestKind, path: string, details?: Partial<TracedRequest>];
+interface Session {
+  readonly owns?: readonly string[];
+  readonly watches?: readonly string[];
+  readonly bits?: number;
+  readonly sends?: readonly Request[];
+  readonly isAway?: boolean;
+}
+/** The sessions of an application in each step of 250 ms. */
+type Script = (step: number) => readonly Session[];
+
+const startMs = 100_000;
+const stepMs = 250;
+const endOf = ({ samples }: RunRecord) => samples.at(-1)?.atMs ?? 0;
+const sequential = (prefix: string, sequence: number) => prefix + String(sequence).padStart(10, '0');
+
+function record(script: Script, steps = 40): RunRecord {
+  const run = new RunRecord(startMs);
+  for (let step = 0; step < steps; step += 1) {
+    const atMs = startMs + step * stepMs;
+    const sessions = script(step).map(({ owns = [], watches = [], bits, sends = [], isAway }, index) => {
+      const session = { id: String(index + 1), isTested: true };
+      for (const [kind, path, details] of sends)
+        run.addRequest({ kind, path, outcome: 'answered', checksum: 0, ...details }, session, atMs);
+      const watched = new Map(watches.map((path) => [path, bits ?? watchBits.change]));
+      return { ...session, isConnected: !isAway, timeoutMs: 6_000, ephemerals: owns, watched };
+    });
+    run.addSample(sessions, atMs);
+  }
+  return run;
+}
+
+const endWith = (run: RunRecord, unusedWatches: readonly string[] = []) => ({
+  atMs: endOf(run),
+  isFinished: run.ends.length > 0,
+  unusedWatches,
+});
+const expectationFrom = (run: RunRecord) => expectationOf(run, endWith(run));
+const periodOf = (run: RunRecord) => ({ fromMs: endOf(run) - 3_000, toMs: endOf(run), occurrences: 2 });
+const findingsOf = (expectation: Expectation, run: RunRecord) =>
+  compare(expectation, run, periodOf(run)).findings;
+const judge = (control: Script, round: Script) => findingsOf(expectationFrom(record(control)), record(round));
+const kinds = (control: Script, round: Script) => judge(control, round).map(({ kind }) => kind);
+
+function ended(run: RunRecord, code: number, isRestarted = false): RunRecord {
+  run.ends.push({ instance: 1, atMs: endOf(run), code, signal: null, isRestarted });
+  return run;
+}
+
+describe('what an application holds', () => {
+  const word = (seed: number) => String(seed).replace(/\d/g, (digit) => 'ghijklmnop'.charAt(Number(digit)));
+  const places = fc.constantFrom<(seed: number) => string>(
+    (seed) => `/services/10.0.0.1:${seed}`,
+    (seed) => `/services/${word(seed)}`,
+    (seed) => `/workers/${seed}/alive`,
+    (seed) => `/workers/${word(seed)}/alive`,
+    (seed) => sequential(`/election/_c_${seed}abc-latch-`, seed),
+  );
+
+  it('is missing once for each instance that has not returned, however the instances are named', () => {
+    const returns = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
+    fc.assert(
+      fc.property(places, fc.constantFrom('owns', 'watches'), returns, (place, holds, returned) => {
+        const control = () => returned.map((_, index) => ({ [holds]: [place(1_000 + index)] }));
+        const round = () =>
+          returned.map((isBack, index) => ({ [holds]: isBack ? [place(7_000 + index)] : [] }));
+        const lost = returned.filter((isBack) => !isBack).length;
+        const counts = judge(control, round).map(({ text }) => Number.parseInt(String(text), 10));
+        expect(counts).toEqual(lost === 0 ? [] : [lost]);
+      }),
+    );
+  });
+
+  it('includes the watch of each replica, and many missing ones take one line', () => {
+    const paths = Array.from({ length: 300 }, (_, index) => `/${word(index)}/config`);
+    const findings = judge(
+      () => [{ watches: paths }, { watches: paths }],
+      () => [{ watches: paths }, {}],
+    );
+    expect(findings.map(({ text }) => String(text))).toEqual([
+      '300 watches are missing: /g/config, /h/config, /i/config and 297 more. The application has 300 there, and 600 in the control.',
+    ]);
+  });
+
+  it('must stay, and must belong to a connected session', () => {
+    const control = () => [{ owns: ['/a/b'] }];
+    expect(kinds(control, (step) => [{ owns: step === 35 ? [] : ['/a/b'] }])).toEqual(['registration']);
+    expect(kinds(control, () => [{ owns: ['/a/b'], isAway: true }])).toEqual(['registration']);
+  });
+
+  it('omits a watch that the client has checked or does not use', () => {
+    const checked = () => [{ watches: ['/a'], bits: watchBits.change | watchBits.checked }];
+    expect([kinds(checked, () => [{}]), kinds(() => [{ watches: ['/a'] }], checked)]).toEqual([[], []]);
+    const control = record(() => [{ watches: ['/barrier'] }]);
+    expect(hasEvidence(expectationOf(control, endWith(control, ['/barrier'])))).toBe(false);
+  });
+
+  it('blames NodeExists only if the application got it', () => {
+    const control = () => [{ owns: ['/a/b'] }];
+    const refused: Script = (step) => [
+      { sends: step === 0 ? [['create-ephemeral', '/a/b', { outcome: 'nodeExists' }]] : [] },
+    ];
+    const blames = (round: Script) => String(judge(control, round)[0]?.advice).includes('NodeExists');
+    expect([blames(refused), blames(() => [{}])]).toEqual([true, false]);
+  });
+});
+
+/** Takes a lock every `period` steps, and holds it for `held` steps. */
+function locker(step: number, { period, held, id }: Record<'period' | 'held' | 'id', number>): Session {
+  const path = sequential('/l/lock-', 10 * Math.floor(step / period) + id);
+  const phase = step % period;
+  const sends: Request[] =
+    phase === 0 ? [['create-ephemeral-sequential', path]] : phase === held ? [['delete', path]] : [];
+  return { owns: phase < held ? [path] : [], sends };
+}
+
+describe('what an application repeats', () => {
+  const loops = fc
+    .record({ period: fc.integer({ min: 2, max: 8 }), held: fc.integer({ min: 1, max: 7 }) })
+    .filter(({ period, held }) => held < period);
+  const phases = fc.array(fc.nat(7), { minLength: 3, maxLength: 3 });
+
+  it('passes in any phase of its loops, and fails if one instance stops', () => {
+    fc.assert(
+      fc.property(loops, fc.integer({ min: 1, max: 3 }), phases, (loop, instances, shifts) => {
+        const shifted = (step: number) =>
+          shifts.slice(0, instances).map((shift, id) => locker(step + shift, { ...loop, id }));
+        expect(kinds(shifted, (step) => shifted(step + 3))).toEqual([]);
+        expect(kinds(shifted, (step) => (step < 8 ? shifted(step) : shifted(step).with(0, {})))).toContain(
+          'activity',
+        );
+      }),
+    );
+  });
+
+  it('does not include the requests of its start', () => {
+    const start: Script = (step) => [{ sends: step < 6 ? [['getData', '/config']] : [] }];
+    expect(hasEvidence(expectationFrom(record(start)))).toBe(false);
+  });
+
+  it('may end if a longer control ends it too', () => {
+    const writer =
+      (steps: number): Script =>
+      (step) => [{ sends: step < steps ? [['setData', '/job']] : [] }];
+    const run = record(writer(50), 90);
+    const findings = findingsOf(expectationFrom(record(writer(50))), run);
+    expect(mayBeVoluntary(findings, run)).toBe(true);
+    const against = (control: RunRecord) =>
+      confirmFindings(
+        { findings, period: periodOf(run), record: run },
+        { record: control, end: endWith(control) },
+      ).findings;
+    expect([against(record(writer(50), 130)), against(record(writer(130), 130))]).toEqual([[], findings]);
+  });
+});
+
+describe('a sequential znode', () => {
+  const owning =
+    (prefix: string, ...sequences: readonly (readonly number[])[]): Script =>
+    () =>
+      sequences.map((own) => ({ owns: own.map((sequence) => sequential(prefix, sequence)) }));
+
+  it.each([
+    ['a session behind itself', '/l/lock-', [[1]], [[1, 2]], ['ownLock']],
+    ['a second registration', '/s/worker-', [[1], [2]], [[3, 4], [5]], ['duplicate']],
+    ['threads that share a session', '/l/lock-', [[1, 2]], [[3, 4]], []],
+    ['an instance that has taken over', '/s/shard-', [[1], [2]], [[3, 4], []], []],
+  ])('is judged for %s', (_, prefix, control, round, expected) => {
+    expect(kinds(owning(prefix, ...control), owning(prefix, ...round))).toEqual(expected);
+  });
+
+  const producer =
+    (checksums: (step: number) => number | null, lostStep = -1): Script =>
+    (step) => {
+      const checksum = checksums(step);
+      const outcome = step === lostStep ? 'lost' : 'answered';
+      return [
+        {
+          sends:
+            checksum === null
+              ? []
+              : [['create-sequential', sequential('/q/item-', step), { checksum, outcome }]],
+        },
+      ];
+    };
+
+  it.each([
+    ['repeats the data', (step: number) => step, (step: number) => Math.max(step, 1), ['duplicate']],
+    ['goes on with other data', (step: number) => step, (step: number) => step, []],
+    ['always writes the same data', () => 1, () => 1, []],
+    [
+      'creates more than the control',
+      (step: number) => (step < 1 ? 7 : null),
+      (step: number) => (step < 2 ? step : null),
+      ['duplicate'],
+    ],
+  ])('whose reply was lost is judged if the client %s', (_, control, round, expected) => {
+    expect(kinds(producer(control), producer(round, 0))).toEqual(expected);
+  });
+});
+
+describe('the end of a process', () => {
+  const service = () => record(() => [{ owns: ['/a/b'] }]);
+  const job = (sends: readonly Request[] = [['setData', '/result']]) => record(() => [{ sends }], 1);
+
+  it.each([
+    ['a service that crashes', service(), ended(service(), 1), ['exit']],
+    ['a service that ends', service(), ended(service(), 0), ['exit']],
+    ['a service that is restarted', service(), ended(service(), 1, true), []],
+    ['a job that ends', ended(job(), 0), ended(job(), 0), []],
+    ['a job that hangs', ended(job(), 0), job(), ['exit']],
+    ['a job that omits its write', ended(job(), 0), ended(job([]), 0), ['activity']],
+  ])('is judged for %s', (_, control, round, expected) => {
+    expect(findingsOf(expectationFrom(control), round).map(({ kind }) => kind)).toEqual(expected);
+  });
+});
+
+describe('the rounds', () => {
+  const application = (znodes: number) =>
+    expectationFrom(
+      record((step) => {
+        const reads = Array.from(
+          { length: znodes },
+          (_, index): Request => ['getData-watch', `/data/${index}`],
+        );
+        const start: Request[] = [['setData', '/version'], ...reads];
+        return [{ sends: step === 0 ? start : [['setData', '/heartbeat']] }];
+      }),
+    );
+
+  it.each([1, 2_000])('follow the kinds of requests and the session timeout, with %i znodes', (znodes) => {
+    const rounds = chooseRounds(application(znodes), 'observed');
+    expect(
+      rounds.map(({ name, fault }) => ('durationMs' in fault ? `${name} ${fault.durationMs}` : name)),
+    ).toEqual([
+      ...['disconnect', 'leader', 'lose-setData', 'lose-setData-later', 'lose-getData-watch'],
+      ...['expire', 'cut 12000', 'quorum 9000'],
+    ]);
+  });
+
+  it('lose only the replies to repeated requests of a client that is running already', () => {
+    const lost = chooseRounds(application(1), 'unobserved').filter(({ fault }) => fault.kind === 'lostReply');
+    expect(lost.map(({ fault }) => fault)).toEqual([
+      { kind: 'lostReply', request: 'setData', isFirst: false },
+    ]);
+  });
+});

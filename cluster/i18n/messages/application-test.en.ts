@@ -1,0 +1,122 @@
+/** The rounds of a test of an application, their findings and their evidence. */
+import { defineErrors } from '../define-errors.ts';
+import { defineMessages } from '../message.ts';
+
+export const applicationTestMessages = defineMessages('applicationTest', {
+  control: 'No fault',
+  disconnect: 'The connection is dropped',
+  leader: 'The leader crashes',
+  expire: 'The session expires',
+  cut: 'The client is cut off for {duration}',
+  quorum: 'The quorum is lost for {duration}',
+  lostFirstReply: 'The reply to the first {request} is lost',
+  lostReply: 'The reply to a repeated {request} is lost',
+  replyWasLost: 'The reply to {request} on {path} was lost.',
+
+  registrations: { one: '1 ephemeral znode', other: '{count} ephemeral znodes' },
+  candidates: { one: '1 candidate', other: '{count} candidates' },
+  watchers: { one: '1 watch', other: '{count} watches' },
+  repeats: 'repeated {requests}',
+  finished: 'exit code 0',
+  probePassed: 'a successful probe',
+  observed: 'Observed: {items}.',
+  cameBack: 'As in the control: {items}.',
+  restarted: { one: 'A process was restarted once.', other: 'The processes were restarted {count} times.' },
+  unusedWatches: 'Not compared, because the application ignored their creation: {paths}.',
+  idleLikeControl: 'The application became idle, as it does without a fault.',
+  nothingBack: 'Nothing of the control came back.',
+
+  missingRegistration: {
+    one: '1 ephemeral znode is missing: {paths}. The application has {found} there, and {expected} in the control.',
+    other:
+      '{count} ephemeral znodes are missing: {paths}. The application has {found} there, and {expected} in the control.',
+  },
+  missingCandidate: {
+    one: '1 candidate is missing in {paths}. The application has {found} there, and {expected} in the control.',
+    other:
+      '{count} candidates are missing in {paths}. The application has {found} there, and {expected} in the control.',
+  },
+  missingWatcher: {
+    one: '1 watch is missing: {paths}. The application has {found} there, and {expected} in the control.',
+    other:
+      '{count} watches are missing: {paths}. The application has {found} there, and {expected} in the control.',
+  },
+  request: '{request} on {path}',
+  stopped: {
+    one: 'The application has stopped a request that it repeats in the control: {requests}.',
+    other: 'The application has stopped {count} requests that it repeats in the control: {requests}.',
+  },
+  fewerSessions: '{request} (sessions: {found} of {expected})',
+  skipped: 'The application ended without these writes of the control: {requests}.',
+  ownLock: 'Session {session} waits for itself in {path}: it owns both {first} and {second}.',
+  duplicate: 'Session {session} created a sequential znode twice in {path}: {first} and {second}.',
+  moreOfKind: { one: 'There is 1 more such case.', other: 'There are {count} more such cases.' },
+  exitCode: 'Instance {instance} exited with code {code}.',
+  exitSignal: 'Instance {instance} was ended by {signal}.',
+  notEnded: 'The application is still running, although it ends in the control.',
+  probeFailed: 'The probe failed with code {code}.',
+  probeTimedOut: 'The probe did not end within {duration}.',
+  neverConnected: 'The application opened no session within {duration}.',
+  endedUnconnected: 'The application ended without opening a session.',
+  nothingToCompare:
+    'The application keeps no ephemeral znode and no watch, and repeats no request, so nothing can be compared.',
+
+  noSessionAdvice:
+    'The application has no connection. It must reconnect, and open a new session after an expiry.',
+  ownZnodeAdvice:
+    'The application got NodeExists for {path}, and that znode is gone now. After NodeExists, compare the owner of the znode with the present session, and create it again once the old one is deleted.',
+  createAdvice:
+    'Muster saw no create that replaced it. Create it again in every new session, and repeat a request that ConnectionLoss has interrupted.',
+  watchAdvice:
+    'The application is connected, but has not set the watch again. Set it after every reconnection, and repeat a request that ConnectionLoss has interrupted.',
+  stoppedAdvice: 'Check that the loop which sends this request continues after an error.',
+  duplicateAdvice:
+    'Put a unique id in the name of the znode, and look for it among the children before creating another one.',
+  exitAdvice: 'If a service manager restarts this application in production, add --restart.',
+  controlExitAdvice: 'No fault was injected. Check the command and its output.',
+  connectAdvice:
+    'Give it the connection string with {placeholder} in an argument, or read MUSTER_CONNECT. If it needs longer to start, raise --timeout.',
+  compareAdvice: 'Give the application work to do during the test. `muster test` also takes --probe.',
+
+  controlFailed: 'The control has failed, so there is nothing to compare with.',
+  notLikeControl: 'The application was not in the state of the control before the fault. {difference}',
+  endedBeforeFault: 'The application ended before the fault.',
+  noConnection: 'The application had no connection that the fault could affect.',
+  noEffect: 'The fault has not affected a connection of the application.',
+  notExpired: 'The session has not expired during the cut.',
+  requestNotSent: 'The application sent no {request} in this round.',
+  requestNotInControl: 'The control showed no request for this round.',
+  faultFailed: 'The fault could not be injected or undone: {problem}',
+  notHealthy: 'The ensemble did not become healthy.',
+  unreadable: 'Muster could not read the sessions: {problem}',
+  unsettled: 'The application kept losing its connections or sessions.',
+  interrupted: 'The test was stopped.',
+});
+
+export const applicationTestErrors = defineErrors('applicationTest', {
+  alreadyRunning: {
+    code: 'refused',
+    what: 'A test of {client} is still running.',
+    todo: 'Wait for its end, or stop it.',
+  },
+  notReady: {
+    code: 'refused',
+    what: 'A test needs a healthy ensemble without an active fault.',
+    todo: 'Repair the ensemble, and start the test again.',
+  },
+  notAnApplication: {
+    code: 'refused',
+    what: '{client} belongs to Muster.',
+    todo: 'Connect your own application, and choose its session.',
+  },
+  cannotStart: {
+    code: 'refused',
+    what: 'Cannot start {program}: {problem}.',
+    todo: 'Check the name and the permissions of the program. Its arguments must be separate words after --, because no shell reads them.',
+  },
+  ensembleNotHealthy: {
+    code: 'deadline',
+    what: 'The temporary ensemble did not become healthy within {duration}.',
+    todo: 'Check the free memory and disk space, and run the test again.',
+  },
+});

@@ -1,0 +1,89 @@
+/** Chinese translation of application-test.en.ts. */
+import type { ErrorTranslation } from '../define-errors.ts';
+import type { Translation } from '../template.ts';
+import type { applicationTestErrors, applicationTestMessages } from './application-test.en.ts';
+
+export const applicationTest: Translation<typeof applicationTestMessages> &
+  ErrorTranslation<typeof applicationTestErrors> = {
+  control: '无故障',
+  disconnect: '连接被断开',
+  leader: '领导者崩溃',
+  expire: '会话过期',
+  cut: '客户端断网 {duration}',
+  quorum: '失去法定人数 {duration}',
+  lostFirstReply: '第一个 {request} 的响应丢失',
+  lostReply: '一个重复发送的 {request} 的响应丢失',
+  replyWasLost: '对 {path} 的 {request} 的响应已丢失。',
+
+  registrations: '{count} 个临时 znode',
+  candidates: '{count} 个候选者',
+  watchers: '{count} 个监视',
+  repeats: '重复发送的 {requests}',
+  finished: '退出码 0',
+  probePassed: '探测成功',
+  observed: '观察到：{items}。',
+  cameBack: '与对照轮一致：{items}。',
+  restarted: '进程共重启了 {count} 次。',
+  unusedWatches: '应用对以下 znode 的创建没有反应，因此不比较其监视：{paths}。',
+  idleLikeControl: '应用已转为空闲，与无故障时一致。',
+  nothingBack: '对照轮中的状态均未恢复。',
+
+  missingRegistration:
+    '缺少 {count} 个临时 znode：{paths}。应用在该处现有 {found} 个，对照轮中有 {expected} 个。',
+  missingCandidate: '{paths} 中缺少 {count} 个候选者。应用在该处现有 {found} 个，对照轮中有 {expected} 个。',
+  missingWatcher: '缺少 {count} 个监视：{paths}。应用在该处现有 {found} 个，对照轮中有 {expected} 个。',
+  request: '对 {path} 的 {request}',
+  stopped: '应用已停止发送 {count} 种在对照轮中重复发送的请求：{requests}。',
+  fewerSessions: '{request}（{expected} 个会话中只有 {found} 个）',
+  skipped: '应用已结束，但没有执行对照轮中的这些写入：{requests}。',
+  ownLock: '会话 {session} 在 {path} 中等待自己：它同时拥有 {first} 和 {second}。',
+  duplicate: '会话 {session} 在 {path} 中重复创建了顺序 znode：{first} 和 {second}。',
+  moreOfKind: '还有 {count} 处同类情况。',
+  exitCode: '实例 {instance} 已退出，退出码为 {code}。',
+  exitSignal: '实例 {instance} 被 {signal} 终止。',
+  notEnded: '应用仍在运行，而它在对照轮中会结束。',
+  probeFailed: '探测失败，退出码为 {code}。',
+  probeTimedOut: '探测未在 {duration} 内结束。',
+  neverConnected: '应用在 {duration} 内没有建立会话。',
+  endedUnconnected: '应用没有建立会话就已结束。',
+  nothingToCompare: '应用不保留临时 znode 或监视，也不重复发送请求，因此没有可比较的内容。',
+
+  noSessionAdvice: '应用没有连接。它必须重连，并在会话过期后建立新会话。',
+  ownZnodeAdvice:
+    '应用创建 {path} 时收到了 NodeExists，而该 znode 现已不存在。收到 NodeExists 后，请比较该 znode 的所有者与当前会话，并在旧 znode 被删除后重新创建。',
+  createAdvice: 'Muster 没有看到替代它的创建。请在每个新会话中重新创建，并重试被 ConnectionLoss 中断的请求。',
+  watchAdvice: '应用已连接，但没有重新设置监视。请在每次重连后设置监视，并重试被 ConnectionLoss 中断的请求。',
+  stoppedAdvice: '请检查发送该请求的循环在出错后是否继续。',
+  duplicateAdvice: '请在 znode 的名称中加入唯一标识，并在再次创建前先在子节点中查找它。',
+  exitAdvice: '如果生产环境中由服务管理器重启该应用，请加上 --restart。',
+  controlExitAdvice: '此时没有注入故障。请检查命令及其输出。',
+  connectAdvice:
+    '请在参数中用 {placeholder} 传入连接串，或读取 MUSTER_CONNECT。如果应用启动较慢，请增大 --timeout。',
+  compareAdvice: '请让应用在测试期间有工作可做。`muster test` 还可以使用 --probe。',
+
+  controlFailed: '对照轮未通过，因此没有比较的依据。',
+  notLikeControl: '故障之前，应用未处于对照轮的状态。{difference}',
+  endedBeforeFault: '应用在故障之前已结束。',
+  noConnection: '应用没有可受该故障影响的连接。',
+  noEffect: '该故障没有影响应用的任何连接。',
+  notExpired: '会话在断网期间没有过期。',
+  requestNotSent: '应用在本轮中没有发送 {request}。',
+  requestNotInControl: '对照轮中没有出现本轮所需的请求。',
+  faultFailed: '无法注入或撤销故障：{problem}',
+  notHealthy: '集群未恢复健康。',
+  unreadable: 'Muster 无法读取会话：{problem}',
+  unsettled: '应用不断失去连接或会话。',
+  interrupted: '测试已停止。',
+
+  alreadyRunning: { what: '对 {client} 的测试仍在进行。', todo: '请等待其结束，或将其停止。' },
+  notReady: { what: '测试需要健康且没有生效故障的集群。', todo: '请修复集群，然后重新开始测试。' },
+  notAnApplication: { what: '{client} 属于 Muster。', todo: '请连接你自己的应用，并选择它的会话。' },
+  cannotStart: {
+    what: '无法启动 {program}：{problem}。',
+    todo: '请检查程序的名称和权限。参数不经过 shell，因此必须在 -- 之后逐个给出。',
+  },
+  ensembleNotHealthy: {
+    what: '临时集群未在 {duration} 内变为健康。',
+    todo: '请检查可用内存和磁盘空间，然后重新运行测试。',
+  },
+};
