@@ -102,12 +102,14 @@ async function inject(observation: Observation, faults: RoundFaults, options: Ro
 async function awaitControlState(observation: Observation, options: RoundOptions): Judged<null> {
   const { expectation } = options;
   const { record } = observation;
-  const differences = () =>
-    compare(expectation, record, {
-      fromMs: Date.now() - quietMs,
-      toMs: Date.now(),
-      occurrences: 1,
-    }).findings.filter(({ kind }) => kind !== 'exit');
+  // Before the fault, it is enough to have reached each count.
+  const holdings = new Map([...expectation.holdings].map(([key, it]) => [key, { ...it, isSteady: false }]));
+  const differences = () => {
+    const period = { fromMs: Date.now() - reactionMs, toMs: Date.now(), occurrences: 1 };
+    return compare({ ...expectation, holdings }, record, period).findings.filter(
+      ({ kind }) => kind !== 'exit',
+    );
+  };
   const isReady = () => {
     if (record.connectedAtMs === null || options.targets().length === 0) return false;
     if (observation.ensemble.view().health.level !== 'healthy') return false;
@@ -160,7 +162,9 @@ async function awaitRecovery(observation: Observation, options: RoundOptions): J
     const isAway = (record.samples.at(-1)?.connected ?? 0) < expectation.connected;
     const { findings } = judgement;
     const isKnown = findings.length > 0 && findings.every(({ text }) => options.confirmed.has(String(text)));
-    const waitMs = isKnown ? allowedTimeMs(expectation, options.timeoutMs ?? record.sessionTimeoutMs) : allowedMs;
+    const waitMs = isKnown
+      ? allowedTimeMs(expectation, options.timeoutMs ?? record.sessionTimeoutMs)
+      : allowedMs;
     const dueMs = best.atMs + Math.max(waitMs, calmMs, isAway ? backoffMs : 0);
     if (toMs < Math.min(dueMs, limitMs)) continue;
     if (observation.problem !== null) return fail(messages.unreadable({ problem: observation.problem }));

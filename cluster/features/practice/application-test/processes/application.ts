@@ -1,6 +1,6 @@
 /** The processes of the application in one round, and its probe. */
 
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError } from '../../../../api/errors.ts';
@@ -56,22 +56,29 @@ export class Application {
 
   start(instance: number): void {
     if (this.#isStopped) return;
-    const { command, record } = this.#options;
-    const [program = '', ...args] = command.map((word) => this.#withConnect(word));
+    const [program = '', ...args] = this.#options.command.map((word) => this.#withConnect(word));
+    const failed = (failure: unknown) => {
+      const problem = spawnProblems[(failure as NodeJS.ErrnoException).code ?? ''] ?? errorText(failure);
+      this.error = errors.cannotStart({ program, problem });
+      this.#unfinished.delete(instance);
+    };
+    // Node throws some errors of the system call, and emits the others.
+    try {
+      this.#launch(instance, program, args).once('error', failed);
+    } catch (failure) {
+      failed(failure);
+    }
+  }
+
+  #launch(instance: number, program: string, args: readonly string[]): ChildProcess {
+    const { record } = this.#options;
     const prefix = this.#isSingle ? '' : `[${instance}] `;
     const { child, stop } = this.#spawn(program, args, {
       prefix,
       env: { MUSTER_INSTANCE: String(instance) },
     });
     record.disturbedAtMs = Date.now();
-    child.once('error', (failure: NodeJS.ErrnoException) => {
-      this.error = errors.cannotStart({
-        program,
-        problem: spawnProblems[failure.code ?? ''] ?? errorText(failure),
-      });
-      this.#unfinished.delete(instance);
-    });
-    child.once('exit', (code, signal) => {
+    return child.once('exit', (code, signal) => {
       if (this.#isStopped) return;
       const isRestarted = this.#options.restarts(code);
       record.ends.push({ instance, atMs: Date.now(), code, signal, isRestarted });

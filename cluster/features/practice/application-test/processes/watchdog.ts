@@ -37,9 +37,14 @@ export function startWatched<Child extends ChildProcess>(
   start: () => Child,
 ): { child: Child; stop: StopAsync } {
   const watchdog = hasProcessGroups ? startShell(groupScript, {}) : null;
-  const child = start();
-  if (child.pid !== undefined) watchdog?.input.write(`${child.pid}\n`);
-  return { child, stop: watchdog?.stop ?? (() => killTree(child)) };
+  try {
+    const child = start();
+    if (child.pid !== undefined) watchdog?.input.write(`${child.pid}\n`);
+    return { child, stop: watchdog?.stop ?? (() => killTree(child)) };
+  } catch (failure) {
+    watchdog?.input.end();
+    throw failure;
+  }
 }
 
 /** Removes the folder of the temporary ensembles, and the servers that still use it. */

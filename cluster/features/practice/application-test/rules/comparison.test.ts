@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '../../../../../build/sample-size.ts';
 import type { RequestKind, TracedRequest } from '../../../../engine/observation/traced-requests.ts';
 import { watchBits } from '../../../../engine/observation/watched-paths.ts';
 import { compare } from './comparison.ts';
@@ -19,6 +20,7 @@ interface Session {
 /** The sessions of an application in each step of 250 ms. */
 type Script = (step: number) => readonly Session[];
 
+const numRuns = sampleSize({ quick: 25, full: 150 });
 const startMs = 100_000;
 const stepMs = 250;
 const endOf = ({ samples }: RunRecord) => samples.at(-1)?.atMs ?? 0;
@@ -78,6 +80,7 @@ describe('what an application holds', () => {
         const counts = judge(control, round).map(({ text }) => Number.parseInt(String(text), 10));
         expect(counts).toEqual(lost === 0 ? [] : [lost]);
       }),
+      { numRuns },
     );
   });
 
@@ -140,6 +143,7 @@ describe('what an application repeats', () => {
           'activity',
         );
       }),
+      { numRuns },
     );
   });
 
@@ -236,6 +240,7 @@ describe('the rounds', () => {
         const start: Request[] = [['setData', '/version'], ...reads];
         return [{ sends: step === 0 ? start : [['setData', '/heartbeat']] }];
       }),
+      { numRuns },
     );
 
   it.each([1, 2_000])('follow the kinds of requests and the session timeout, with %i znodes', (znodes) => {

@@ -46,7 +46,8 @@ export function compare(expectation: Expectation, run: RunRecord, period: Period
     compareActivities(expectation, run, period),
   ];
   return {
-    findings: [...parts.flatMap(({ findings }) => findings), ...duplicateFindings(expectation, run, samples)],
+    // A session that waits for itself comes first, because it explains the other findings.
+    findings: [...duplicateFindings(expectation, run, samples), ...parts.flatMap(({ findings }) => findings)],
     evidence: parts.flatMap(({ evidence }) => evidence),
     progress: parts.reduce(
       (sum, { progress }) => sum + progress,
