@@ -26,8 +26,7 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
         readFileSync(join(home, 'preferences.json'), 'utf8'),
       );
       // The drill panel opens for every drill, so its stored state has no effect.
-      // Neither has that of the Overview's events, which are a tab, nor of the tour, which opens only on request.
-      const { drillOpen: _, timelineOpen: _events, tourSeen: _tour, ...effective } = settings;
+      const { drillOpen: _, ...effective } = settings;
       expect(parsePreferences(settings)).toMatchObject(effective);
       expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
         favourites: [{ path: '/config', name: 'Configuration' }],

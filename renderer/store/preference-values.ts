@@ -32,7 +32,7 @@ export interface Preferences {
   readonly contrast: ContrastChoice;
   readonly textSize: TextSize;
   readonly language: Language;
-  /** Height of the open timeline in CSS pixels. */
+  /** Height of the open list of events in CSS pixels. */
   readonly timelineHeight: number;
   readonly surprise: SurpriseChoices;
   /** The Lab's lessons whose last step was reached. */
@@ -44,6 +44,10 @@ export interface Preferences {
   /** Recently used palette items, newest first. */
   readonly recent: readonly string[];
   readonly metrics: MetricsPreferences;
+  /** These three have no effect. They are kept for the earlier releases, which read the same file. */
+  readonly showsDetails: boolean;
+  readonly timelineOpen: boolean;
+  readonly tourSeen: boolean;
 }
 
 export type PreferenceChange = Partial<Preferences>;

@@ -176,12 +176,15 @@ describe('routes', () => {
 describe('preferences', () => {
   it('are validated when read from storage', () => {
     expect(
-      parsePreferences({ theme: 'dark', language: 'xx', timelineHeight: 9999, showsDetails: true }),
+      parsePreferences({ theme: 'dark', language: 'xx', timelineHeight: 9999, timelineOpen: false }),
     ).toEqual({
       theme: 'dark',
       surprise: { engine: null, level: null, unassisted: false },
       timelineHeight: 480,
+      timelineOpen: false,
       shortcuts: {},
+      tourSeen: false,
+      showsDetails: false,
       finishedLessons: [],
       readOnly: false,
       recent: [],
