@@ -207,6 +207,10 @@ export class MemberProcesses {
     return this.misconfigurationOf(id) !== before;
   }
 
+  clearMisconfigurations(): void {
+    this.#misconfigurations.clear();
+  }
+
   misconfigurationOf(id: number): Misconfiguration | null {
     return [...(this.#misconfigurations.get(id)?.values() ?? [])].at(-1) ?? null;
   }

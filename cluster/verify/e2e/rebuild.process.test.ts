@@ -24,7 +24,7 @@ afterEach(async () => {
 });
 
 /** Takes a backup, lets a client see later epochs, then deletes every data directory. */
-async function prepareTotalLoss() {
+async function prepareTotalLoss({ wrongIds }: { readonly wrongIds?: string } = {}) {
   const drill = { safeguards: safeguards.parse({ epochBump: 'off' }) };
   const supervisor = await ensembles.startHealthy({ drill, timing: slowElectionTiming });
   const client = createZkClient({ servers: supervisor.view().connect, onExpiry: 'renew' });
@@ -35,6 +35,13 @@ async function prepareTotalLoss() {
   for (let transfers = 0; transfers < 3; transfers += 1)
     expect(await supervisor.runAction({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
   await client.create({ path: '/after' });
+  if (wrongIds !== undefined) {
+    const request = faultRequest.parse({
+      fault: { kind: 'misconfigure', what: 'memberId' },
+      target: wrongIds,
+    });
+    expect(await supervisor.faults.inject(request)).toMatchObject({ ok: true });
+  }
   for (const member of [1, 2, 3]) {
     await supervisor.operate(member, 'kill');
     await supervisor.recovery.editDirectory({ member, act: 'delete', from: null });
@@ -43,8 +50,8 @@ async function prepareTotalLoss() {
 }
 
 describe('rebuild from a backup', () => {
-  it('accepts clients that saw later zxids when a new epoch is used', async () => {
-    const { supervisor, client, backup } = await prepareTotalLoss();
+  it('accepts clients that saw later zxids when a new epoch is used, and corrects wrong ids', async () => {
+    const { supervisor, client, backup } = await prepareTotalLoss({ wrongIds: '1,3' });
     const { term } = supervisor.view();
     const planned = await supervisor.recovery.planRebuild({ backup, epoch: 'new' });
     if (!planned.ok) throw new Error(String(planned.error.what));

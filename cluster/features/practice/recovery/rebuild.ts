@@ -61,6 +61,8 @@ async function execute(environment: RecoveryEnvironment, request: PlannedRebuild
     return rebuilt;
   }
   changes.forget();
+  // Like a replacement, a rebuilt member has a new identity and starts with the configuration for it.
+  memberProcesses.clearMisconfigurations();
   const started = await Promise.all(memberProcesses.members.map((member) => member.start()));
   const elected = await waitForLeader(environment, null);
   if (elected.ok) return ok({ ...rebuilt.value, unavailable: await waitForMembers(environment) });
