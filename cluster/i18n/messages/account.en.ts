@@ -68,8 +68,8 @@ export const accountMessages = defineMessages('account', {
   unrestorable: 'Muster could not read the earlier tree from the logs and backups.',
   writeGroup: { one: '{client}: 1 write to {path}', other: '{client}: {count} writes in {path}' },
 
-  requestsServed: 'Every request of the traffic was served.',
-  requestsFailed: "{count} of the traffic's {total} requests failed or timed out.",
+  requestsServed: 'Every request was served.',
+  requestsFailed: '{count} of {total} requests failed or timed out.',
   notMeasured: 'The traffic has not been measured since the failure.',
   totalKept: 'The accounts still have their total.',
   totalWrong: 'The accounts had a wrong total in {count} of {total} audits.',

@@ -3,7 +3,7 @@ import { defineMessages } from '../message.ts';
 
 export const laneMessages = defineMessages('lanes', {
   others: { one: '1 other client', other: '{count} other clients' },
-  muster: { one: "1 of Muster's", other: "{count} of Muster's" },
+  muster: { one: "Muster's client", other: "Muster's {count} clients" },
 
   killed: '{who} killed',
   down: '{who} down',

@@ -74,6 +74,8 @@ for (const engine of engineNames) {
 
       it("cuts off the holder of the experiment's lock, which is told only after the repair", async () => {
         await sendCommand(instance, 'experiment.cutLockHolder', {});
+        const step = () => sendCommand(instance, 'recovery.next', {});
+        await expect.poll(step, patiently).toMatchObject({ kind: 'wait', dueAtMs: expect.any(Number) });
         const answer = async () => String((await latest())?.answer);
         await expect.poll(answer, patiently).toMatch(/client-b got the lock.*No member can tell client-a/);
         expect(await muster('explain')).toContain('Repair the network of client-a');

@@ -94,7 +94,7 @@ export function deletesIn(writes: Uint8Array): readonly Write[] {
   return found;
 }
 
-function highestZxid(batches: readonly Batch[]): number {
+export function highestZxid(batches: readonly Batch[]): number {
   let highest = 0;
   for (const { writes } of batches)
     for (const write = new WriteCursor(writes); write.next(); ) highest = Math.max(highest, write.zxid);

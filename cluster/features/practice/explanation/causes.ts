@@ -23,6 +23,8 @@ export interface Cause {
   readonly atMs: number;
   readonly members: readonly number[];
   readonly fault?: Fault;
+  /** The name of the client that the fault targets. */
+  readonly client?: DisplayText | undefined;
   /** The member that led at that time. */
   readonly leader?: number | null;
   /** Lower case and without a period. `who` names the members, and `count` is their number. */
@@ -84,7 +86,15 @@ export function faultCause({
   const label: Phrase = ({ who }) =>
     isCut ? laneMessages.cutOff({ who: client?.name ?? who }) : termText(fault.kind);
   const text: Phrase = ({ who, count }) => faultEffect(fault, client?.name ?? who, count);
-  return { kind: 'fault', atMs, members: client === undefined ? members : [], fault, text, label };
+  return {
+    kind: 'fault',
+    atMs,
+    members: client === undefined ? members : [],
+    fault,
+    client: client?.name,
+    text,
+    label,
+  };
 }
 
 export function findingCause(finding: HealthReason, atMs: number, engine: EngineName): Cause {
@@ -105,14 +115,21 @@ const subjectOf = ({ members, leader = null }: Cause) => ({
   count: members.length,
 });
 
-const sentenceOf = (cause: DisplayText) => asTitle(messages.cause({ cause }));
-
-export function describeCause(cause: Cause): DisplayText {
-  return sentenceOf((cause.detail ?? cause.text)(subjectOf(cause)));
+/** The name of a client keeps its spelling at the beginning of a text. */
+function titleOf(text: DisplayText, first: Cause | undefined): DisplayText {
+  return first?.client !== undefined && String(text).startsWith(String(first.client)) ? text : asTitle(text);
 }
 
-export function labelOf({ label, members }: Cause): DisplayText {
-  return asTitle(label?.({ who: nameMembers(members), count: members.length }) ?? laneMessages.failure);
+export function describeCause(cause: Cause): DisplayText {
+  return titleOf(messages.cause({ cause: (cause.detail ?? cause.text)(subjectOf(cause)) }), cause);
+}
+
+export function labelOf(cause: Cause): DisplayText {
+  const { label, members } = cause;
+  return titleOf(
+    label?.({ who: nameMembers(members), count: members.length }) ?? laneMessages.failure,
+    cause,
+  );
 }
 
 /** What has happened, without the members to which it has happened. */
@@ -131,6 +148,7 @@ export function headlineOf(causes: readonly Cause[]): DisplayText {
     const leaders = group.filter(hitsLeader).map(({ leader = null }) => leader);
     return group[0]?.text({ who: nameMembers(members, leaders), count: members.length }) ?? '';
   };
+  const sentenceOf = (cause: DisplayText) => titleOf(messages.cause({ cause }), first[0]);
   const second = later.find((group) => group.some(hitsLeader)) ?? later[0];
   if (second === undefined) return sentenceOf(phraseOf(first));
   const both = messages.twoCauses({ first: phraseOf(first), second: phraseOf(second) });

@@ -9,6 +9,7 @@ import { findingImpact } from '../../../api/findings/findings.ts';
 import { eventText } from '../../../api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '../../../api/history/explanations.ts';
 import type { LaneMark, Lanes } from '../../../api/history/lanes.ts';
+import { epochOf } from '../../../api/history/log-ranges.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import type { PermittedRollback } from '../../../api/workload/workload.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -19,6 +20,7 @@ import { accountErrors } from '../../../i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
 import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
 import { repairMessages } from '../../../i18n/messages/repair.en.ts';
+import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
 import { LocalLanes } from '../lanes/local-lanes.ts';
@@ -182,8 +184,10 @@ export class ExplanationService {
   }
 
   addTraffic(report: TrafficReport): void {
-    if (report.writes.length > 0)
-      for (const local of [this.#local, this.#visible]) local?.lanes.writes.acknowledge(report.atMs);
+    if (report.writes.length > 0) {
+      const term = epochOf(highestZxid([report]));
+      for (const local of [this.#local, this.#visible]) local?.acknowledge(report.atMs, term);
+    }
     this.#effects.addTraffic(report);
   }
 

@@ -53,20 +53,20 @@ describe('the lanes of the members and the writes', () => {
     });
   });
 
-  it('end a stop with the first acknowledged write, although the members report later', () => {
+  it('end a stop with the first write of the new leader, although the members report later', () => {
     const scene = healthy()
       .write(write)
       .wait(500)
       .set([down, electing, electing], 'noQuorum')
       .event('memberKilled', 1);
-    scene.wait(5).write(write).wait(300).write(write).wait(100).write(write).wait(100);
+    scene.wait(200).write(write).wait(105).write(write, 3).wait(100).write(write, 3).wait(100);
     scene
       .set([down, ledIn(3), following(2, 3)], 'degraded')
       .event('leaderElected', 2, { term: 3 })
-      .write(write)
+      .write(write, 3)
       .wait(1);
-    expect(scene.lanes().writes).toBe('0 acknowledged, 505 stopped, 805 acknowledged');
-    expect(scene.account?.summary?.writesStopped.durationMs).toBe(300);
+    expect(scene.lanes().writes).toBe('0 acknowledged, 500 stopped, 805 acknowledged');
+    expect(scene.account?.summary?.writesStopped.durationMs).toBe(305);
   });
 
   it('mark a start when its process is launched', () => {
@@ -147,13 +147,14 @@ describe('the lanes of the clients', () => {
 
   it("count a holder's time from its cut, and pass the lock on at its expiry", async () => {
     const scene = cutOff(contenders(), 'active').run(4);
+    expect(String(scene.account?.summary?.headline)).toBe('a was cut off from every member.');
     await scene.client(1, 1, { closedAtMs: scene.nowMs }).run(2).expire([1]);
     expect(scene.lanes()).toMatchObject({
       clients: [
         'a: 0 served 1 holds, 1000 waiting holds, 7000 expired',
         'b: 0 served 2 queued, 7000 served 2 holds',
       ],
-      marks: ['1000 A cut off', '7000 Session expired'],
+      marks: ['1000 a cut off', '7000 Session expired'],
     });
     expect(scene.account).toMatchObject({
       clients: [{ withoutServiceMs: 6_000 }],
@@ -196,7 +197,7 @@ describe('the lanes of the clients', () => {
       'Session 0x8: 0 served 2, 1000 waiting, 1900 served 2',
       'Session 0x7: 0 served 2, 1000 waiting, 1500 served 2',
       '991 other clients: 0 served x991, 1000 waiting x2, 1300 served x991',
-      "7 of Muster's: 0 served x7",
+      "Muster's 7 clients: 0 served x7",
     ]);
   });
 });

@@ -1,9 +1,10 @@
 /** The repairs of a failure: who has made each one, and its texts. */
 
-import type { FaultRecord } from '../../../api/faults/faults.ts';
+import type { FaultRecord, SiteRepair } from '../../../api/faults/faults.ts';
 import type { LaneMark, RepairActor } from '../../../api/history/lanes.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { durationText } from '../../../base/duration-text.ts';
+import { faultCatalogue } from '../../../engine/fault-injection/catalogue.ts';
 import { asTitle, type DisplayText, termText } from '../../../i18n/message.ts';
 import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
 import { repairMessages as messages } from '../../../i18n/messages/repair.en.ts';
@@ -66,18 +67,33 @@ export class RepairActors {
   }
 }
 
+const siteActions: Readonly<Record<SiteRepair['what'], MemberAction>> = {
+  links: messages.repairedLinks,
+  clientLinks: messages.repairedClientLinks,
+  disk: messages.repairedDisk,
+  clock: messages.repairedClock,
+  configuration: messages.corrected,
+  load: messages.stoppedLoad,
+  strays: messages.stoppedStrays,
+};
+
 export function faultRepair(
   { request, members, client }: FaultRecord,
   { ending, atMs }: { readonly ending: Exclude<FaultEnding, 'resolved'>; readonly atMs: number },
 ): Repair {
   const fault = termText(request.fault.kind);
   const by = ending === 'timedOut' ? 'timer' : 'operator';
-  if (ending !== 'repaired')
-    return { atMs, members, by, action: messages.undidFault({ fault }), label: messages.undoneLabel };
-  const action = client
-    ? messages.repairedClient({ client: client.name })
-    : messages.repairedFault({ fault });
-  return { atMs, members, by, action, label: messages.repairedLabel };
+  const { site } = faultCatalogue[request.fault.kind];
+  if (ending !== 'repaired' || site === null)
+    return {
+      atMs,
+      members,
+      by,
+      action: messages.undidFault({ fault }),
+      label: by === 'timer' ? messages.timedOutLabel : messages.undoneLabel,
+    };
+  const action = client ? messages.repairedClient({ client: client.name }) : siteActions[site];
+  return { atMs, members, by, action };
 }
 
 function actionOf({ action, members }: Repair): DisplayText {

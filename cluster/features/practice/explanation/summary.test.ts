@@ -69,7 +69,7 @@ describe('the summary of a failure', () => {
   });
 
   it.each([
-    ['repaired', 'The operator repaired the fault "slow disk" after 2 s.'],
+    ['repaired', 'The operator repaired the disk of member 2 after 2 s.'],
     ['undone', 'The operator undid the fault "slow disk" after 2 s.'],
     ['timedOut', 'The fault\'s timer undid the fault "slow disk" after 2 s.'],
     ['resolved', 'null'],
@@ -129,8 +129,8 @@ describe('the line of the workload', () => {
   it('counts the failed requests of the default traffic', () => {
     const scene = running('mixed').killLeader();
     expect([addSecond(scene, {}), addSecond(scene, { failed: 2 })]).toEqual([
-      'ok: Every request of the traffic was served.',
-      "failed: 4 of the traffic's 44 requests failed or timed out.",
+      'ok: Every request was served.',
+      'failed: 4 of 44 requests failed or timed out.',
     ]);
   });
 

@@ -27,6 +27,8 @@ export class LocalLanes {
   readonly #returning = new Map<number, number | null>();
   /** The position at which the leader has had uncommitted work since `sinceMs`. */
   #pending: { readonly position: string; readonly sinceMs: number } | null = null;
+  /** The term of a leader whose process has ended, until writes are possible again. */
+  #endedTerm: number | null = null;
 
   constructor(isSuspended: (pid: number) => boolean) {
     this.#isSuspended = isSuspended;
@@ -39,9 +41,19 @@ export class LocalLanes {
     );
   }
 
+  /** A slow follower can reply long after the end of the leader that committed the write. That does not end a stop. */
+  acknowledge(atMs: number, term: number): void {
+    if (term !== this.#endedTerm) this.lanes.writes.acknowledge(atMs);
+  }
+
   update(view: EnsembleView, atMs: number): void {
     const members = new Map(view.members.map((member) => [member.id, this.#observe(member, view, atMs)]));
     const state = availabilityOf(view, members);
+    for (const [id, { value }] of members) {
+      const before = this.lanes.stateOf(id);
+      if (before?.state === 'leader' && value.state === 'down') this.#endedTerm = before.term;
+    }
+    if (state === 'available') this.#endedTerm = null;
     const stalledSinceMs = this.#stalledSinceMs(view);
     const changedAtMs = Math.min(atMs, ...[...members.values()].map(({ sinceMs }) => sinceMs));
     const running = view.members.filter(

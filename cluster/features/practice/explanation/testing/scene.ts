@@ -191,16 +191,17 @@ export class Scene {
     });
   }
 
-  /** Acknowledges writes of term 2. */
+  /** Acknowledges writes. */
   write(
     writes: readonly { session: number; counter: number; path: string; kind?: keyof typeof writeKinds }[],
+    term = 2,
   ): this {
     const recorder = new WriteRecorder();
     for (const { session, counter, path, kind = 'change' } of writes) {
       if (kind === 'delete') this.znodes.delete(path);
       else this.znodes.set(path, kind === 'createEphemeral' ? session : 0);
       const bytes = encodePacket((writer) => {
-        writer.writeInt64(2 * epochZxids + counter);
+        writer.writeInt64(term * epochZxids + counter);
         writer.writeInt64(session);
         writer.writeString(path);
       });
