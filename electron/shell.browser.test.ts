@@ -34,7 +34,6 @@ const processes = async () =>
 it('starts an ensemble with the options of muster up', async () => {
   await button(/^Healthy/).waitFor();
   await expect.poll(() => muster.window.evaluate((window) => window.isVisible())).toBe(true);
-  await button('Skip tour').click();
   expect(await muster.page.title()).toBe('orders · Muster');
   expect(await muster.app.evaluate(({ app }) => app.name)).toBe('Muster');
   expect((await muster.command('ensemble.read', {})).settings.preVote).toBe('off');

@@ -30,10 +30,14 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await page.getByRole('button', { name: /Kill the leader/, disabled: false }).waitFor();
     await untilLoaded(page);
     // An overloaded machine can cause an election, whose explanation adds these controls.
-    const controls = (await visibleControls(page)).filter(
-      ({ name }) => !/Step through it|Details/.test(name),
-    );
-    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(42);
+    const controls = (await visibleControls(page))
+      .filter(({ name }) => !/Step through it|Details/.test(name))
+      // A tab list and a radio group count once, like a select. A DOM test fixes the links of the sidebar.
+      .filter(
+        ({ name, isInFrame }) =>
+          !/^(tab|tabpanel|radio) /.test(name) && !(isInFrame && name.startsWith('a ')),
+      );
+    expect(controls.length, controls.map(({ name }) => name).join()).toBeLessThanOrEqual(25);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 

@@ -66,7 +66,7 @@ export function LaneChart(props: {
       >
         <div aria-hidden className="flex grow flex-col overflow-x-clip pt-8.5">
           <LaneAxis scale={scale} marks={data.marks} originMs={props.originMs} clock={clock} />
-          <LaneRows scale={scale} lanes={data.lanes} />
+          <LaneRows scale={scale} {...data} />
           {cursorMs !== null && cursorMs >= fromMs && cursorMs <= toMs && (
             <span
               className="absolute top-6 bottom-0 z-4 -ml-px w-0.5 bg-ink before:absolute before:-left-1 before:size-2.5 before:rounded-full before:bg-ink"

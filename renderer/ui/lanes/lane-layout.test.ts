@@ -8,25 +8,33 @@ const scale = { fromMs: 0, toMs: 100_000, width: 1_000, rem: 16 };
 describe('spans', () => {
   const stopAt = (atMs: number): readonly Span[] => [
     { fromMs: 0, toMs: atMs, style: 'ok', label: 'Acknowledged' },
-    { fromMs: atMs, toMs: atMs + 60, style: 'stopped', label: 'Stopped 60 ms' },
+    { fromMs: atMs, toMs: atMs + 60, style: 'stopped', label: 'Stopped 60 ms', shortLabel: '60 ms' },
     { fromMs: atMs + 60, toMs: 100_000, style: 'ok', label: 'Acknowledged' },
   ];
 
   it('keep a short stop visible, with its label before that of the next span', () => {
-    const { placed, callout } = placeSpans(scale, stopAt(10_000));
-    expect(placed[1]).toMatchObject({ left: 100, width: 3, labelLeft: null });
-    expect(callout).toMatchObject({ left: 103, label: 'Stopped 60 ms' });
-    expect(placed[2]?.labelLeft).toBeGreaterThanOrEqual(callout?.width ?? Number.NaN);
+    const { placed, callout } = placeSpans(scale, stopAt(10_000), []);
+    expect(placed[1]).toMatchObject({ left: 100, width: 3, label: null });
+    expect(callout).toMatchObject({ left: 103, text: 'Stopped 60 ms' });
+    expect(placed[2]?.label?.left).toBeGreaterThanOrEqual(callout?.width ?? Number.NaN);
   });
 
   it('put that label before a stop at the end of the range', () => {
-    const { callout } = placeSpans(scale, stopAt(99_000));
+    const { callout } = placeSpans(scale, stopAt(99_000), []);
     expect(callout && callout.left + callout.width).toBeCloseTo(990);
   });
 
-  it('show it in the span once the zoom gives it room', () => {
-    const { placed, callout } = placeSpans({ ...scale, fromMs: 9_900, toMs: 10_300 }, stopAt(10_000));
-    expect([placed[1], callout]).toMatchObject([{ width: 150, labelLeft: 0 }, null]);
+  it.each([
+    [10_300, 'Stopped 60 ms'],
+    [10_900, '60 ms'],
+  ])('show it in the span once a zoom to %d gives it room', (toMs, text) => {
+    const { placed, callout } = placeSpans({ ...scale, fromMs: 9_900, toMs }, stopAt(10_000), []);
+    expect([placed[1], callout]).toMatchObject([{ label: { left: 0, text } }, null]);
+  });
+
+  it('put a label after the line of a mark that would cross it', () => {
+    const mark: Mark = { atMs: 4_000, label: 'Member 1', text: '', tone: 'bad', icon: X, isMinor: false };
+    expect(placeSpans(scale, stopAt(50_000), [mark]).placed[0]?.label).toMatchObject({ left: 40 });
   });
 });
 

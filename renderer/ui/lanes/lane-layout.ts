@@ -81,8 +81,8 @@ export function placeMarks(scale: Scale, marks: readonly Mark[]): readonly Place
 
 export interface PlacedSpan extends Box {
   readonly span: Span;
-  /** The offset of the label in the span. Null if it has no room. */
-  readonly labelLeft: number | null;
+  /** Its `left` is the offset in the span. Null if the span has no room for a label. */
+  readonly label: (Box & { readonly text: string }) | null;
 }
 
 /** An interruption stays visible, however short it is. */
@@ -91,9 +91,14 @@ export const isInterruption = ({ style }: Span) => interruptions.includes(style)
 const interruptionWidthMin = 3;
 /** A truncated label needs this much room. */
 const labelRemMin = 5.5;
+/** The arrow of a callout. */
+const arrowRem = 0.75;
 
-/** The longest stop that is too short for its label gets the label beside it, as the `callout`. */
-export function placeSpans(scale: Scale, spans: readonly Span[]) {
+/**
+ * A label avoids the lines of the major `marks`. The longest stop that has no room for a label gets one beside it, as
+ * the `callout`.
+ */
+export function placeSpans(scale: Scale, spans: readonly Span[], marks: readonly Mark[]) {
   const boxes = spans
     .filter(({ fromMs, toMs }) => toMs > scale.fromMs && fromMs < scale.toMs)
     .map((span) => {
@@ -101,27 +106,49 @@ export function placeSpans(scale: Scale, spans: readonly Span[]) {
       const width = Math.min(scale.width, positionOf(scale, span.toMs)) - left;
       return { span, left, width: Math.max(width, isInterruption(span) ? interruptionWidthMin : 0) };
     });
-  const [short] = boxes
-    .filter(({ span, width }) => span.style === 'stopped' && width < labelWidth(scale, span))
+  const lines = marks.flatMap(({ atMs, isMinor }) =>
+    isMinor ? [] : { left: positionOf(scale, atMs), width: 0 },
+  );
+  const [longest] = boxes
+    .filter(({ span }) => span.style === 'stopped')
     .sort((a, b) => b.span.toMs - b.span.fromMs - (a.span.toMs - a.span.fromMs));
-  const callout = short === undefined ? null : calloutOf(scale, short);
-  const placed = boxes.map((box): PlacedSpan => {
-    const isCovered = callout !== null && overlaps(callout, { ...box, width: labelWidth(scale, box.span) });
-    const labelLeft =
-      isCovered && callout.left <= box.left + interruptionWidthMin
-        ? callout.left + callout.width - box.left
-        : 0;
-    const end = isCovered && labelLeft === 0 ? Math.min(box.width, callout.left - box.left) : box.width;
-    const fits = end - labelLeft >= Math.min(labelRemMin * scale.rem, labelWidth(scale, box.span));
-    return { ...box, labelLeft: fits && box !== short ? labelLeft : null };
-  });
+  const callout = longest && placeLabel(scale, longest, lines) === null ? calloutOf(scale, longest) : null;
+  const obstacles = callout === null ? lines : [...lines, callout].sort((a, b) => a.left - b.left);
+  const placed = boxes.map((box): PlacedSpan => ({ ...box, label: placeLabel(scale, box, obstacles) }));
   return { placed, callout };
 }
 
-function calloutOf(scale: Scale, { span, left, width }: Omit<PlacedSpan, 'labelLeft'>) {
-  const needed = labelWidth(scale, span);
-  const fitsAfter = left + width + needed <= scale.width;
-  return { label: span.label, width: needed, left: fitsAfter ? left + width : left - needed };
+/** Takes the first free part of the span that has room. The `obstacles` are in order. */
+function placeLabel(
+  scale: Scale,
+  { span, ...box }: Omit<PlacedSpan, 'label'>,
+  obstacles: readonly Box[],
+): PlacedSpan['label'] {
+  const parts: Box[] = [];
+  let left = 0;
+  for (const obstacle of obstacles.filter((it) => overlaps(it, box))) {
+    parts.push({ left, width: obstacle.left - box.left - left });
+    left = Math.max(left, obstacle.left + obstacle.width - box.left);
+  }
+  parts.push({ left, width: box.width - left });
+  const { label, shortLabel } = span;
+  const choices = [
+    { text: label, needed: labelWidth(scale, span) },
+    shortLabel === undefined
+      ? { text: label, needed: labelRemMin * scale.rem }
+      : { text: shortLabel, needed: labelWidth(scale, { ...span, label: shortLabel }) },
+  ];
+  for (const { text, needed } of choices) {
+    const part = parts.find(({ width }) => width >= needed);
+    if (part !== undefined) return { ...part, text };
+  }
+  return null;
+}
+
+function calloutOf(scale: Scale, { span, left, width }: Omit<PlacedSpan, 'label'>) {
+  const needed = labelWidth(scale, span) + arrowRem * scale.rem;
+  const isAfter = left + width + needed <= scale.width;
+  return { text: span.label, width: needed, left: isAfter ? left + width : left - needed, isAfter };
 }
 
 /** The shortest range that can be shown. */

@@ -18,6 +18,8 @@ export type SpanStyle =
 export interface Span extends TimeRange {
   readonly style: SpanStyle;
   readonly label: string;
+  /** Replaces a label that has no room. */
+  readonly shortLabel?: string;
   readonly icon?: LucideIcon;
 }
 

@@ -2,12 +2,12 @@
 import { memo } from 'react';
 import { classNames } from '../class-names.ts';
 import { isInterruption, placeSpans, type Scale } from './lane-layout.ts';
-import type { Lane, SpanStyle } from './lane-model.ts';
+import type { Lane, Mark, SpanStyle } from './lane-model.ts';
 
 const styles: Readonly<Record<SpanStyle, string>> = {
   ok: 'bg-ok-soft text-ok',
   held: 'bg-ok font-semibold text-surface',
-  neutral: 'bg-line/55 text-ink-2',
+  neutral: 'bg-[color-mix(in_srgb,var(--line)_55%,var(--surface))] text-ink-2',
   leader: 'bg-accent font-semibold text-on-accent',
   impairedLeader: 'bg-accent-soft bg-striped font-semibold text-accent',
   warn: 'bg-warn-soft font-medium text-warn ring-1 ring-warn/35 ring-inset',
@@ -42,40 +42,50 @@ export function LaneNames({ lanes }: { readonly lanes: readonly Lane[] }) {
 /** Memoized because the cursor moves in every frame of a replay. */
 export const LaneRows = memo(function LaneRows(props: {
   readonly lanes: readonly Lane[];
+  readonly marks: readonly Mark[];
   readonly scale: Scale;
 }) {
   return props.lanes.map(({ key, spans }, index) => {
-    const { placed, callout } = placeSpans(props.scale, spans);
+    const { placed, callout } = placeSpans(props.scale, spans, props.marks);
     return (
       <div key={key} data-lane={key} className={rowClass(props.lanes, index)}>
-        {placed.map(({ span, left, width, labelLeft }) => (
+        {placed.map(({ span, left, width, label }) => (
           <span
             key={span.fromMs}
             title={span.label}
             className={classNames(
               'absolute inset-y-0 flex items-center gap-1 overflow-hidden rounded-xs',
-              labelLeft === null && 'justify-center',
+              label === null && 'justify-center',
               (width < solidWidthMax && solidStyles[span.style]) || styles[span.style],
               isInterruption(span) && 'z-1',
             )}
             style={{
               left,
               width: width < solidWidthMax ? width : width - 1,
-              paddingLeft: labelLeft === null ? 0 : labelLeft + 6,
+              paddingLeft: label === null ? 0 : label.left + 5,
+              paddingRight: label === null ? 0 : width - label.left - label.width,
             }}
           >
-            {span.icon && (labelLeft !== null || width >= iconWidthMin) && (
+            {span.icon && (label !== null || width >= iconWidthMin) && (
               <span.icon size="0.75rem" className="shrink-0" />
             )}
-            {labelLeft !== null && <span className="truncate">{span.label}</span>}
+            {label !== null && <span className="truncate">{label.text}</span>}
           </span>
         ))}
         {callout !== null && (
           <span
-            className="absolute inset-y-0 z-1 flex items-center justify-center bg-surface font-semibold whitespace-nowrap text-bad"
+            className={classNames('absolute z-3 flex items-center', !callout.isAfter && 'flex-row-reverse')}
             style={{ left: callout.left, width: callout.width }}
           >
-            {callout.label}
+            <span
+              className={classNames(
+                'border-y-4 border-y-transparent',
+                callout.isAfter ? 'border-r-8 border-r-bad' : 'border-l-8 border-l-bad',
+              )}
+            />
+            <span className="rounded-full border border-bad bg-surface px-1.5 leading-3 font-semibold whitespace-nowrap text-bad">
+              {callout.text}
+            </span>
           </span>
         )}
       </div>

@@ -38,11 +38,11 @@ export function RemoteOverview() {
       <ProblemBanner remote={remote} />
       {remote.findings.some(({ impact }) => impact !== 'nothing') && <DiagnoseOutage remote={remote} />}
       {remote.servers.length > 1 && <RemoteRing remote={remote} />}
+      <OverviewTabs tables={[]} first="timeline" laneCount={1 + remote.servers.length} />
       <RemoteFindings findings={remote.findings} />
       <div className="shrink-0 overflow-hidden rounded-lg border border-line">
         <RemoteServerTable servers={remote.servers} />
       </div>
-      <OverviewTabs tables={[]} first="timeline" laneCount={1 + remote.servers.length} />
       <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
       <RestartPanel remote={remote} />
       <ConnectionBackupsPanel remote={remote} />

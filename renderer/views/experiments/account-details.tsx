@@ -58,7 +58,13 @@ function Answers({ failure }: { readonly failure: FailureExplanation }) {
       clients,
       account?.clients.some(({ end }) => end !== null) || Boolean(account?.outstanding?.length),
     ],
+    [
+      'experiment.traffic',
+      account?.summary?.workload?.text,
+      account?.summary?.workload?.verdict === 'failed',
+    ],
     ['experiment.repair', account?.summary?.repair ?? undefined, false],
+    ['account.comparison', account?.summary?.comparison?.text, false],
   ] as const;
   return (
     <div className="flex flex-col gap-1">

@@ -12,8 +12,36 @@ const verdictStyles = {
   unknown: { icon: CircleHelp, color: 'text-warn' },
 } as const;
 
+const wordsMax = 50;
+/** The words of the figures and the links, of the button that dismisses a loss, and of the comparison. */
+const fixedWords = { frame: 17, dismissal: 2, comparison: 9 };
+
+const countWords = (text: DisplayText) => String(text).split(' ').length;
+
+/**
+ * Leaves the parts that would exceed `wordsMax` to the details. The headline and the losses always stay. The repair
+ * goes first, because the timeline also shows it. English is counted, so that both languages show the same parts.
+ */
+function withinWordLimit(summary: FailureSummary): FailureSummary {
+  const { headline, losses, comparison, workload, repair } = summary;
+  let words = fixedWords.frame + (losses.length > 0 ? fixedWords.dismissal : 0);
+  for (const text of [headline, ...losses]) words += countWords(text);
+  function fits(count: number): boolean {
+    if (words + count > wordsMax) return false;
+    words += count;
+    return true;
+  }
+  const isCompared = comparison !== null && fits(fixedWords.comparison);
+  return {
+    ...summary,
+    comparison: isCompared ? comparison : null,
+    workload: workload !== null && fits(countWords(workload.text)) ? workload : null,
+    repair: repair !== null && fits(countWords(repair)) ? repair : null,
+  };
+}
+
 export function AccountSummary(props: { readonly summary: FailureSummary; readonly isByAutopilot: boolean }) {
-  const { losses, workload, repair, comparison } = props.summary;
+  const { losses, workload, repair, comparison } = withinWordLimit(props.summary);
   return (
     <>
       <Figures summary={props.summary} />
@@ -22,9 +50,7 @@ export function AccountSummary(props: { readonly summary: FailureSummary; readon
           <Line key={String(loss)} icon={TriangleAlert} color="text-bad" text={loss} />
         ))}
         {workload !== null && <Line {...verdictStyles[workload.verdict]} text={workload.text} />}
-        {repair !== null && comparison === null && (
-          <Line icon={props.isByAutopilot ? Bot : Wrench} color="text-ok" text={repair} />
-        )}
+        {repair !== null && <Line icon={props.isByAutopilot ? Bot : Wrench} color="text-ok" text={repair} />}
       </ul>
       {comparison !== null && <Comparison comparison={comparison} />}
     </>
@@ -57,12 +83,12 @@ function Figures({
   ] as const;
   const colors = { ok: 'bg-canvas text-ok', warn: 'bg-warn-soft text-warn', bad: 'bg-bad-soft text-bad' };
   return (
-    <dl className="grid grid-cols-[repeat(3,auto)] gap-1.5 @max-sm:grid-cols-3">
+    <dl className="grid grid-cols-[repeat(3,auto)] gap-1.5 wrap-normal">
       {figures.map(({ label, value, tone }) => (
         <div
           key={label}
           className={classNames(
-            'flex flex-col justify-between rounded-md px-2.5 pt-1 pb-0.5',
+            'flex flex-col justify-between rounded-md px-2.5 pt-1 pb-0.5 @max-sm:px-1.5',
             value === null ? 'bg-canvas bg-hatched text-ink-2' : colors[tone],
           )}
         >

@@ -186,6 +186,19 @@ describe('the experiments', () => {
     expect(screen.getByRole('timer').textContent).toBe('in 3 s');
   });
 
+  it("count down to the expiry of a lock holder's session, and offer no repair before it", async () => {
+    const title = 'Wait until the session of client-a expires';
+    const step = { ...startStep, kind: 'wait', title, calls: [], dueAtMs: noon + 6_000 };
+    scripted.server.responses.set('recovery.next', step);
+    await open();
+    await scripted.advance(2_000);
+    const next = within(screen.getByRole('region', { name: 'Next step' }));
+    expect(next.getByText(title).textContent).toBe(`${title}in 4 s`);
+    expect(next.queryByRole('button')).toBeNull();
+    await scripted.advance(5_000);
+    expect(next.queryByRole('timer')).toBeNull();
+  });
+
   it('slow a link on ZooKeeper, whose disk Muster cannot slow', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
     await open();
@@ -347,6 +360,19 @@ describe('the account', () => {
   ])('does not show %j as an exact figure', async (change, expected) => {
     await show(change);
     expect(figures()).toEqual(expected);
+  });
+
+  it('has at most 50 words, and leaves the other lines to the details, but no loss', async () => {
+    const losses = [...summary.losses, 'The ephemeral znode /workers/a was lost.'];
+    const account = await show({ losses });
+    const words = account.getAllByText(/\S/).flatMap(({ textContent }) => textContent.trim().split(' '));
+    expect(words.length).toBeLessThanOrEqual(50);
+    expect(account.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
+      ...losses,
+      summary.workload?.text,
+    ]);
+    await click('Details');
+    within(await screen.findByRole('dialog')).getByText(String(summary.repair));
   });
 
   it('compares the times to health', async () => {

@@ -33,7 +33,8 @@ export function describeLanes(lanes: Lanes, shown: TimeRange, wording: Wording):
   function withLength(span: Span): Span {
     if (span.style !== 'stopped' || lanes.isCoarse) return span;
     const isCut = span.fromMs <= lanes.fromMs || span.toMs >= lanes.toMs;
-    return { ...span, label: `${span.label} ${isCut ? '≥ ' : ''}${duration(span.toMs - span.fromMs)}` };
+    const length = `${isCut ? '≥ ' : ''}${duration(span.toMs - span.fromMs)}`;
+    return { ...span, label: `${span.label} ${length}`, shortLabel: length };
   }
 
   function spansOf<Source extends TimeRange & { readonly state: string }>(
@@ -113,21 +114,27 @@ function describeMember(t: Translate, { state, term, condition }: MemberSpan): A
   if (state === 'unknown') return null;
   const appearance = memberStates[state];
   const parts = [t(appearance.label), ...(term === null ? [] : [t('overview.termOf', { term })])];
-  if (condition === null || appearance.style === 'down') return { ...appearance, label: parts.join(' · ') };
+  if (condition === null || appearance.style === 'down')
+    return { ...appearance, label: parts.join(' · '), shortLabel: t(appearance.label) };
   return {
     ...appearance,
     ...(condition === 'cutOff' && state !== 'leader' && { icon: Unplug }),
     style: state === 'leader' ? 'impairedLeader' : 'warn',
     label: [t(conditionLabels[condition]), ...parts].join(' · '),
+    shortLabel: t(conditionLabels[condition]),
   };
 }
 
-function describeClient(t: Translate, lane: ClientLane, span: ClientSpan): Appearance | null {
+/** `isPeak`: fewer than `count` clients waited during a part of the span. */
+type PeakSpan = ClientSpan & { readonly isPeak?: boolean };
+
+function describeClient(t: Translate, lane: ClientLane, span: PeakSpan): Appearance | null {
   const { state, count, member, lock } = span;
   const isGroup = lane.kind !== 'client';
   if (state === 'unknown') return null;
+  const some = span.isPeak ? 'lanes.mostWaiting' : 'lanes.someWaiting';
   if (state === 'waiting')
-    return { style: 'stopped', label: isGroup ? t('lanes.someWaiting', { count }) : t('lanes.waiting') };
+    return { style: 'stopped', label: isGroup ? t(some, { count }) : t('lanes.waiting') };
   if (state === 'expired')
     return {
       style: 'down',
@@ -140,9 +147,11 @@ function describeClient(t: Translate, lane: ClientLane, span: ClientSpan): Appea
 }
 
 /** The clients of a group begin and end their waits at different times. One span then shows the most that waited. */
-function withPeakCounts(spans: readonly ClientSpan[]): readonly ClientSpan[] {
-  return joinAdjacent(spans, (a, b) =>
-    a.state === 'waiting' && b.state === 'waiting' ? { ...a, count: Math.max(a.count, b.count) } : null,
+function withPeakCounts(spans: readonly ClientSpan[]): readonly PeakSpan[] {
+  return joinAdjacent<PeakSpan>(spans, (a, b) =>
+    a.state === 'waiting' && b.state === 'waiting'
+      ? { ...a, count: Math.max(a.count, b.count), isPeak: a.isPeak || a.count !== b.count }
+      : null,
   );
 }
 
