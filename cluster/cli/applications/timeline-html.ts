@@ -69,5 +69,5 @@ ${lane('Writes', writes, ({ state }) => looks[state])}
 ${members.map(({ member, spans }) => lane(`Member ${member}`, spans, ({ state }) => looks[state]))}
 ${clients.map(({ name, spans }) => lane(escapeControls(String(name)), spans, clientLook))}
 <span></span><div class="axis">${[fromMs, (fromMs + toMs) / 2, toMs].map((atMs) => html`<span>${seconds(atMs)}</span>`)}</div></div>
-<ol class="marks">${ordered.map(({ atMs, text }) => html`<li>${seconds(atMs)}: ${escapeControls(String(text))}</li>`)}</ol>`;
+<ol class="marks">${ordered.map(({ atMs, text }) => html`<li>${escapeControls(String(text))} <small>(${seconds(atMs)})</small></li>`)}</ol>`;
 }

@@ -12,6 +12,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   lostFirstReply: 'The reply to the first {request} is lost',
   lostReply: 'The reply to a repeated {request} is lost',
   replyWasLost: 'The reply to {request} on {path} was lost.',
+  undone: 'Muster undid the fault.',
 
   registrations: { one: '1 ephemeral znode', other: '{count} ephemeral znodes' },
   candidates: { one: '1 candidate', other: '{count} candidates' },
@@ -71,7 +72,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
     'The application is connected, but has not set the watch again. Set it after every reconnection, and repeat a request that ConnectionLoss has interrupted.',
   stoppedAdvice: 'Check that the loop which sends this request continues after an error.',
   duplicateAdvice:
-    'Put a unique id in the name of the znode, and look for it among the children before creating another one.',
+    'After an error, find the znode that the session already has, and use or delete it before creating another one. A unique id in its name identifies it.',
   exitAdvice: 'If a service manager restarts this application in production, add --restart.',
   controlExitAdvice: 'No fault was injected. Check the command and its output.',
   connectAdvice:

@@ -14,6 +14,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   lostFirstReply: '第一个 {request} 的响应丢失',
   lostReply: '一个重复发送的 {request} 的响应丢失',
   replyWasLost: '对 {path} 的 {request} 的响应已丢失。',
+  undone: 'Muster 撤销了故障。',
 
   registrations: '{count} 个临时 znode',
   candidates: '{count} 个候选者',
@@ -54,7 +55,8 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   createAdvice: 'Muster 没有看到替代它的创建。请在每个新会话中重新创建，并重试被 ConnectionLoss 中断的请求。',
   watchAdvice: '应用已连接，但没有重新设置监视。请在每次重连后设置监视，并重试被 ConnectionLoss 中断的请求。',
   stoppedAdvice: '请检查发送该请求的循环在出错后是否继续。',
-  duplicateAdvice: '请在 znode 的名称中加入唯一标识，并在再次创建前先在子节点中查找它。',
+  duplicateAdvice:
+    '出错后，请先找到会话已创建的 znode，继续使用或将其删除，然后再创建新的。可在名称中加入唯一标识以便识别。',
   exitAdvice: '如果生产环境中由服务管理器重启该应用，请加上 --restart。',
   controlExitAdvice: '此时没有注入故障。请检查命令及其输出。',
   connectAdvice:

@@ -48,8 +48,8 @@ export function ClientTestPanel({
   return (
     <div className="flex flex-col gap-3">
       <section aria-label={t('faults.test.start')} className="flex flex-col gap-2">
-        <div className="flex flex-wrap items-start justify-end gap-x-3 gap-y-2">
-          <p className="min-w-48 flex-1 text-xs text-ink-2">{t('faults.test.hint')}</p>
+        <div className="flex flex-wrap items-start gap-x-3 gap-y-2">
+          <p className="min-w-0 grow basis-48 text-xs text-ink-2">{t('faults.test.hint')}</p>
           <Button
             changes
             tone={isRunning ? 'plain' : 'primary'}
@@ -107,7 +107,7 @@ function Round(
   const [tone, label] = statuses[props.status];
   return (
     <li className="flex flex-col gap-0.5 py-1.5 wrap-anywhere">
-      <div className="flex items-start justify-between gap-2">
+      <div className="flex flex-wrap items-start justify-between gap-x-2">
         <span>
           <ServerText text={props.fault} />
         </span>

@@ -61,10 +61,15 @@ export class CommandRun {
     const { ensemble, record } = this.observation;
     const range = { failure: null, fromMs: record.startedAtMs, toMs: Date.now(), clients: clientLanes };
     const read = ensemble.explanations.readLanes(range);
-    if (!read.ok || record.lostReply === null) return read.ok ? read.value : null;
+    if (!read.ok) return null;
+    // The account takes the end of a fault for an operator's repair, and does not know the cause of a lost reply.
+    const marks = read.value.marks.map((mark) =>
+      mark.kind === 'repair' ? { ...mark, text: messages.undone } : mark,
+    );
+    if (record.lostReply === null) return { ...read.value, marks };
     const { request, atMs } = record.lostReply;
     const text = messages.replyWasLost({ request: request.kind, path: request.path });
-    const mark = { kind: 'fault', atMs, members: [], label: text, text, by: null } as const;
-    return { ...read.value, marks: [mark, ...read.value.marks] };
+    const loss = { kind: 'fault', atMs, members: [], label: text, text, by: null } as const;
+    return { ...read.value, marks: [loss, ...marks.filter(({ kind }) => kind !== 'fault')] };
   }
 }

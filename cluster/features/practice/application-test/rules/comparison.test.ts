@@ -152,6 +152,14 @@ describe('what an application repeats', () => {
     expect(hasEvidence(expectationFrom(record(start)))).toBe(false);
   });
 
+  it('does not include the requests with which it creates a container again', () => {
+    const sends: Request[] = [
+      ['exists', '/l'],
+      ['create-container', '/l/locks'],
+    ];
+    expect(hasEvidence(expectationFrom(record(() => [{ sends }])))).toBe(false);
+  });
+
   it('may end if a longer control ends it too', () => {
     const writer =
       (steps: number): Script =>

@@ -80,8 +80,8 @@ export function expectationOf(
     control,
     holdings,
     repeated,
-    // A client sets a watch only while it has to wait, and creates a container only if the server has removed it.
-    activities: new Map([...repeated].filter(([, { kind }]) => !/watch|container/i.test(kind))),
+    // A client sets a watch only while it has to wait.
+    activities: new Map([...repeated].filter(([, { kind }]) => !/watch/i.test(kind))),
     known: new Set([...control.holdings.keys(), ...control.activities.keys()]),
     growing,
     connected: samples.reduce((lowest, it) => Math.min(lowest, it.connected), samples[0]?.connected ?? 0),
@@ -108,9 +108,13 @@ export function mayRepeat({ activities, tested }: RunRecord, nowMs: number): boo
 function repeatedActivities(control: RunRecord, toMs: number): ReadonlyMap<string, ExpectedActivity> {
   const repeated = new Map<string, ExpectedActivity>();
   const covered = new Set<string>();
+  // When the server has removed an empty container, a client looks for its ancestors and creates it again.
+  const recreates = [...control.activities.values()].some(
+    ({ kind, occurrences }) => kind === 'create-container' && occurrences.length >= occurrencesMin - 1,
+  );
   for (const [key, { kind, path, siblings, occurrences, bySession }] of control.activities) {
     const periodMs = control.tested.has(key) ? periodOf(occurrences, toMs) : null;
-    if (periodMs === null) continue;
+    if (periodMs === null || kind === 'create-container' || (recreates && kind === 'exists')) continue;
     const isContested = contestedKinds.includes(kind) || (key.endsWith('*') && !kind.endsWith('sequential'));
     const periods = isContested
       ? []

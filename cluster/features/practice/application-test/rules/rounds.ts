@@ -70,9 +70,7 @@ function lostReplies(
     title: (isFirst ? messages.lostFirstReply : messages.lostReply)({ request }),
     fault: { kind: 'lostReply', request, isFirst },
   });
-  // Whether a container has to be created again depends on the server.
-  const isRepeated =
-    request !== 'create-container' && [...repeated.values()].some(({ kind }) => kind === request);
+  const isRepeated = [...repeated.values()].some(({ kind }) => kind === request);
   if (start === 'unobserved') return isRepeated ? [round(`lose-${request}`, false)] : [];
   const isFirstRepeated = [exactKey, siblingsKey].some((keyOf) => repeated.has(keyOf(request, first.path)));
   return [
