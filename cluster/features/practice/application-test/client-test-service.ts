@@ -6,7 +6,7 @@ import { fail, ok } from '../../../base/result.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import { joinText } from '../../../i18n/message.ts';
 import {
-  applicationTestErrors as errors,
+  applicationTestErrors,
   applicationTestMessages as messages,
 } from '../../../i18n/messages/application-test.en.ts';
 import type { ObservedSession } from '../client-history/session-history.ts';
@@ -43,14 +43,14 @@ export class ClientTestService {
   async start(target: string): Outcome<null> {
     const { faults, explanations } = this.#source;
     const found = await faults.findClients(target);
-    if (this.view?.isRunning) return fail(errors.alreadyRunning({ client: this.view.client }));
+    if (this.view?.isRunning) return fail(applicationTestErrors.alreadyRunning({ client: this.view.client }));
     if (this.#source.view().health.level !== 'healthy' || faults.open.length > 0)
-      return fail(errors.notReady());
+      return fail(applicationTestErrors.notReady());
     if (!found.ok) return found;
     const foreign = found.value.find(
       ({ session }) => explanations.clients.sessions.get(session)?.role !== 'application',
     );
-    if (foreign !== undefined) return fail(errors.notAnApplication({ client: foreign.name }));
+    if (foreign !== undefined) return fail(applicationTestErrors.notAnApplication({ client: foreign.name }));
     this.#own = new Set(found.value.map(({ session }) => session));
     this.#controller = new AbortController();
     const client = shortList(found.value.map(({ name }) => name));

@@ -9,7 +9,7 @@ import { durationText } from '../../../../base/duration-text.ts';
 import type { StopAsync } from '../../../../base/scope.ts';
 import { errorText } from '../../../../i18n/error.ts';
 import {
-  applicationTestErrors as errors,
+  applicationTestErrors,
   applicationTestMessages as messages,
 } from '../../../../i18n/messages/application-test.en.ts';
 import type { RunRecord } from '../rules/run-record.ts';
@@ -59,7 +59,7 @@ export class Application {
     const [program = '', ...args] = this.#options.command.map((word) => this.#withConnect(word));
     const failed = (failure: unknown) => {
       const problem = spawnProblems[(failure as NodeJS.ErrnoException).code ?? ''] ?? errorText(failure);
-      this.error = errors.cannotStart({ program, problem });
+      this.error = applicationTestErrors.cannotStart({ program, problem });
       this.#unfinished.delete(instance);
     };
     // Node throws some errors of the system call, and emits the others.
