@@ -47,7 +47,7 @@ export async function observeControl(
   if (connectedAtMs === null) {
     const duration = durationText(options.connectTimeoutMs);
     const text = isOver() ? messages.endedUnconnected : messages.neverConnected({ duration });
-    const advice = messages.connectAdvice({ placeholder: connectPlaceholder });
+    const advice = crashes().length > 0 ? null : messages.connectAdvice({ placeholder: connectPlaceholder });
     return fail([{ kind: 'noEvidence', text, advice }, ...crashes()]);
   }
   const end = () => ({ atMs: Date.now(), isFinished: isFinished(observation, options) });

@@ -160,6 +160,16 @@ describe('what an application repeats', () => {
     expect(hasEvidence(expectationFrom(record(() => [{ sends }])))).toBe(false);
   });
 
+  it.each([
+    [['a', 'b'], ['activity']],
+    [['a', 'b', 'c', 'd', 'e'], []],
+  ])('is compared for each of the siblings %j only if they are few', (names, expected) => {
+    const writer =
+      (used: readonly string[]): Script =>
+      (step) => [{ sends: [['setData', `/keys/${used[step % used.length]}`]] }];
+    expect(kinds(writer(names), writer(names.slice(1)))).toEqual(expected);
+  });
+
   it('may end if a longer control ends it too', () => {
     const writer =
       (steps: number): Script =>

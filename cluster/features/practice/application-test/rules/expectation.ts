@@ -7,6 +7,8 @@ import type { Activity, RunRecord, Sample } from './run-record.ts';
 /** The control lasts at least this long after the application's last change. */
 export const observationMs = 8_000;
 const occurrencesMin = 3;
+/** A client may choose at random among more siblings than this, so their requests are compared together. */
+const siblingsApartMax = 3;
 const pauseMinMs = 1_500;
 /** Another session can do these first, so only one has to succeed. */
 const contestedKinds: readonly RequestKind[] = ['create', 'create-ephemeral', 'delete', 'multi'];
@@ -75,6 +77,10 @@ export function expectationOf(
     if (count > 0)
       holdings.set(key, { kind, count, isSteady, paths: paths.filter((it) => !unused.includes(it)) });
   }
+  const connectedAtMs = control.connectedAtMs ?? atMs;
+  // An application that never stops changing has no end of its start.
+  const startedAtMs =
+    fromMs === control.changedAtMs ? fromMs : Math.min(control.changedAtMs, connectedAtMs + observationMs);
   const repeated = isFinished ? new Map<string, ExpectedActivity>() : repeatedActivities(control, atMs);
   return {
     control,
@@ -87,10 +93,7 @@ export function expectationOf(
     connected: samples.reduce((lowest, it) => Math.min(lowest, it.connected), samples[0]?.connected ?? 0),
     ended: control.ends.filter((end) => end.atMs <= atMs).length,
     isFinished,
-    startMs: Math.max(
-      0,
-      (isFinished ? atMs : Math.min(control.changedAtMs, atMs)) - (control.connectedAtMs ?? atMs),
-    ),
+    startMs: Math.max(0, (isFinished ? atMs : startedAtMs) - connectedAtMs),
   };
 }
 
@@ -107,7 +110,7 @@ export function mayRepeat({ activities, tested }: RunRecord, nowMs: number): boo
 
 function repeatedActivities(control: RunRecord, toMs: number): ReadonlyMap<string, ExpectedActivity> {
   const repeated = new Map<string, ExpectedActivity>();
-  const covered = new Set<string>();
+  const bySiblings = new Map<string, readonly string[]>();
   // When the server has removed an empty container, a client looks for its ancestors and creates it again.
   const recreates = [...control.activities.values()].some(
     ({ kind, occurrences }) => kind === 'create-container' && occurrences.length >= occurrencesMin - 1,
@@ -125,9 +128,10 @@ function repeatedActivities(control: RunRecord, toMs: number): ReadonlyMap<strin
       count: Math.max(1, periods.length),
       periodMs: Math.max(periodMs, ...periods),
     });
-    if (key !== siblings) covered.add(siblings);
+    if (key !== siblings) bySiblings.set(siblings, [...(bySiblings.get(siblings) ?? []), key]);
   }
-  for (const key of covered) repeated.delete(key);
+  for (const [siblings, keys] of bySiblings)
+    for (const key of keys.length > siblingsApartMax ? keys : [siblings]) repeated.delete(key);
   return repeated;
 }
 

@@ -10,6 +10,7 @@ import { ephemeralKind, exactKey, type HoldingKind, siblingsKey } from './keys.t
 const occurrenceMs = 250;
 /** Beyond this, a request is recorded only together with those to its siblings. */
 const exactActivitiesMax = 20_000;
+const fillingPerOccurrenceMin = 5;
 const checksumsMax = 100_000;
 
 export interface SessionState {
@@ -163,9 +164,7 @@ export class RunRecord {
     if (outcome === 'nodeExists' || outcome === 'refused') return;
     const siblings = siblingsKey(kind, path);
     if (session.isTested) {
-      // An application that fills the tree has not finished its start.
-      const isFilling = kind === 'create' && !this.activities.has(siblingsKey('delete', path));
-      if (isFilling || !this.tested.has(siblings)) this.changedAtMs = atMs;
+      if (this.#isFilling(request, siblings) || !this.tested.has(siblings)) this.changedAtMs = atMs;
       if (!this.firstRequests.has(kind)) this.firstRequests.set(kind, { path, atMs });
     }
     const exact = exactKey(kind, path);
@@ -186,6 +185,13 @@ export class RunRecord {
     this.#followSequential(request, session.id);
     if (outcome === 'lost')
       this.lostReply ??= { request, session: session.id, atMs, later: [], isRemoved: false };
+  }
+
+  /** An application that creates znodes quickly, and deletes none, has not finished its start. */
+  #isFilling({ kind, path }: TracedRequest, key: string): boolean {
+    const creates = kind === 'create' ? this.activities.get(key) : undefined;
+    if (creates === undefined || this.activities.has(siblingsKey('delete', path))) return false;
+    return creates.count > fillingPerOccurrenceMin * creates.occurrences.length;
   }
 
   #followSequential(request: TracedRequest, session: string): void {
