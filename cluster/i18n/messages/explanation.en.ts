@@ -11,7 +11,7 @@ export const explanationMessages = defineMessages('explanation', {
   epoch: 'epoch {term}',
 
   killed: { one: '{who} was killed', other: '{who} were killed' },
-  killedBySignal: '{who} was killed with SIGKILL',
+  killedBySignal: { one: '{who} was killed with SIGKILL', other: '{who} were killed with SIGKILL' },
   wentDown: '{who} went down',
   signalled: 'the process of {who} was ended by {signal}',
   exited: 'the process of {who} exited with code {code}',
@@ -19,7 +19,7 @@ export const explanationMessages = defineMessages('explanation', {
   failed: '{who} went down with an error ({reason})',
   stopped: { one: '{who} was shut down', other: '{who} were shut down' },
   paused: { one: '{who} was suspended', other: '{who} were suspended' },
-  pausedBySignal: '{who} was suspended with SIGSTOP',
+  pausedBySignal: { one: '{who} was suspended with SIGSTOP', other: '{who} were suspended with SIGSTOP' },
   suspended: 'the process of {who} was suspended by a signal',
   isolated: {
     one: '{who} was cut off from the other members',

@@ -25,8 +25,7 @@ export const repairMessages = defineMessages('repair', {
   undidFault: 'undid the fault "{fault}"',
   beganRecovery: 'began a forced recovery',
   beganRebuild: 'began a rebuild',
-  timedOutLabel: 'Undone by its timer',
-  undoneLabel: 'Fault undone',
+  undoneLabel: 'undid the fault',
 
   done: '{actor} {action}.',
   doneAfter: '{actor} {action} after {duration}.',

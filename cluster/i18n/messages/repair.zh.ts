@@ -26,8 +26,7 @@ export const repair: Translation<typeof repairMessages> = {
   undidFault: '撤销了“{fault}”故障',
   beganRecovery: '发起了强制恢复',
   beganRebuild: '发起了重建',
-  timedOutLabel: '故障到期撤销',
-  undoneLabel: '故障已撤销',
+  undoneLabel: '撤销了故障',
 
   done: '{actor}{action}。',
   doneAfter: '{duration}后，{actor}{action}。',

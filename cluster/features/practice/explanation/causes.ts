@@ -84,7 +84,9 @@ export function faultCause({
   if (fault.kind === 'pause') return pauseCause(members, atMs);
   const isCut = fault.kind === 'partition' || (fault.kind === 'client' && fault.how === 'cut');
   const label: Phrase = ({ who }) =>
-    isCut ? laneMessages.cutOff({ who: client?.name ?? who }) : termText(fault.kind);
+    isCut
+      ? laneMessages.cutOff({ who: client?.name ?? who })
+      : laneMessages.fault({ fault: termText(fault.kind), who: client?.name ?? who });
   const text: Phrase = ({ who, count }) => faultEffect(fault, client?.name ?? who, count);
   return {
     kind: 'fault',
@@ -126,14 +128,16 @@ export function describeCause(cause: Cause): DisplayText {
 
 export function labelOf(cause: Cause): DisplayText {
   const { label, members } = cause;
-  return titleOf(
-    label?.({ who: nameMembers(members), count: members.length }) ?? laneMessages.failure,
-    cause,
-  );
+  const who = nameMembers(members);
+  const symptom =
+    members.length === 0 ? laneMessages.failure : laneMessages.fault({ fault: laneMessages.failure, who });
+  return titleOf(label?.({ who, count: members.length }) ?? symptom, cause);
 }
 
 /** What has happened, without the members to which it has happened. */
 const effectOf = ({ text }: Cause) => String(text({ who: '', count: 1 }));
+
+export const isSameEffect = (a: Cause, b: Cause): boolean => effectOf(a) === effectOf(b);
 
 const hitsLeader = ({ members, leader = null }: Cause) => leader !== null && members.includes(leader);
 

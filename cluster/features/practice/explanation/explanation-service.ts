@@ -186,7 +186,7 @@ export class ExplanationService {
   addTraffic(report: TrafficReport): void {
     if (report.writes.length > 0) {
       const term = epochOf(highestZxid([report]));
-      for (const local of [this.#local, this.#visible]) local?.acknowledge(report.atMs, term);
+      for (const local of [this.#local, this.#visible]) local?.acknowledge(report, term);
     }
     this.#effects.addTraffic(report);
   }
@@ -253,9 +253,13 @@ export class ExplanationService {
     else this.#addSymptom(event);
     const mitigation = this.#actors.addEvent(event);
     if (mitigation !== null) this.open?.repairs.add(mitigation);
-    if (kind !== 'leaderElected' || member === null) return;
+    if (kind === 'leaderElected' && member !== null) this.#addElection(member, Number(facts['term']), atMs);
+  }
+
+  #addElection(member: number, term: number, reportedAtMs: number): void {
+    const atMs = this.#local.electedAtMs(term, reportedAtMs);
     const text = this.open?.outcome.elected(
-      { id: member, term: Number(facts['term']) },
+      { id: member, term },
       { atMs, engine: this.#source.view().engine },
     );
     const label = laneMessages.elected({ member });

@@ -19,6 +19,7 @@ import {
   describeCause,
   headlineOf,
   isObservedCause,
+  isSameEffect,
   labelOf,
   namedCauses,
   signatureOf,
@@ -28,7 +29,7 @@ import { ClientImpact } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
 import { RecoveryOutcome } from './recovery-outcome.ts';
-import { describeRepair, type Repair, repairMark, summarizeRepairs } from './repairs.ts';
+import { describeRepair, isSameRepair, type Repair, repairMark, summarizeRepairs } from './repairs.ts';
 import { describeState, ServiceOutcome } from './service-outcome.ts';
 import { type Note, Synchronizations } from './synchronizations.ts';
 import { WorkloadOutcome } from './workload-outcome.ts';
@@ -36,8 +37,8 @@ import { WorkloadOutcome } from './workload-outcome.ts';
 const causesMax = 50;
 /** The lanes of a failure begin and end this share of its length outside it, within these limits. */
 const margin = { share: 0.1, minMs: 1_000, maxMs: 10_000 };
-/** Sessions that expire within this time share a mark. */
-const expiriesJoinedMs = 1_000;
+/** Equal events within this time share a mark. */
+const joinedMs = 1_000;
 
 type AccountEvent = FailureAccount['events'][number];
 
@@ -126,13 +127,13 @@ export class Failure {
   }
 
   get laneMarks(): readonly LaneMark[] {
-    const faults = namedCauses(this.#causes).map((cause): LaneMark => {
+    const faults = joinSimultaneous(namedCauses(this.#causes), isSameEffect).map((cause): LaneMark => {
       const { atMs, members } = cause;
       return { kind: 'fault', atMs, members, label: labelOf(cause), text: describeCause(cause), by: null };
     });
     return [
       ...faults,
-      ...this.repairs.events.map(repairMark),
+      ...joinSimultaneous(this.repairs.events, isSameRepair).map(repairMark),
       ...this.elections.events,
       ...expiryMarks(this.clients.ended),
       ...this.synchronizations.truncations.events,
@@ -319,12 +320,33 @@ export class Failure {
   }
 }
 
+/** The first of several equal events gets the members of all. */
+function joinSimultaneous<Event extends Pick<LaneMark, 'atMs' | 'members'>>(
+  events: readonly Event[],
+  isEqual: (a: Event, b: Event) => boolean,
+): readonly Event[] {
+  const joined: Event[] = [];
+  for (const event of events) {
+    const index = joined.findLastIndex(
+      (it) => Math.abs(event.atMs - it.atMs) < joinedMs && isEqual(it, event),
+    );
+    const first = joined[index];
+    if (first === undefined) joined.push(event);
+    else
+      joined[index] = {
+        ...first,
+        members: [...new Set([...first.members, ...event.members])].sort((a, b) => a - b),
+      };
+  }
+  return joined;
+}
+
 function expiryMarks(sessions: readonly ObservedSession[]): readonly LaneMark[] {
   const groups: { readonly atMs: number; readonly names: DisplayText[] }[] = [];
   for (const { end, name } of sessions.toSorted((a, b) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0))) {
     const atMs = end?.atMs ?? 0;
     const last = groups.at(-1);
-    if (last !== undefined && atMs - last.atMs < expiriesJoinedMs) last.names.push(name);
+    if (last !== undefined && atMs - last.atMs < joinedMs) last.names.push(name);
     else groups.push({ atMs, names: [name] });
   }
   return groups.map(({ atMs, names }) => ({

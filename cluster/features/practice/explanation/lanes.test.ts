@@ -49,7 +49,7 @@ describe('the lanes of the members and the writes', () => {
         '0 follower 2, 1000 electing, 1060 follower 3',
       ],
       clients: [],
-      marks: ['1000 Member 1 killed', '1060 Member 2 elected', '2060 Started member 1'],
+      marks: ['1000 Member 1 killed', '1060 Member 2 elected', '2060 Operator started member 1'],
     });
   });
 
@@ -59,21 +59,32 @@ describe('the lanes of the members and the writes', () => {
       .wait(500)
       .set([down, electing, electing], 'noQuorum')
       .event('memberKilled', 1);
-    scene.wait(200).write(write).wait(105).write(write, 3).wait(100).write(write, 3).wait(100);
+    const later = { term: 3, member: 3 };
+    scene.wait(200).write(write).wait(105).write(write, later).wait(100).write(write, later).wait(100);
     scene
       .set([down, ledIn(3), following(2, 3)], 'degraded')
       .event('leaderElected', 2, { term: 3 })
-      .write(write, 3)
+      .write(write, later)
       .wait(1);
     expect(scene.lanes().writes).toBe('0 acknowledged, 500 stopped, 805 acknowledged');
     expect(scene.account?.summary?.writesStopped.durationMs).toBe(305);
+    expect(scene.lanes().members[1]).toBe('0 follower 2, 500 electing, 805 leader 3');
+    expect(scene.lanes().marks).toContain('805 Member 2 elected');
+  });
+
+  it('give equal causes within a second one mark', () => {
+    const scene = healthy().event('memberKilled', 3).wait(20).event('memberKilled', 2).run(2);
+    expect(scene.event('memberKilled', 1).lanes().marks).toEqual([
+      '0 Members 2 and 3 killed',
+      '2020 Member 1 killed',
+    ]);
   });
 
   it('mark a start when its process is launched', () => {
     const scene = healthy().set([ledIn(2), down, following(1, 2)], 'degraded');
     scene.event('memberKilled', 2).run(1);
     scene.set([ledIn(2), { process: { kind: 'starting', pid: 2 } }, following(1, 2)], 'degraded').run(3);
-    expect(scene.event('memberStarted', 2).lanes().marks.at(-1)).toBe('2000 Started member 2');
+    expect(scene.event('memberStarted', 2).lanes().marks.at(-1)).toBe('2000 Operator started member 2');
   });
 
   it('show an isolated leader as cut off, and its writes as stopped', () => {

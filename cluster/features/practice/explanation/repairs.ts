@@ -90,7 +90,7 @@ export function faultRepair(
       members,
       by,
       action: messages.undidFault({ fault }),
-      label: by === 'timer' ? messages.timedOutLabel : messages.undoneLabel,
+      label: messages.undoneLabel,
     };
   const action = client ? messages.repairedClient({ client: client.name }) : siteActions[site];
   return { atMs, members, by, action };
@@ -104,10 +104,12 @@ export function describeRepair(repair: Repair): DisplayText {
   return asTitle(messages.done({ actor: messages[repair.by], action: actionOf(repair) }));
 }
 
+export const isSameRepair = (a: Repair, b: Repair): boolean => a.by === b.by && a.action === b.action;
+
 export function repairMark(repair: Repair): LaneMark {
   const { atMs, members, by } = repair;
   const action = repair.label ?? actionOf(repair);
-  const label = by === 'autopilot' ? laneMessages.byAutopilot({ action }) : asTitle(action);
+  const label = laneMessages[by]({ action });
   return { kind: 'repair', atMs, members, label, text: describeRepair(repair), by };
 }
 
@@ -118,7 +120,7 @@ export function summarizeRepairs(repairs: readonly Repair[], failedAtMs: number)
     action === messages.beganRecovery || action === messages.beganRebuild;
   const last = repairs.findLast(isRecovery) ?? repairs.at(-1);
   if (last === undefined) return null;
-  const alike = repairs.filter(({ by, action }) => by === last.by && action === last.action);
+  const alike = repairs.filter((repair) => isSameRepair(repair, last));
   const members = [...new Set(alike.flatMap((repair) => repair.members))].sort((a, b) => a - b);
   return asTitle(
     messages.doneAfter({

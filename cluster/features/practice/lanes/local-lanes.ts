@@ -3,6 +3,7 @@
 import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
 import { findingImpact, isEnsembleServing, membersOf } from '../../../api/findings/findings.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import {
   EnsembleLanes,
   type MemberState,
@@ -29,6 +30,10 @@ export class LocalLanes {
   #pending: { readonly position: string; readonly sinceMs: number } | null = null;
   /** The term of a leader whose process has ended, until writes are possible again. */
   #endedTerm: number | null = null;
+  /** When each member first acknowledged a write of the latest term. It then had its role, whatever it has reported. */
+  #firstWrites = { term: 0, byMember: new Map<number, number>() };
+  /** The latest term in which each member has reported a role. */
+  readonly #reportedTerms = new Map<number, number>();
 
   constructor(isSuspended: (pid: number) => boolean) {
     this.#isSuspended = isSuspended;
@@ -42,17 +47,27 @@ export class LocalLanes {
   }
 
   /** A slow follower can reply long after the end of the leader that committed the write. That does not end a stop. */
-  acknowledge(atMs: number, term: number): void {
-    if (term !== this.#endedTerm) this.lanes.writes.acknowledge(atMs);
+  acknowledge({ member, atMs }: Pick<TrafficReport, 'member' | 'atMs'>, term: number): void {
+    if (term === this.#endedTerm) return;
+    this.lanes.writes.acknowledge(atMs);
+    if (term > this.#firstWrites.term) this.#firstWrites = { term, byMember: new Map() };
+    const { byMember } = this.#firstWrites;
+    if (term === this.#firstWrites.term && !byMember.has(member)) byMember.set(member, atMs);
+  }
+
+  /** A leader that is reported at `atMs` was elected no later than the first acknowledged write of its term. */
+  electedAtMs(term: number, atMs: number): number {
+    return term === this.#firstWrites.term ? Math.min(atMs, ...this.#firstWrites.byMember.values()) : atMs;
   }
 
   update(view: EnsembleView, atMs: number): void {
+    for (const { id } of view.members.filter((member) => !('pid' in member.process))) {
+      const before = this.lanes.stateOf(id);
+      if (before?.state === 'leader') this.#endedTerm = before.term;
+      this.#firstWrites.byMember.delete(id);
+    }
     const members = new Map(view.members.map((member) => [member.id, this.#observe(member, view, atMs)]));
     const state = availabilityOf(view, members);
-    for (const [id, { value }] of members) {
-      const before = this.lanes.stateOf(id);
-      if (before?.state === 'leader' && value.state === 'down') this.#endedTerm = before.term;
-    }
     if (state === 'available') this.#endedTerm = null;
     const stalledSinceMs = this.#stalledSinceMs(view);
     const changedAtMs = Math.min(atMs, ...[...members.values()].map(({ sinceMs }) => sinceMs));
@@ -84,10 +99,24 @@ export class LocalLanes {
     const isReplaced = member.report?.role === 'leader' && (view.leader !== id || !isEnsembleServing(view));
     const isSuspect = isSilent || isReplaced || before?.state === 'paused';
     const isSuspended = isSuspect && this.#isSuspended(process.pid);
-    if (!isSilent && !isSuspended)
-      return now({ ...roleOf(member), condition: this.#conditionOf(member, view) });
+    if (!isSilent && !isSuspended) return this.#observeRole(member, view, atMs);
     const value = isSuspended ? { ...unknownMember, state: 'paused' as const } : unknownMember;
     return { value, sinceMs: before !== null && isReported(before) ? reportedAtMs : atMs };
+  }
+
+  #observeRole(member: MemberView, view: EnsembleView, atMs: number) {
+    const { id } = member;
+    const role = roleOf(member);
+    const condition = this.#conditionOf(member, view);
+    // A ZooKeeper follower leaves its role as soon as the leader's connection closes, but answers a poll later.
+    if (role.term === null || (view.engine === 'zookeeper' && role.term === this.#endedTerm))
+      return { value: { state: 'electing' as const, term: null, condition }, sinceMs: atMs };
+    const isNew =
+      role.term === this.#firstWrites.term && role.term > (this.#reportedTerms.get(id) ?? role.term);
+    this.#reportedTerms.set(id, role.term);
+    const provenMs =
+      role.state === 'leader' ? this.electedAtMs(role.term, atMs) : this.#firstWrites.byMember.get(id);
+    return { value: { ...role, condition }, sinceMs: isNew ? Math.min(atMs, provenMs ?? atMs) : atMs };
   }
 
   #conditionOf(member: MemberView, view: EnsembleView): MemberState['condition'] {

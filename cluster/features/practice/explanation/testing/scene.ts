@@ -194,7 +194,7 @@ export class Scene {
   /** Acknowledges writes. */
   write(
     writes: readonly { session: number; counter: number; path: string; kind?: keyof typeof writeKinds }[],
-    term = 2,
+    { term = 2, member = 1 } = {},
   ): this {
     const recorder = new WriteRecorder();
     for (const { session, counter, path, kind = 'change' } of writes) {
@@ -211,7 +211,7 @@ export class Scene {
         path: { bytes, at: 20 },
       });
     }
-    return this.traffic({ writes: recorder.take() });
+    return this.traffic({ member, writes: recorder.take() });
   }
 
   expire(sessions: readonly number[]): Promise<void> {

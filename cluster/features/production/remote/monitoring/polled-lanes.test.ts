@@ -36,3 +36,13 @@ it('shows the time between two polls as unknown if something has changed, or if 
     '0 follower, 5000 unknown, 10000 follower, 15000 unknown, 50000 follower',
   ]);
 });
+
+it('does not show writes as available while the leader is unreachable and its followers still serve', () => {
+  const lanes = new PolledLanes();
+  const polled = servers(refused, serving('follower', 2), serving('follower', 2)).map((server) =>
+    server.number === 1 ? { ...server, standing: 'probableLeader' as const } : server,
+  );
+  lanes.update(polled, { level: 'degraded' }, 0);
+  const { writes } = lanes.read({ failure: null, fromMs: 0, toMs: null, clients: 4 }, [], 1_000);
+  expect(writes).toMatchObject([{ state: 'unknown' }]);
+});

@@ -54,7 +54,11 @@ export class PolledLanes {
       id: server.number,
       value: unknownReason === undefined ? stateOf(server, term) : unknownMember,
     }));
-    const state = availabilities[level];
+    // The followers keep their role for a while after their leader has failed.
+    const mayLackLeader = servers.some(
+      (it) => it.standing === 'probableLeader' && it.state.kind === 'unreachable',
+    );
+    const state = mayLackLeader && availabilities[level] === 'available' ? 'unknown' : availabilities[level];
     const observe = (sinceMs: number, writes: Availability, shown: typeof states) =>
       lanes.observe({
         atMs,
