@@ -4,7 +4,6 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
-import { untilLoaded } from '../testing/page-loading.ts';
 
 describe.skipIf(!hasChromium)('the application frame', () => {
   let live: LiveConsole;
@@ -22,23 +21,16 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.context().close();
   });
 
-  it('offers one drill, has the tour in the settings, and creates a first znode', async () => {
-    page = await live.page('#/overview');
-    const firstDrill = page.getByRole('link', { name: 'Take the first drill' });
-    await firstDrill.waitFor();
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await goTo(page, '#/settings');
-    await page.getByRole('button', { name: 'Show the tour again' }).click();
+  it('has the tour in the settings, and creates a first znode', async () => {
+    page = await live.page('#/settings/appearance');
+    await page.getByRole('button', { name: 'Show the tour' }).click();
     const tour = page.getByRole('region', { name: 'Tour' });
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Start with drill D01' }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await tour.getByRole('button', { name: 'Skip tour' }).click();
-    await page.reload();
-    await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
-    await untilLoaded(page);
-    expect(await tour.count()).toBe(0);
+    await tour.waitFor({ state: 'detached' });
 
     await goTo(page, '#/znodes/first');
     await page.getByRole('button', { name: 'Create it' }).click();

@@ -26,6 +26,8 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)('the console on Apache ZooKe
       .getByText(/^Leader · epoch \d/)
       .first()
       .waitFor();
+    // The log of a new server is empty.
+    await live.muster('create', '/first');
     await page.getByRole('link', { name: /Member 1 ?The log ends at 0x/ }).waitFor();
     await page.getByRole('tab', { name: 'Members' }).click();
     await page.getByRole('columnheader', { name: 'Epoch' }).waitFor();

@@ -125,7 +125,7 @@ export const en = {
   'lanes.fit': 'Reset the zoom',
   'lanes.writes': 'Writes',
   'lanes.acknowledged': 'Acknowledged',
-  'lanes.available': 'Available, no writes',
+  'lanes.available': 'Available',
   'lanes.stopped': 'Stopped',
   'lanes.unknown': 'Not observed',
   'lanes.cutOff': 'Cut off',

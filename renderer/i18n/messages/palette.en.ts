@@ -23,7 +23,7 @@ export const en = {
   'palette.group.runbook': 'Runbook',
   'palette.group.znodes': 'Znodes',
   'notice.backup': 'Take a backup',
-  'tour.again': 'Show the tour again',
+  'tour.show': 'Show the tour',
 
   'tour.title': 'Tour',
   'tour.help': 'A three-step introduction to the console and the first drill.',

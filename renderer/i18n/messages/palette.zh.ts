@@ -26,7 +26,7 @@ export const zh = {
   'palette.group.runbook': '运维手册',
   'palette.group.znodes': 'Znode',
   'notice.backup': '创建备份',
-  'tour.again': '重新显示导览',
+  'tour.show': '显示导览',
 
   'tour.title': '导览',
   'tour.help': '用三步了解界面，并开始第一次演练。',

@@ -3,7 +3,9 @@ import { Bot, CircleCheck, CircleHelp, type LucideIcon, OctagonX, TriangleAlert,
 import type { FailureSummary } from '../../../cluster/api/history/explanations.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { useFormats } from '../use-formats.ts';
 
 const verdictStyles = {
@@ -13,8 +15,8 @@ const verdictStyles = {
 } as const;
 
 const wordsMax = 50;
-/** The words of the figures and the links, of the button that dismisses a loss, and of the comparison. */
-const fixedWords = { frame: 17, dismissal: 2, comparison: 9 };
+/** The words of the figures with the usual links, of the two further buttons, and of the comparison. */
+const fixedWords = { frame: 17, dismissal: 2, diagnosis: 3, comparison: 9 };
 
 const countWords = (text: DisplayText) => String(text).split(' ').length;
 
@@ -22,9 +24,10 @@ const countWords = (text: DisplayText) => String(text).split(' ').length;
  * Leaves the parts that would exceed `wordsMax` to the details. The headline and the losses always stay. The repair
  * goes first, because the timeline also shows it. English is counted, so that both languages show the same parts.
  */
-function withinWordLimit(summary: FailureSummary): FailureSummary {
+function withinWordLimit(summary: FailureSummary, hasOutage: boolean): FailureSummary {
   const { headline, losses, comparison, workload, repair } = summary;
   let words = fixedWords.frame + (losses.length > 0 ? fixedWords.dismissal : 0);
+  if (hasOutage) words += fixedWords.diagnosis;
   for (const text of [headline, ...losses]) words += countWords(text);
   function fits(count: number): boolean {
     if (words + count > wordsMax) return false;
@@ -41,7 +44,10 @@ function withinWordLimit(summary: FailureSummary): FailureSummary {
 }
 
 export function AccountSummary(props: { readonly summary: FailureSummary; readonly isByAutopilot: boolean }) {
-  const { losses, workload, repair, comparison } = withinWordLimit(props.summary);
+  const { losses, workload, repair, comparison } = withinWordLimit(
+    props.summary,
+    useSelect(selectHasOutageToDiagnose),
+  );
   return (
     <>
       <Figures summary={props.summary} />

@@ -101,6 +101,9 @@ describe('the experiments', () => {
   it('open no session and write nothing until they are asked to', async () => {
     await open();
     screen.getByText(/^Member 2 leads, and commits a write once 2 of 3/);
+    expect(screen.getByRole('link', { name: 'Take the first drill' }).getAttribute('href')).toBe(
+      '#/drills/D01',
+    );
     expect(sent(/^(znode|tree|workload)\.|inject/)).toEqual([]);
   });
 

@@ -31,7 +31,7 @@ export function describeLanes(lanes: Lanes, shown: TimeRange, wording: Wording):
 
   /** The length of a stop is known only if the range has both of its ends, and no short spans were merged. */
   function withLength(span: Span): Span {
-    if (span.style !== 'stopped' || lanes.isCoarse) return span;
+    if (span.style !== 'stopped' || span.shortLabel !== undefined || lanes.isCoarse) return span;
     const isCut = span.fromMs <= lanes.fromMs || span.toMs >= lanes.toMs;
     const length = `${isCut ? '≥ ' : ''}${duration(span.toMs - span.fromMs)}`;
     return { ...span, label: `${span.label} ${length}`, shortLabel: length };
@@ -132,9 +132,15 @@ function describeClient(t: Translate, lane: ClientLane, span: PeakSpan): Appeara
   const { state, count, member, lock } = span;
   const isGroup = lane.kind !== 'client';
   if (state === 'unknown') return null;
-  const some = span.isPeak ? 'lanes.mostWaiting' : 'lanes.someWaiting';
+  // No client need have waited for the whole of such a span, so its label gets no length.
+  if (span.isPeak)
+    return { style: 'stopped', label: t('lanes.mostWaiting', { count }), shortLabel: t('lanes.waiting') };
   if (state === 'waiting')
-    return { style: 'stopped', label: isGroup ? t(some, { count }) : t('lanes.waiting') };
+    return {
+      style: 'stopped',
+      label: isGroup ? t('lanes.someWaiting', { count }) : t('lanes.waiting'),
+      ...(lock?.isHeld && { icon: Lock }),
+    };
   if (state === 'expired')
     return {
       style: 'down',

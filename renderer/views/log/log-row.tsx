@@ -200,7 +200,7 @@ const SharedCell = memo(
           ))}
         </span>
         {client && (
-          <span title={client} className="max-w-1/4 shrink-0 truncate text-ink-2">
+          <span title={client} className="min-w-12 shrink-1000 truncate text-ink-2">
             <span className="sr-only">{t('account.client')} </span>
             {client}
           </span>

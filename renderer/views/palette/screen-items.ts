@@ -96,7 +96,7 @@ function useAppearanceItems(): readonly PaletteItem[] {
       id: 'tour',
       group: 'palette.group.commands',
       icon: MapIcon,
-      label: t('tour.again'),
+      label: t('tour.show'),
       run: () => dispatch({ kind: 'frame.changed', change: { tour: 0 } }),
     },
   ];

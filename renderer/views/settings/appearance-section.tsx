@@ -65,7 +65,7 @@ export function AppearanceSection() {
           </Row>
           <Row label={t('tour.title')} help={t('tour.help')}>
             <Button onClick={() => dispatch({ kind: 'frame.changed', change: { tour: 0 } })}>
-              {t('tour.again')}
+              {t('tour.show')}
             </Button>
           </Row>
         </div>
