@@ -86,6 +86,7 @@ export class CommandTest<Failure> {
     this.#pending = rounds;
     if (only !== null && only !== controlName && rounds.length === 0) {
       this.#pending = [{ name: only, title: '' }];
+      this.#begin(2);
       const reason = expectation === null ? messages.controlFailed : messages.requestNotInControl;
       this.#finish({ ...notTested(reason), output: [], lanes: null });
     }
@@ -164,8 +165,7 @@ export class CommandTest<Failure> {
     const first = expectationOf(control, { ...observed.value, unusedWatches: [] });
     const probed = await this.#probe(run, allowedTimeMs(first, this.#options.timeoutMs));
     if (probed.findings.length > 0) return failed(probed.findings);
-    const signs = () => application.output.length + record.ends.length;
-    const unusedWatches = await findUnusedWatches(observation, first, signs);
+    const unusedWatches = await findUnusedWatches(observation, first, application.output);
     this.#longestControl = { record: control, end: { ...observed.value, unusedWatches } };
     const expectation = expectationOf(control, this.#longestControl.end);
     if (!hasEvidence(expectation) && this.#options.probe === null) return failed([nothingToCompare]);
@@ -247,6 +247,9 @@ export class CommandTest<Failure> {
   }
 
   #traces(run: CommandRun): Pick<Verdict, 'output' | 'lanes'> {
-    return { output: run.application.output.lines, lanes: run.readLanes() };
+    return {
+      output: [...run.application.output.lines, ...run.application.probeOutput.lines],
+      lanes: run.readLanes(),
+    };
   }
 }

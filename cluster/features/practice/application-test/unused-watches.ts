@@ -7,16 +7,17 @@ import { ancestorsOf } from '../../../base/path.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { watchBits } from '../../../engine/observation/watched-paths.ts';
 import type { Observation } from './observation.ts';
-import type { Expectation } from './rules/expectation.ts';
+import { type Expectation, observationMs } from './rules/expectation.ts';
+import { exactKey } from './rules/keys.ts';
 
 const pathsTriedMax = 5;
 const reactionMs = 1_000;
 
-/** Returns each path once for each session that watches it. `signs` counts the application's output and exits. */
+/** Returns each path once for each session that watches it. */
 export async function findUnusedWatches(
   observation: Observation,
-  { repeated }: Expectation,
-  signs: () => number,
+  { known }: Expectation,
+  output: { readonly writtenAtMs: number },
 ): Promise<readonly string[]> {
   const { record, ensemble } = observation;
   const watches = observation.connected.flatMap(({ watched }) =>
@@ -24,18 +25,22 @@ export async function findUnusedWatches(
   );
   const paths = [...new Set(watches)].slice(0, pathsTriedMax);
   if (paths.length === 0) return [];
-  const usual = new Set([...repeated.keys()].flatMap((key) => [key, record.activities.get(key)?.siblings]));
-  const reactions = () =>
-    [...record.activities].reduce((sum, [key, { count }]) => sum + (usual.has(key) ? 0 : count), signs());
+  // What the application does anyway is no reaction, unless it concerns the watched path.
+  const wasSilent = Date.now() - output.writtenAtMs > observationMs / 2;
+  const reactions = (path: string) =>
+    [...record.activities].reduce(
+      (sum, [key, { kind, count }]) => sum + (!known.has(key) || key === exactKey(kind, path) ? count : 0),
+      record.ends.length + (wasSilent ? output.writtenAtMs : 0),
+    );
   const client = createZkClient({ servers: ensemble.view().connect, role: 'console' });
   try {
     const unused: string[] = [];
     for (const path of paths) {
-      const before = reactions();
+      const before = reactions(path);
       for (const ancestor of ancestorsOf(path).slice(1)) await client.create({ path: ancestor });
       // A watch that cannot be tried, for example because of an ACL, is compared like any other.
       if (!(await client.create({ path })).ok) continue;
-      const hasReacted = await observation.until(() => reactions() > before, reactionMs);
+      const hasReacted = await observation.until(() => reactions(path) > before, reactionMs);
       const isWatched = observation.connected.some(({ watched }) => watched.has(path));
       if (!hasReacted && !isWatched) unused.push(path);
     }

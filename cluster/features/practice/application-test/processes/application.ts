@@ -34,6 +34,8 @@ export interface ApplicationOptions {
 
 export class Application {
   readonly output = new OutputTail();
+  /** Only the latest run of the probe is kept, so that its repetitions do not displace the application's lines. */
+  probeOutput = new OutputTail();
   /** Why a process could not be started. */
   error: ApiError | null = null;
   readonly #options: ApplicationOptions;
@@ -92,8 +94,10 @@ export class Application {
   /** Runs the probe in a shell until it succeeds. Returns its last failure if it does not within the time. */
   async probe(command: string, { timeoutMs, signal }: ProbeOptions): Promise<readonly TestFinding[]> {
     for (const untilMs = performance.now() + timeoutMs; ; await sleep(probePauseMs, null, { signal })) {
+      this.probeOutput = new OutputTail();
       const { child, stop } = this.#spawn(this.#withConnect(command), [], {
         prefix: '[probe] ',
+        output: this.probeOutput,
         env: {},
         shell: true,
       });
@@ -120,7 +124,11 @@ export class Application {
     return text.replaceAll(connectPlaceholder, this.#options.connect);
   }
 
-  #spawn(program: string, args: readonly string[], { prefix, env, shell = false }: SpawnOptions) {
+  #spawn(
+    program: string,
+    args: readonly string[],
+    { prefix, env, output = this.output, shell = false }: SpawnOptions,
+  ) {
     const watched = startWatched(() =>
       spawn(program, args, {
         shell,
@@ -132,7 +140,7 @@ export class Application {
       }),
     );
     const { child } = watched;
-    for (const stream of [child.stdout, child.stderr]) this.output.follow(stream, prefix);
+    for (const stream of [child.stdout, child.stderr]) output.follow(stream, prefix);
     const stop = async () => {
       await watched.stop();
       this.#stops.delete(stop);
@@ -152,5 +160,6 @@ interface ProbeOptions {
 interface SpawnOptions {
   readonly prefix: string;
   readonly env: Readonly<Record<string, string>>;
+  readonly output?: OutputTail;
   readonly shell?: boolean;
 }

@@ -7,15 +7,14 @@ const linesMax = 20;
 const lineLengthMax = 300;
 
 export class OutputTail {
-  /** The number of characters so far. */
-  length = 0;
+  writtenAtMs = 0;
   #lines: string[] = [];
   /** The line that each stream has not ended yet. */
   readonly #open = new Map<Readable, { readonly prefix: string; readonly text: string }>();
 
   follow(stream: Readable, prefix: string): void {
     stream.setEncoding('utf8').on('data', (chunk: string) => {
-      this.length += chunk.length;
+      this.writtenAtMs = Date.now();
       const lines = `${this.#open.get(stream)?.text ?? ''}${chunk}`.split('\n');
       this.#open.set(stream, { prefix, text: (lines.pop() ?? '').slice(0, 2 * lineLengthMax) });
       this.#add(lines.slice(-linesMax).map((line) => prefix + line.slice(0, 2 * lineLengthMax)));

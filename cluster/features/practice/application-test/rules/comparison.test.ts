@@ -258,7 +258,6 @@ describe('the rounds', () => {
         const start: Request[] = [['setData', '/version'], ...reads];
         return [{ sends: step === 0 ? start : [['setData', '/heartbeat']] }];
       }),
-      { numRuns },
     );
 
   it.each([1, 2_000])('follow the kinds of requests and the session timeout, with %i znodes', (znodes) => {

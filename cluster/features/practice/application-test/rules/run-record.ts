@@ -119,7 +119,7 @@ export class RunRecord {
   addSample(sessions: readonly SessionState[], atMs: number): void {
     const connected = sessions.filter(({ isConnected }) => isConnected);
     const present = new Map<string, string[]>();
-    const checked = new Map<string, number>();
+    const checked = new Map<string, string[]>();
     for (const session of connected) {
       if (session.isTested) this.addSession(session, atMs);
       const add = (kind: HoldingKind, path: string) => {
@@ -131,7 +131,7 @@ export class RunRecord {
       for (const path of session.ephemerals) add(ephemeralKind(path), path);
       for (const [path, bits] of session.watched) {
         if ((bits & watchBits.checked) === 0) add('watcher', path);
-        else checked.set(siblingsKey('watcher', path), (checked.get(siblingsKey('watcher', path)) ?? 0) + 1);
+        else append(checked, siblingsKey('watcher', path), path);
       }
     }
     for (const [key, paths] of present) {
@@ -147,12 +147,15 @@ export class RunRecord {
       this.disturbedAtMs = atMs;
     const sequential = connected.flatMap(({ ephemerals }) => ephemerals.filter(isSequential));
     this.seenAtMs = new Map(sequential.map((path) => [path, this.seenAtMs.get(path) ?? atMs]));
-    this.present = present;
+    const withChecked = [...checked].map(
+      ([key, paths]) => [key, [...(present.get(key) ?? []), ...paths]] as const,
+    );
+    this.present = new Map([...present, ...withChecked]);
     this.samples.push({
       atMs,
       connected: connected.length,
-      counts: new Map([...present].map(([key, paths]) => [key, paths.length])),
-      checked,
+      counts: lengthsOf(present),
+      checked: lengthsOf(checked),
       ownSiblings: connected.flatMap(ownSiblingsOf),
     });
   }
@@ -219,6 +222,9 @@ export class RunRecord {
 }
 
 const isSequential = (path: string): boolean => sequenceOf(path) !== null;
+
+const lengthsOf = (lists: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, number> =>
+  new Map([...lists].map(([key, paths]) => [key, paths.length]));
 
 function append(lists: Map<string, string[]>, key: string, path: string): void {
   const list = lists.get(key);
