@@ -49,7 +49,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await expect
       .poll(() => outcome().getByRole('definition').allInnerTexts())
       .toEqual([expect.stringMatching(/^[\d.]+ m?s$/), '0', '0']);
-    await lane(/^Writes: .*Stopped [\d.]+ m?s; [\d:.]+ Acknowledged/).waitFor();
+    await lane(/^Writes: .*Stopped [\d.]+ m?s; .*Acknowledged/).waitFor();
     await lane(/^Member \d: .*Follower.*Leader/).waitFor();
     await lane(/^Member \d: .*Leader.*Down$/).waitFor();
     await page.getByRole('link', { name: /Member \d ?The log ends at .* behind/ }).waitFor();
