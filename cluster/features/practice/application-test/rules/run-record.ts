@@ -174,8 +174,12 @@ export class RunRecord {
     const hasRoom = this.activities.size < exactActivitiesMax || this.activities.has(exact);
     for (const key of hasRoom ? [siblings, exact] : [siblings]) {
       const activity: Activity = this.activities.get(key) ?? {
-        ...{ kind, path, siblings },
-        ...{ occurrences: [], bySession: new Map(), count: 0 },
+        kind,
+        path,
+        siblings,
+        occurrences: [],
+        bySession: new Map(),
+        count: 0,
       };
       const own = activity.bySession.get(session.id) ?? [];
       for (const times of [activity.occurrences, own])
