@@ -229,6 +229,21 @@ describe('a sequential znode', () => {
   ])('whose reply was lost is judged if the client %s', (_, control, round, expected) => {
     expect(kinds(producer(control), producer(round, 0))).toEqual(expected);
   });
+
+  it.each([
+    [1, []],
+    [3, ['duplicate']],
+  ])('that is repeated in step 2 and deleted in step %i is judged', (deletedStep, expected) => {
+    const creates = producer((step) => (step === 1 ? null : Math.max(step, 2)), 0);
+    const removal: Request = ['delete', sequential('/q/item-', 0)];
+    const round: Script = (step) => (step === deletedStep ? [{ sends: [removal] }] : creates(step));
+    expect(
+      kinds(
+        producer((step) => step),
+        round,
+      ),
+    ).toEqual(expected);
+  });
 });
 
 describe('the end of a process', () => {

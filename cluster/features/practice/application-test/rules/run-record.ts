@@ -65,7 +65,7 @@ export interface LostReply {
   readonly atMs: number;
   /** The later sequential creates of the session under that parent, up to the first one with the same data. */
   readonly later: TracedRequest[];
-  /** The session has deleted the znode itself. */
+  /** The session has deleted the znode before it created the next one. */
   isRemoved: boolean;
 }
 
@@ -204,7 +204,7 @@ export class RunRecord {
   #followSequential(request: TracedRequest, session: string): void {
     const { kind, path, checksum } = request;
     const lost = this.lostReply?.session === session ? this.lostReply : null;
-    if (kind === 'delete' && path === lost?.request.path) lost.isRemoved = true;
+    if (kind === 'delete' && path === lost?.request.path && lost.later.length === 0) lost.isRemoved = true;
     if (kind !== 'create-sequential' || this.#checksums.size >= checksumsMax) return;
     const sent = `${session} ${checksum} ${parentPath(path)}`;
     if (this.#checksums.has(sent)) this.repeatedData.add(siblingsKey(kind, path));
