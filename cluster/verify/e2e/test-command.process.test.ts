@@ -1,9 +1,11 @@
 /** `muster test` on a real client that registers itself, with or without a recovery from an expiry. */
+import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
+import { sendCommand } from './testing/instance-console.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
 const library = JSON.stringify(createRequire(import.meta.url).resolve('node-zookeeper-client'));
@@ -55,6 +57,21 @@ describe('further cases', { tags: ['exhaustive'], timeout: 600_000 }, () => {
       0,
       ['control', 'disconnect', 'leader', 'lose-create-ephemeral', 'expire', 'cut', 'quorum'],
     ]);
+  });
+
+  it('follows a connected client into its new sessions', async () => {
+    const instance = await home.up();
+    const client = spawn(process.execPath, ['-e', service, instance.ready.connect, 'fixed']);
+    onTestFinished(() => void client.kill());
+    await expect.poll(async () => (await home.run(['get', '/worker'])).code, patiently).toBe(0);
+    const health = async () => (await sendCommand(instance, 'ensemble.read', {})).health.level;
+    await expect.poll(health, patiently).toBe('healthy');
+    await sendCommand(instance, 'clientTest.start', { target: '/worker' });
+    const read = () => sendCommand(instance, 'clientTest.read', {});
+    await expect.poll(read, { timeout: 500_000, interval: 1_000 }).toMatchObject({ isRunning: false });
+    expect((await read())?.rounds.map(({ name, status }) => `${name} ${status}`)).toEqual(
+      ['control', 'disconnect', 'leader', 'expire', 'cut', 'quorum'].map((name) => `${name} passed`),
+    );
   });
 
   it('fails a program that never connects, with its output', async () => {

@@ -201,6 +201,16 @@ describe('a sequential znode', () => {
     expect(kinds(owning(prefix, ...control), owning(prefix, ...round))).toEqual(expected);
   });
 
+  it('is not one whose name the client has only copied', () => {
+    const copies: Script = (step) => [
+      {
+        ...owning('/taken/entry-', [1, 2])(step)[0],
+        sends: [['create-ephemeral', sequential('/taken/entry-', 2)]],
+      },
+    ];
+    expect(kinds(owning('/taken/entry-', [1]), copies)).toEqual([]);
+  });
+
   const producer =
     (checksums: (step: number) => number | null, lostStep = -1): Script =>
     (step) => {

@@ -45,6 +45,8 @@ function ephemeralPairs(
   const fromMs = samples[0]?.atMs ?? 0;
   for (const { ownSiblings, counts } of samples)
     for (const { key, count, ...pair } of ownSiblings) {
+      // A client can also copy the name of a sequential znode, as a queue does for the lock of an entry.
+      if (run.activities.has(siblingsKey('create-ephemeral', pair.first))) continue;
       const hasStayed = (run.seenAtMs.get(pair.first) ?? Number.POSITIVE_INFINITY) <= fromMs;
       const holding = run.holdings.get(key);
       const isMore = (counts.get(key) ?? 0) > (control.holdings.get(key)?.paths.length ?? 1);
