@@ -80,7 +80,8 @@ export function menuTemplate(options: MenuOptions): Item[] {
           id,
           label,
           enabled: isEnabled,
-          accelerator: `CmdOrCtrl+${index + 1}`,
+          // The digit 0 resets the zoom.
+          ...(index < 9 && { accelerator: `CmdOrCtrl+${index + 1}` }),
           click: () => sendToPage(`screen:${id}`),
         })),
         separator,

@@ -38,8 +38,8 @@ const inputSchemas: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRe
           isEnabled: z.boolean(),
         }),
       )
-      // Each has a digit as its accelerator.
-      .max(9),
+      // The limit of the sidebar.
+      .max(10),
   }),
   choosePath: z.strictObject({
     kind: z.enum(['file', 'folder', 'save']),
