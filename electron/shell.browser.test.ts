@@ -34,7 +34,6 @@ const processes = async () =>
 it('starts an ensemble with the options of muster up', async () => {
   await button(/^Healthy/).waitFor();
   await expect.poll(() => muster.window.evaluate((window) => window.isVisible())).toBe(true);
-  await button('Skip tour').click();
   expect(await muster.page.title()).toBe('orders · Muster');
   expect(await muster.app.evaluate(({ app }) => app.name)).toBe('Muster');
   expect((await muster.command('ensemble.read', {})).settings.preVote).toBe('off');
@@ -84,7 +83,8 @@ it('runs an experiment by keyboard', async () => {
   const press = (name: RegExp) =>
     muster.page.getByRole('button', { name, disabled: false }).first().press('Enter');
   await press(/^Kill the leader/);
-  await muster.page.getByText(/elected member \d in term/).waitFor();
+  await muster.page.getByRole('heading', { name: /^The leader \(member \d\) was killed/ }).waitFor();
+  await muster.page.getByText(/^Member \d: .*Follower.*Leader · term \d/).waitFor();
   await press(/^Start member/);
   await press(/^Stop the traffic/);
   await expect

@@ -12,9 +12,11 @@ import { wordCommands } from './ensemble/four-letter-words.ts';
 import { instanceCommands } from './ensemble/instances.ts';
 import { serverFileCommands } from './ensemble/server-files.ts';
 import { terminalCommands } from './ensemble/terminal.ts';
+import { clientTestCommands } from './faults/application-tests.ts';
 import { faultCommands } from './faults/fault-commands.ts';
 import { explanationCommands } from './history/explanations.ts';
 import { historyCommands } from './history/history-commands.ts';
+import { laneCommands } from './history/lanes.ts';
 import { observedSessionCommands } from './history/observed-sessions.ts';
 import { processLogCommands } from './history/process-logs.ts';
 import { recordingCommands } from './history/recording.ts';
@@ -66,6 +68,7 @@ export const commands = {
   ...ensembleCommands,
   ...wordCommands,
   ...faultCommands,
+  ...clientTestCommands,
   ...recoveryCommands,
   ...nextStepCommands,
   ...workloadCommands,
@@ -79,6 +82,7 @@ export const commands = {
   ...sessionCommands,
   ...recordingCommands,
   ...explanationCommands,
+  ...laneCommands,
   ...observedSessionCommands,
   ...drillCommands,
   ...instanceCommands,

@@ -7,6 +7,7 @@ import { account } from './messages/account.zh.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { application } from './messages/application.zh.ts';
+import { applicationTest } from './messages/application-test.zh.ts';
 import { autopilot } from './messages/autopilot.zh.ts';
 import { backup } from './messages/backup.zh.ts';
 import { base } from './messages/base.zh.ts';
@@ -39,6 +40,7 @@ import { inspect } from './messages/inspect.zh.ts';
 import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
 import { kerberos } from './messages/kerberos.zh.ts';
+import { lanes } from './messages/lanes.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
@@ -52,6 +54,7 @@ import { rehearsal } from './messages/rehearsal.zh.ts';
 import { remote } from './messages/remote.zh.ts';
 import { remoteBackup } from './messages/remote-backup.zh.ts';
 import { remoteTree } from './messages/remote-tree.zh.ts';
+import { repair } from './messages/repair.zh.ts';
 import { replica } from './messages/replica.zh.ts';
 import { report } from './messages/report.zh.ts';
 import { restart } from './messages/restart.zh.ts';
@@ -85,6 +88,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   advice,
   api,
   application,
+  applicationTest,
   autopilot,
   backup,
   bulkWrite,
@@ -119,6 +123,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   inspect,
   java,
   jobs,
+  lanes,
   logNote,
   member,
   membership,
@@ -141,6 +146,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   remote,
   remoteBackup,
   remoteTree,
+  repair,
   replica,
   report,
   endState,

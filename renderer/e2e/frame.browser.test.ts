@@ -4,7 +4,6 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
-import { untilLoaded } from '../testing/page-loading.ts';
 
 describe.skipIf(!hasChromium)('the application frame', () => {
   let live: LiveConsole;
@@ -22,22 +21,16 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.context().close();
   });
 
-  it('offers the tour only once and creates a first znode', async () => {
-    page = await live.page('#/overview', { firstTime: true });
-    const welcome = page.getByRole('region', { name: 'Get started' });
-    await welcome.waitFor();
-    expect(await accessibilityViolations(page)).toEqual([]);
-    await welcome.getByRole('button', { name: 'Take the tour' }).click();
+  it('has the tour in the settings, and creates a first znode', async () => {
+    page = await live.page('#/settings/appearance');
+    await page.getByRole('button', { name: 'Show the tour' }).click();
     const tour = page.getByRole('region', { name: 'Tour' });
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Start with drill D01' }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await tour.getByRole('button', { name: 'Skip tour' }).click();
-    await page.reload();
-    await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
-    await untilLoaded(page);
-    expect(await tour.or(welcome).count()).toBe(0);
+    await tour.waitFor({ state: 'detached' });
 
     await goTo(page, '#/znodes/first');
     await page.getByRole('button', { name: 'Create it' }).click();
@@ -60,7 +53,7 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('dialog', { name: 'Kill member 3?' }).waitFor();
     await page.keyboard.press('Enter');
-    await page.getByText('Degraded: 2 of 3, can lose 0').waitFor();
+    await page.getByText('Degraded: 2 of 3, none to spare').waitFor();
     await page.keyboard.press('h');
     await page.getByRole('dialog').getByRole('button', { name: 'Start member 3' }).focus();
     await page.keyboard.press('Enter');

@@ -32,23 +32,22 @@ export interface Preferences {
   readonly contrast: ContrastChoice;
   readonly textSize: TextSize;
   readonly language: Language;
-  /** The Overview shows the members' table, the workload, the replay and the timeline. */
-  readonly showsDetails: boolean;
-  readonly timelineOpen: boolean;
-  /** Height of the open timeline in CSS pixels. */
+  /** Height of the open list of events in CSS pixels. */
   readonly timelineHeight: number;
   readonly surprise: SurpriseChoices;
   /** The Lab's lessons whose last step was reached. */
   readonly finishedLessons: readonly string[];
   /** Overrides of the default shortcuts. */
   readonly shortcuts: ShortcutOverrides;
-  /** Set once the user has answered the first start's offer or ended the tour. */
-  readonly tourSeen: boolean;
   /** Makes the server reject all writes from this console. */
   readonly readOnly: boolean;
   /** Recently used palette items, newest first. */
   readonly recent: readonly string[];
   readonly metrics: MetricsPreferences;
+  /** These three have no effect. They are kept for the earlier releases, which read the same file. */
+  readonly showsDetails: boolean;
+  readonly timelineOpen: boolean;
+  readonly tourSeen: boolean;
 }
 
 export type PreferenceChange = Partial<Preferences>;

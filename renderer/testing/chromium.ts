@@ -1,7 +1,7 @@
 /** Chromium launcher and accessibility check for browser tests. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
 import { buildFolders, repositoryRoot } from '../../build/make.js';
 import { recordCoverage } from './page-coverage.ts';
 import { watchPageErrors } from './page-errors.ts';
@@ -34,16 +34,6 @@ export async function launchChromium(executablePath = preferredPath): Promise<Br
   return browser.on('context', (context) => {
     watchPageErrors(context);
     context.on('page', recordCoverage);
-  });
-}
-
-export function skipTour(context: BrowserContext): Promise<unknown> {
-  return context.addInitScript(() => {
-    // A new page is blank and has no storage.
-    if (location.protocol === 'about:') return;
-    const key = 'muster.preferences';
-    if (localStorage.getItem(key) === null)
-      localStorage.setItem(key, '{"tourSeen":true,"showsDetails":true}');
   });
 }
 

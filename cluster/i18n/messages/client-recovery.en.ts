@@ -4,20 +4,19 @@ import { defineMessages } from '../message.ts';
 
 export const clientRecoveryMessages = defineMessages('clientRecovery', {
   disconnect: 'the connection of {client} was dropped',
-  cut: 'the links of {client} to every member were cut',
+  cut: '{client} was cut off from every member',
   expire: 'the session of {client} was expired',
   loseReply: 'a fault was set to discard the reply to the next write of {client}',
   loseReplyIn: 'a fault was set to discard the reply to the next write of {client} in {path}',
   replyLost: 'The write to {path} was applied. {client} lost its connection instead of receiving the reply.',
-  healed: 'The network of {client} is repaired.',
   noReplyLost: 'The session ended before a matching write, so no reply was lost.',
   reconnectionCause: 'a client reconnected while every member was healthy',
 
   ephemeral: 'The ephemeral znode {path} was lost with session {session} and has no successor.',
-  ephemeralAdvice: 'Usually the client creates it only at startup; create it again in every new session.',
-  watch: 'The path {path} lost the watch of session {session} and has no watcher again.',
-  watchAdvice:
-    'Usually the client expects the watch to outlive its session; read the path with a new watch in every new session.',
+  ephemeralAdvice:
+    'Create it again in every new session. After NodeExists, check whether an earlier session still owns it.',
+  watch: 'The path {path} lost the watch of session {session} and no new watcher has replaced it.',
+  watchAdvice: 'A watch ends with its session; read the path with a new watch in every new session.',
   reconnectedWatchAdvice:
     'Some libraries, such as kazoo, drop their watches with the connection; read the path with a new watch after every reconnection.',
   ownLock:
@@ -25,25 +24,33 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   duplicate:
     'Session {session} got no reply when it created {first} in {path}, and then created {second}. If that path is a lock, the session is queued behind its own znode.',
   ownLockAdvice:
-    'Usually the client repeats a create after ConnectionLoss; put a unique id in the name, and look for it among the children before retrying.',
+    'Put a unique id in the name, and look for it among the children before repeating a create after ConnectionLoss.',
   notRecovered: 'Not recovered: {paths}.',
   returned: 'Recovered: {paths}.',
 
   notHealthy: 'The ensemble is not healthy. `muster doctor` gives the reason and the next step.',
-  faultActive: 'The fault {id} ({fault}) is still active. `muster fault heal {id}` ends it.',
+  faultActive: 'The fault {id} ({fault}) is still active. `muster fault heal {id}` undoes it.',
   noWriteYet:
-    'The fault {id} still waits for a write of {client} in {path}. `muster fault heal {id}` ends it.',
+    'The fault {id} still waits for a write of {client} in {path}. `muster fault heal {id}` undoes it.',
   disconnected: 'These clients have neither reconnected nor expired yet: {clients}.',
   reacting: 'The clients have not had {duration} to react yet. Use a longer timeout.',
   unverified: 'Muster could not read the znodes of the clients: {problem}',
   tooManyItems:
     'More than {count} znodes and watches were lost, and Muster follows only that many. `muster explain --all --dismiss` clears them.',
+  unusedSubtree:
+    'No application has had a znode or a watch in {path}. Check the path, which includes any chroot.',
+  noApplication: 'No application is connected.',
+  freeLocks: 'These locks have stayed free since their contenders lost their sessions: {paths}.',
+  shorterQueues: 'These locks have fewer contenders than before: {paths}.',
   observed: {
     one: 'Muster observes 1 session of an application.',
     other: 'Muster observes {count} sessions of applications.',
   },
   unobserved: "On Apache ZooKeeper, it cannot observe clients that use TLS or a server's own port.",
 
+  awaitExpiry: 'Wait until the session of {holder} expires',
+  awaitExpiryWhy:
+    'Only the expiry passes the lock to {waiter}. An earlier repair would let {holder} keep it.',
   holderStopped: '{holder} noticed that it had lost its connection, and stopped using the lock.',
   handedOver: 'The session of {holder} expired, its znode was deleted, and {waiter} acquired the lock.',
   holderTold: '{holder} reached a member again, and only then was told that its session had expired.',
@@ -79,7 +86,7 @@ export const clientRecoveryErrors = defineErrors('clientRecovery', {
   },
   noOwner: {
     code: 'refused',
-    what: 'No session owns {target}: it is neither an ephemeral znode nor a lock that has a holder.',
+    what: 'No session owns or watches {target} or a znode below it.',
     todo: 'List the clients with `muster session list`.',
   },
   severalHolders: {
@@ -105,7 +112,7 @@ export const clientRecoveryErrors = defineErrors('clientRecovery', {
   alreadyTargeted: {
     code: 'refused',
     what: 'The fault {id} already targets {client}.',
-    todo: 'End it first with `muster fault heal {id}`.',
+    todo: 'Undo it first with `muster fault heal {id}`.',
   },
   inDrill: {
     code: 'refused',

@@ -27,7 +27,7 @@ export const nextStepMessages = defineMessages('nextStep', {
   repairClientWhy: 'The fault affects only this client, so no member needs a repair.',
   repairDisk: 'Repair the disk of {who}',
   repairDiskWhy: 'A member may acknowledge a write only after its disk has stored it.',
-  repairClock: 'Correct the clock of {who}',
+  repairClock: 'Repair the clock of {who}',
   repairClockWhy: 'The timestamps of znodes come from the clock of whichever member leads.',
   repairLoad: 'Stop the misbehaving clients of {who}',
   repairLoadWhy: 'They compete with the other clients, and restarting a member would only add load.',
@@ -39,6 +39,7 @@ export const nextStepMessages = defineMessages('nextStep', {
     'Member {member} has been the leader of an ensemble of its own. Its data is moved to its `aside` folder, so the ensemble will not have the writes that it accepted alone.',
 
   start: 'Start member {member}',
+  startUncheckedWhy: 'It checks its own data directory, and then receives the writes that it has missed.',
   startWhy: 'Its data directory is usable, so it only needs the writes that it has missed.',
   startForQuorumWhy: 'Its data directory is usable, and the ensemble needs a majority of its voters.',
   startBehindWhy: 'It lacks data, but the other members have a leader from which it can synchronize.',

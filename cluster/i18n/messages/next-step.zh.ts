@@ -27,7 +27,7 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   repairClientWhy: '该故障只影响这个客户端，因此无需修复任何成员。',
   repairDisk: '修复{who} 的磁盘',
   repairDiskWhy: '只有磁盘存储了写入，成员才能确认它。',
-  repairClock: '校正{who} 的时钟',
+  repairClock: '修复{who} 的时钟',
   repairClockWhy: 'znode 的时间戳来自当时领导者的时钟。',
   repairLoad: '停止{who} 上行为异常的客户端',
   repairLoadWhy: '它们与其他客户端争用资源，而重启成员只会增加负载。',
@@ -39,6 +39,7 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
     '成员 {member} 曾独自组成集群并担任领导者。它的数据将移到其 `aside` 文件夹，因此集群不会包含它单独接受的写入。',
 
   start: '启动成员 {member}',
+  startUncheckedWhy: '它会先自检数据目录，再补齐落后的写入。',
   startWhy: '它的数据目录可用，因此只需补上错过的写入。',
   startForQuorumWhy: '它的数据目录可用，而集群需要多数投票成员。',
   startBehindWhy: '它缺少数据，但其他成员已有领导者，它可以从领导者同步。',

@@ -17,6 +17,7 @@ import { FindingItem } from '../frame/finding-item.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { DiagnoseOutage } from '../incident/diagnose-outage.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { OverviewTabs } from '../overview/overview-tabs.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { ConnectionBackupsPanel } from './backups-panel.tsx';
@@ -37,8 +38,11 @@ export function RemoteOverview() {
       <ProblemBanner remote={remote} />
       {remote.findings.some(({ impact }) => impact !== 'nothing') && <DiagnoseOutage remote={remote} />}
       {remote.servers.length > 1 && <RemoteRing remote={remote} />}
+      <OverviewTabs tables={[]} first="timeline" laneCount={1 + remote.servers.length} />
       <RemoteFindings findings={remote.findings} />
-      <RemoteServerTable servers={remote.servers} />
+      <div className="shrink-0 overflow-hidden rounded-lg border border-line">
+        <RemoteServerTable servers={remote.servers} />
+      </div>
       <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
       <RestartPanel remote={remote} />
       <ConnectionBackupsPanel remote={remote} />

@@ -1,5 +1,6 @@
 /** The writes that clients saw acknowledged, and which of them a later history of the ensemble lacks. */
 
+import { isWithin } from '../../../base/path.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { WriteCursor, writeKinds } from '../../../engine/observation/write-records.ts';
 
@@ -81,6 +82,14 @@ export class AcknowledgedWrites {
     return null;
   }
 
+  /** Whether the record has a write of a matching session in the subtree. */
+  has(root: string, matches: (session: string) => boolean): boolean {
+    for (const { writes } of this.#batches)
+      for (const write = new WriteCursor(writes); write.next(); )
+        if (isWithin(write.path, root) && matches(write.session)) return true;
+    return false;
+  }
+
   since(fromMs: number): readonly Uint8Array[] {
     return this.#batches.filter(({ atMs }) => atMs >= fromMs).map(({ writes }) => writes);
   }
@@ -94,7 +103,7 @@ export function deletesIn(writes: Uint8Array): readonly Write[] {
   return found;
 }
 
-function highestZxid(batches: readonly Batch[]): number {
+export function highestZxid(batches: readonly Batch[]): number {
   let highest = 0;
   for (const { writes } of batches)
     for (const write = new WriteCursor(writes); write.next(); ) highest = Math.max(highest, write.zxid);

@@ -5,6 +5,7 @@ import { ok, type Result } from '../../../base/result.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { effectiveFaults } from '../../../engine/fault-injection/effective-faults.ts';
+import type { ApplicationFaults } from '../../../engine/fault-injection/member-faults.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
 import { applyFault } from './apply-fault.ts';
@@ -25,7 +26,12 @@ interface LifecycleOptions {
   readonly emit: (event: NewEvent) => void;
 }
 
+/** A fault is `resolved` when it no longer has an effect, for example after its member was restarted. */
+export type FaultEnding = 'undone' | 'repaired' | 'timedOut' | 'resolved';
+
 export class FaultLifecycle {
+  /** These faults belong to a running test, and end with the process. So they need no entry in the journal. */
+  applications: ApplicationFaults | null = null;
   readonly #context: FaultContext;
   readonly #journal: FaultJournal;
   readonly #backgroundTasks: BackgroundTasks;
@@ -34,7 +40,7 @@ export class FaultLifecycle {
   readonly #timers = new Map<string, NodeJS.Timeout[]>();
   /** Undo operations are serialized, because each may depend on the result of the previous one. */
   #undoQueue: Promise<unknown> = Promise.resolve();
-  readonly #beingUndone = new Set<string>();
+  readonly #beingUndone = new Map<string, FaultEnding>();
   /** Faults already undone automatically. If that failed, they are not retried until the next `heal`. */
   readonly #autoUndone = new Set<string>();
   /** The member IDs at the last `propagate`. */
@@ -52,7 +58,7 @@ export class FaultLifecycle {
     if (!recorded.ok) return recorded;
     const handle = new FaultHandle(entry.record.id, this.#journal);
     const applied = await this.#injections.track(handle, () => this.#apply(handle));
-    if (!applied.ok || handle.isCancelled || this.#isResolved(handle)) await this.undo([handle]);
+    if (!applied.ok || handle.isCancelled || this.#isResolved(handle)) await this.undo([handle], 'resolved');
     else this.#setTimers(handle);
     return applied.ok ? ok(handle.entry.record) : applied;
   }
@@ -69,6 +75,11 @@ export class FaultLifecycle {
 
   get injecting(): readonly FaultHandle[] {
     return this.#injections.handles;
+  }
+
+  /** Why the fault is being undone, if it is. */
+  endingOf(id: string): FaultEnding | undefined {
+    return this.#beingUndone.get(id);
   }
 
   get openFaults(): readonly FaultHandle[] {
@@ -96,13 +107,20 @@ export class FaultLifecycle {
     trackProcessExits(memberProcesses, this.openFaults);
     this.#propagatedIds = memberProcesses.ids.join();
     const active = this.#journal.open.map(activeFaultOf);
+    const { applications } = this;
     // An unresponsive member reads the update later. The heal probes check the actual effect.
-    await memberProcesses.setFaults((id) => effectiveFaults(id, active, memberProcesses.ids));
+    await memberProcesses.setFaults((id) => ({
+      ...effectiveFaults(id, active, memberProcesses.ids),
+      applications,
+    }));
   }
 
   /** Returns the reason for each stuck fault, by fault ID. */
-  async undo(handles: readonly FaultHandle[]): Promise<ReadonlyMap<string, DisplayText>> {
-    for (const { id } of handles) this.#beingUndone.add(id);
+  async undo(
+    handles: readonly FaultHandle[],
+    ending: FaultEnding = 'undone',
+  ): Promise<ReadonlyMap<string, DisplayText>> {
+    for (const { id } of handles) this.#beingUndone.set(id, ending);
     try {
       const [injecting] = await Promise.all([this.#injections.cancel(handles), this.#clearEffects(handles)]);
       const undone = this.#undoQueue.then(() =>
@@ -152,7 +170,8 @@ export class FaultLifecycle {
     const { endsAtMs, request } = handle.entry.record;
     const after = (delayMs: number, action: () => Promise<unknown>): NodeJS.Timeout =>
       setTimeout(() => void this.#backgroundTasks.run(action), Math.max(0, delayMs));
-    const timers = endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle]))];
+    const timers =
+      endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle], 'timedOut'))];
     const { fault } = request;
     if (fault.kind === 'lieAboutSync' && fault.powerCutAfterMs !== null)
       timers.push(after(fault.powerCutAfterMs, () => this.#cutPower(handle)));
@@ -166,12 +185,12 @@ export class FaultLifecycle {
   }
 
   /** Tracks process exits and membership changes, and closes faults that no longer have any effect. */
-  reconcile(): void {
+  reconcile(ending: FaultEnding): void {
     const handles = this.openFaults;
     trackProcessExits(this.#context.memberProcesses, handles);
     const resolved = handles.filter((handle) => this.#isResolved(handle));
     for (const { id } of resolved) this.#autoUndone.add(id);
-    if (resolved.length > 0) void this.#backgroundTasks.run(() => this.undo(resolved));
+    if (resolved.length > 0) void this.#backgroundTasks.run(() => this.undo(resolved, ending));
     // The set of affected links depends on the membership.
     else if (handles.length > 0 && this.#context.memberProcesses.ids.join() !== this.#propagatedIds)
       void this.#backgroundTasks.run(() => this.propagate());
