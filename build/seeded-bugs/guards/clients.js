@@ -8,7 +8,7 @@ export const bugs = [
     edits: [
       {
         file: 'cluster/engine/fault-injection/session-faults.ts',
-        original: '.filter(({ session }) => session === this.#reader.sessionId)',
+        original: '.filter(({ session }) => session === reader.sessionId)',
         replacement: '',
       },
     ],
