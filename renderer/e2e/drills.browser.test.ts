@@ -141,7 +141,7 @@ async function expectPassingReport(title: string): Promise<void> {
 
 describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--members', '1']);
     page = await live.page('#/drills', { colorScheme: 'light', viewport });
     await overrideInputs(page, { 'drill.start': { holdMs: 2_000 } });
   });

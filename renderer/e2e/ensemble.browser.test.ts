@@ -39,7 +39,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('row', { name: /Create \/example/ }).waitFor();
   });
 
-  it('writes an edit conditionally on the version it read', async () => {
+  it('writes an edit conditionally on the version it read', { tags: ['exhaustive'] }, async () => {
     await page.evaluate(() => {
       location.hash = '#/znodes/example';
     });
@@ -52,7 +52,9 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByText('hello zookeeper').waitFor();
   });
 
-  it('kills the leader, shows the new leader and restarts the killed member', async () => {
+  it('kills the leader, shows the new leader and restarts the killed member', {
+    tags: ['exhaustive'],
+  }, async () => {
     await page.getByRole('link', { name: 'Overview' }).click();
     const name = (await leader().getAttribute('aria-label')) ?? '';
     const id = Number(/\d/.exec(name)?.[0]);
@@ -72,7 +74,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await health(/Healthy: 3 of 3/).waitFor();
   });
 
-  it('isolates the leader and repairs the network', async () => {
+  it('isolates the leader and repairs the network', { tags: ['exhaustive'] }, async () => {
     await page.getByRole('link', { name: 'Faults', exact: true }).click();
     await page.getByRole('tab', { name: 'Links' }).click();
     await page.getByRole('button', { name: 'Isolate leader' }).click();

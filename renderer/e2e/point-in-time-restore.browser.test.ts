@@ -20,7 +20,7 @@ let folder: string;
 
 describe.skipIf(!hasChromium)('point-in-time restore', () => {
   beforeAll(async () => {
-    live = await LiveConsole.open();
+    live = await LiveConsole.open(['--members', '1']);
     folder = mkdtempSync(join(tmpdir(), 'muster-restore-'));
     const file = join(folder, 'znodes.txt');
     writeFileSync(file, `${lines.join('\n')}\n`);

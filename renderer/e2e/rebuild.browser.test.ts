@@ -37,7 +37,7 @@ describe.skipIf(!hasChromium)('rebuild from a backup', () => {
     expect(await live.muster('get', '/config')).toContain('backed-up value');
   });
 
-  it('starts again with a new ensemble, even if every member is down', async () => {
+  it('starts again with a new ensemble, even if every member is down', { tags: ['exhaustive'] }, async () => {
     const page = await live.page('#/recovery');
     const { ensemble } = JSON.parse(await live.muster('status', '--json'));
     for (const { id } of ensemble.members) await live.muster('kill', String(id));

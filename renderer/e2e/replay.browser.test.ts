@@ -70,7 +70,10 @@ describe.skipIf(!hasChromium)('replay', () => {
     expect(page.url()).not.toContain('at=');
   });
 
-  it('plays a drill from its report after the drill ensemble is deleted', async () => {
+  it('plays a drill from its report after the drill ensemble is deleted', {
+    tags: ['exhaustive'],
+    timeout: 300_000,
+  }, async () => {
     await live.muster('drill', 'run', 'D01', '--operator', 'reference', '--hold', '1s');
     await goTo(page, '#/drills/history');
     await page
@@ -89,5 +92,5 @@ describe.skipIf(!hasChromium)('replay', () => {
     await eventButton(/Member \d (was killed|crashed)/).press('Enter');
     await member('\\d: Crashed').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-  }, 300_000);
+  });
 });

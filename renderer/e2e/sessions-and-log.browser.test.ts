@@ -56,7 +56,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     await page.getByText('Znode does not exist').waitFor();
   });
 
-  it('keeps following the log through a leader change', async () => {
+  it('keeps following the log through a leader change', { tags: ['exhaustive'] }, async () => {
     const page = await live.page('#/log', { colorScheme: 'dark' });
     await page.getByRole('grid').getByRole('row').nth(2).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);

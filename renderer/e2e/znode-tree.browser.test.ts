@@ -91,7 +91,7 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
   });
 
-  it('restores one znode from a backup', async () => {
+  it('restores one znode from a backup', { tags: ['exhaustive'] }, async () => {
     await live.muster('backup', 'take');
     await live.muster('set', '/services/svc0', 'wrong');
     const page = await live.page('#/znodes/services/svc0');

@@ -23,5 +23,7 @@ it.each([
     { incident: { folder: temporaryFolder(), collections: [] }, examineCollections: refuse },
   );
   const shortfall = { served: { zxid, znodes }, stored };
-  expect(found.ok ? (found.value ?? 'loaded') : 'collects').toEqual(expected === 'shortfall' ? shortfall : expected);
+  expect(found.ok ? (found.value ?? 'loaded') : 'collects').toEqual(
+    expected === 'shortfall' ? shortfall : expected,
+  );
 });

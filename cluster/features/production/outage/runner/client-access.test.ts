@@ -5,11 +5,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { fail, ok } from '../../../../base/result.ts';
 import { apiFailure } from '../../../../control/console-server/failures.ts';
 import { connectionsFile, hostContext } from '../../../../control/console-server/state-folder.ts';
+import { issueIdentity } from '../../../../control/supervisor/certificates/issue.ts';
 import { freePorts } from '../../../../control/supervisor/testing/free-ports.ts';
 import { ConnectionStore } from '../../connections/connection-store.ts';
 import { defaultSettings } from '../../connections/connection-target.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
-import { issueIdentity } from '../../../../control/supervisor/certificates/issue.ts';
 import { sampleMember } from '../repair-plan/testing/sample-situation.ts';
 import { findLostAccess, probeAccess } from './client-access.ts';
 
