@@ -8,6 +8,7 @@ export const entries = [
   'vitest.config.ts',
   'build/build-once.ts',
   'build/adapt-module.js',
+  'build/end-test-file.ts',
   'build/measure-file.ts',
   'build/seed-tests.ts',
   'build/skip-quick-tests.ts',
