@@ -38,7 +38,8 @@ const textOf = ({ fromMs, toMs }: TimeRange) => `${Math.round(fromMs)} to ${Math
 /** Returns the lanes, the number of comparisons, and a line for each disagreement. */
 export async function compareLanes(send: Send, evidence: Evidence) {
   const { record } = evidence;
-  const range = { fromMs: record[0]?.atMs ?? 0, toMs: record.at(-1)?.atMs ?? 0 };
+  // A lane may show the last event of the record a moment later.
+  const range = { fromMs: record[0]?.atMs ?? 0, toMs: (record.at(-1)?.atMs ?? 0) + toleranceMs };
   const parts = await readExactly(send, range);
   const { members } = await send('ensemble.read', {});
   const spansOf = (id: number) =>
