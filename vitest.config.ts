@@ -103,7 +103,11 @@ const shortProcesses =
     ? { ...env, NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${preload}` }
     : env;
 /** Loading the supervisor and the CLI costs a file seconds, so these workers also load each module once. */
-const sharedWorkers = { ...withProcesses, isolate: false, setupFiles: [...setup, 'build/end-test-file.ts'] };
+const sharedWorkers = {
+  ...withProcesses,
+  isolate: false,
+  setupFiles: [...setup, 'cluster/verify/e2e/testing/end-test-file.ts'],
+};
 const slow = { ...sharedWorkers, testTimeout: 360_000, hookTimeout: 240_000 };
 /** React logs its warnings only in a development build, which is slower. These tests reach every screen with it. */
 const warningTests = ['renderer/e2e/{random-walk,screens}.browser.test.ts'];

@@ -35,7 +35,7 @@ function znode(
   stat: Partial<Record<keyof Stat, number>> = {},
 ): CurrentZnode {
   const fields = { czxid: 1, version: 4, aversion: 0, ephemeralOwner: 0, numChildren: 0, ...stat };
-  return { stat: fields as Stat, acl: openAcl, digest: 'new', ...rest };
+  return { stat: fields as unknown as Stat, acl: openAcl, digest: 'new', ...rest };
 }
 const newer = { czxid: writeZxid + 1 };
 const hidden = znode({ stat: null, acl: null, digest: 'hidden' });
