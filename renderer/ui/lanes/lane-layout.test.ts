@@ -1,6 +1,14 @@
 import { X } from 'lucide-react';
 import { describe, expect, it } from 'vitest';
-import { offsetText, overlaps, placeMarks, placeSpans, ticksOf, zoomed } from './lane-layout.ts';
+import {
+  mergeCrowded,
+  offsetText,
+  overlaps,
+  placeMarks,
+  placeSpans,
+  ticksOf,
+  zoomed,
+} from './lane-layout.ts';
 import type { Mark, Span } from './lane-model.ts';
 
 const scale = { fromMs: 0, toMs: 100_000, width: 1_000, rem: 16 };
@@ -11,6 +19,17 @@ describe('spans', () => {
     { fromMs: atMs, toMs: atMs + 60, style: 'stopped', label: 'Stopped 60 ms', shortLabel: '60 ms' },
     { fromMs: atMs + 60, toMs: 100_000, style: 'ok', label: 'Acknowledged' },
   ];
+
+  it('become one path for each style only in a crowded lane, and keep their labels', () => {
+    const merge = (stops: number) => {
+      const short = Array.from({ length: stops }, (_, at) => stopAt(at * 100)[1] ?? []).flat();
+      return mergeCrowded(placeSpans(scale, [...short, ...stopAt(50_000).slice(2)], []).placed);
+    };
+    expect([merge(3).separate.length, merge(3).paths.size]).toEqual([4, 0]);
+    const { separate, paths } = merge(100);
+    expect(separate.map(({ label }) => label?.text)).toEqual(['Acknowledged']);
+    expect(paths.get('stopped')?.match(/h3\.0V/g)).toHaveLength(100);
+  });
 
   it('keep a short stop visible, with its label before that of the next span', () => {
     const { placed, callout } = placeSpans(scale, stopAt(10_000), []);

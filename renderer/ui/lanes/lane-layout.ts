@@ -87,7 +87,7 @@ export interface PlacedSpan extends Box {
 
 /** An interruption stays visible, however short it is. */
 const interruptions: readonly SpanStyle[] = ['stopped', 'down', 'warn', 'impairedLeader', 'unknown'];
-export const isInterruption = ({ style }: Span) => interruptions.includes(style);
+export const isInterruption = ({ style }: Pick<Span, 'style'>) => interruptions.includes(style);
 const interruptionWidthMin = 3;
 /** A truncated label needs this much room. */
 const labelRemMin = 5.5;
@@ -118,12 +118,29 @@ export function placeSpans(scale: Scale, spans: readonly Span[], marks: readonly
   return { placed, callout };
 }
 
+/** A lane with more spans would take longer than a frame to lay out. */
+const separateSpansMax = 40;
+
+/**
+ * In a crowded lane, the spans without a label become one path for each style, in the syntax of `clip-path`. The others
+ * keep their own elements.
+ */
+export function mergeCrowded(placed: readonly PlacedSpan[]) {
+  const paths = new Map<SpanStyle, string>();
+  if (placed.length <= separateSpansMax) return { separate: placed, paths };
+  for (const { span, left, width, label } of placed)
+    if (label === null)
+      paths.set(span.style, `${paths.get(span.style) ?? ''}M${left.toFixed(1)} 0v99h${width.toFixed(1)}V0z`);
+  return { separate: placed.filter(({ label }) => label !== null), paths };
+}
+
 /** Takes the first free part of the span that has room. The `obstacles` are in order. */
 function placeLabel(
   scale: Scale,
   { span, ...box }: Omit<PlacedSpan, 'label'>,
   obstacles: readonly Box[],
 ): PlacedSpan['label'] {
+  if (box.width < scale.rem) return null;
   const parts: Box[] = [];
   let left = 0;
   for (const obstacle of obstacles.filter((it) => overlaps(it, box))) {

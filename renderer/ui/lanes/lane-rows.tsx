@@ -1,7 +1,7 @@
 /** The names and the spans of a lane chart. */
 import { memo } from 'react';
 import { classNames } from '../class-names.ts';
-import { isInterruption, placeSpans, type Scale } from './lane-layout.ts';
+import { isInterruption, mergeCrowded, placeSpans, type Scale } from './lane-layout.ts';
 import type { Lane, Mark, SpanStyle } from './lane-model.ts';
 
 const styles: Readonly<Record<SpanStyle, string>> = {
@@ -47,9 +47,21 @@ export const LaneRows = memo(function LaneRows(props: {
 }) {
   return props.lanes.map(({ key, spans }, index) => {
     const { placed, callout } = placeSpans(props.scale, spans, props.marks);
+    const { separate, paths } = mergeCrowded(placed);
     return (
       <div key={key} data-lane={key} className={rowClass(props.lanes, index)}>
-        {placed.map(({ span, left, width, label }) => (
+        {[...paths].map(([style, path]) => (
+          <span
+            key={style}
+            className={classNames(
+              'absolute inset-0',
+              solidStyles[style] ?? styles[style],
+              isInterruption({ style }) && 'z-1',
+            )}
+            style={{ clipPath: `path('${path}')` }}
+          />
+        ))}
+        {separate.map(({ span, left, width, label }) => (
           <span
             key={span.fromMs}
             title={span.label}

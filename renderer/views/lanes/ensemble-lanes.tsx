@@ -19,9 +19,14 @@ export function EnsembleLanes(props: {
   const localize = useLocalize();
   const { duration, clock } = useFormats();
   const { lanes, range, failure } = props.handle;
+  // A zoom changes the range in every frame, so the texts depend only on whether it exceeds the response.
+  const fromMs = lanes && range && range.fromMs < lanes.fromMs ? lanes.recorded.fromMs : undefined;
+  const toMs = lanes && range && range.toMs > lanes.toMs ? Number.POSITIVE_INFINITY : undefined;
   const data = useMemo(
-    () => lanes && range && describeLanes(lanes, range, { t, localize, duration }),
-    [lanes, range, t, localize, duration],
+    () =>
+      lanes &&
+      describeLanes(lanes, { fromMs: fromMs ?? lanes.fromMs, toMs: toMs ?? lanes.toMs }, { t, localize, duration }),
+    [lanes, fromMs, toMs, t, localize, duration],
   );
   if (failure !== null)
     return <Message kind="failed" title={t('lanes.failed')} detail={<FailureText failure={failure} />} />;
