@@ -36,6 +36,7 @@ export const en = {
   'metrics.exportPng': 'Image (PNG)',
 
   'metrics.events': 'Events',
+  'metrics.eventsRegion': 'Events in the charts',
   'metrics.eventsHidden': { one: '{count} more', other: '{count} more' },
   'metrics.noEvents': 'No faults, elections or restarts in this time range.',
 

@@ -34,7 +34,7 @@ export function EventStrip(props: {
   );
   return (
     <section
-      aria-label={t('metrics.events')}
+      aria-label={t('metrics.eventsRegion')}
       className="flex shrink-0 items-stretch gap-3 border-b border-line px-3 py-1.5"
     >
       <h2 className="w-20 shrink-0 text-xs leading-6 font-medium text-ink-3">
