@@ -154,6 +154,14 @@ function useWheel(track: RefObject<HTMLElement | null>, scale: Scale, zoom: Lane
   }, [track, scale, zoom]);
 }
 
+/** Laying out a longer text takes several frames. A zoom reads a shorter range, which shows the rest. */
+const textItemsMax = 30;
+
+function listText<Item>(items: readonly Item[], textOf: (item: Item) => string, separator: string): string {
+  const texts = items.slice(0, textItemsMax).map(textOf);
+  return [...texts, ...(items.length > textItemsMax ? ['…'] : [])].join(separator);
+}
+
 const TextForm = memo(function TextForm(props: {
   readonly data: LaneData;
   readonly clock: (atMs: number) => string;
@@ -162,12 +170,12 @@ const TextForm = memo(function TextForm(props: {
   return (
     <ul className="sr-only">
       {data.marks.length > 0 && (
-        <li>{data.marks.map(({ atMs, text }) => `${clock(atMs)} ${text}`).join(' ')}</li>
+        <li>{listText(data.marks, ({ atMs, text }) => `${clock(atMs)} ${text}`, ' ')}</li>
       )}
       {data.lanes.map(({ key, name, spans }) => (
         <li
           key={key}
-        >{`${name}: ${spans.map(({ fromMs, label }) => `${clock(fromMs)} ${label}`).join('; ')}`}</li>
+        >{`${name}: ${listText(spans, ({ fromMs, label }) => `${clock(fromMs)} ${label}`, '; ')}`}</li>
       ))}
     </ul>
   );

@@ -23,7 +23,7 @@ describe('spans', () => {
   it('become one path for each style only in a crowded lane, and keep their labels', () => {
     const merge = (stops: number) => {
       const short = Array.from({ length: stops }, (_, at) => stopAt(at * 100)[1] ?? []).flat();
-      return mergeCrowded(placeSpans(scale, [...short, ...stopAt(50_000).slice(2)], []).placed);
+      return mergeCrowded(placeSpans(scale, [...short, ...stopAt(50_000).slice(2)], []).placed, 2 * stops);
     };
     expect([merge(3).separate.length, merge(3).paths.size]).toEqual([4, 0]);
     const { separate, paths } = merge(100);

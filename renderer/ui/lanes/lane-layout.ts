@@ -118,20 +118,23 @@ export function placeSpans(scale: Scale, spans: readonly Span[], marks: readonly
   return { placed, callout };
 }
 
-/** A lane with more spans would take longer than a frame to lay out. */
-const separateSpansMax = 40;
+/** More elements than this in all lanes would take several frames to lay out. */
+const separateSpansMax = 120;
+/** A crowded lane keeps the labels of this many of its widest spans. */
+const crowdedLabelsMax = 3;
 
-/**
- * In a crowded lane, the spans without a label become one path for each style, in the syntax of `clip-path`. The others
- * keep their own elements.
- */
-export function mergeCrowded(placed: readonly PlacedSpan[]) {
+/** If the chart has too many spans, most of those in a crowded lane become one path for each style, in the syntax of `clip-path`. */
+export function mergeCrowded(placed: readonly PlacedSpan[], spansInChart: number) {
   const paths = new Map<SpanStyle, string>();
-  if (placed.length <= separateSpansMax) return { separate: placed, paths };
-  for (const { span, left, width, label } of placed)
-    if (label === null)
-      paths.set(span.style, `${paths.get(span.style) ?? ''}M${left.toFixed(1)} 0v99h${width.toFixed(1)}V0z`);
-  return { separate: placed.filter(({ label }) => label !== null), paths };
+  if (spansInChart <= separateSpansMax || placed.length <= crowdedLabelsMax)
+    return { separate: placed, paths };
+  const separate = placed
+    .filter(({ label }) => label !== null)
+    .sort((a, b) => b.width - a.width)
+    .slice(0, crowdedLabelsMax);
+  for (const { span, left, width } of placed.filter((it) => !separate.includes(it)))
+    paths.set(span.style, `${paths.get(span.style) ?? ''}M${left.toFixed(1)} 0v99h${width.toFixed(1)}V0z`);
+  return { separate, paths };
 }
 
 /** Takes the first free part of the span that has room. The `obstacles` are in order. */

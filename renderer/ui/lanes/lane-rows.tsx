@@ -45,9 +45,10 @@ export const LaneRows = memo(function LaneRows(props: {
   readonly marks: readonly Mark[];
   readonly scale: Scale;
 }) {
-  return props.lanes.map(({ key, spans }, index) => {
-    const { placed, callout } = placeSpans(props.scale, spans, props.marks);
-    const { separate, paths } = mergeCrowded(placed);
+  const rows = props.lanes.map(({ key, spans }) => ({ key, ...placeSpans(props.scale, spans, props.marks) }));
+  const spanCount = rows.reduce((sum, { placed }) => sum + placed.length, 0);
+  return rows.map(({ key, placed, callout }, index) => {
+    const { separate, paths } = mergeCrowded(placed, spanCount);
     return (
       <div key={key} data-lane={key} className={rowClass(props.lanes, index)}>
         {[...paths].map(([style, path]) => (

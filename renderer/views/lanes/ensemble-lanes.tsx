@@ -25,7 +25,11 @@ export function EnsembleLanes(props: {
   const data = useMemo(
     () =>
       lanes &&
-      describeLanes(lanes, { fromMs: fromMs ?? lanes.fromMs, toMs: toMs ?? lanes.toMs }, { t, localize, duration }),
+      describeLanes(
+        lanes,
+        { fromMs: fromMs ?? lanes.fromMs, toMs: toMs ?? lanes.toMs },
+        { t, localize, duration },
+      ),
     [lanes, fromMs, toMs, t, localize, duration],
   );
   if (failure !== null)
