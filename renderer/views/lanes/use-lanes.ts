@@ -1,5 +1,5 @@
 /** Reads the lanes of a failure or of the recent past, and keeps the range to which the user has zoomed. */
-import { useEffect, useMemo, useState } from 'react';
+import { startTransition, useEffect, useMemo, useState } from 'react';
 import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import type { Lanes, TimeRange } from '../../../cluster/api/history/lanes.ts';
 import { selectIsPractice } from '../../store/selectors.ts';
@@ -80,7 +80,8 @@ export function useLanes(options: {
   }, [cursorMs, range === null]);
   const isLive = cursorMs === null;
   useEffect(() => {
-    if (isLive) setChoice(null);
+    // The return to the live view renders the whole screen, so the lanes follow in a task of their own.
+    if (isLive) startTransition(() => setChoice(null));
   }, [isLive]);
 
   return {
