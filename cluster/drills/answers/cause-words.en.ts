@@ -12,7 +12,7 @@ const old = 'old, older, stale, outdated, earlier, obsolete';
 /** A term of more than three letters also matches longer words, so "delet" matches "deletion". */
 export const englishWords: Readonly<Record<IncidentCause, string>> = {
   processEnded:
-    'crash, kill, sigkill, die, died, dead, down, exit, stop, terminat, not running, offline, shut, reboot, restart, power, segfault',
+    'crash, kill, sigkill, die, died, dead, down, exit, stop, terminat, not running, offline, shut, reboot, restart, power, segfault, failure, leader fail, failed leader, failed server, failed member, proposal, uncommitted, never committed',
   processPaused:
     'pause, hung, hang, froze, freez, suspend, sigstop, stuck, unresponsive, not respond, gc, garbage',
   starved: 'starv, cpu, processor, memory, ram, swap, busy, throttl, resource',
@@ -21,7 +21,7 @@ export const englishWords: Readonly<Record<IncidentCause, string>> = {
   failoverControllerDown: 'zkfc, failover, controller, namenode, standby',
   partition: `${network}, partition, isolat, cut, split, unreachable, not reach, disconnect, separat`,
   oneWayLink: `${network}, one way, direction, asymmetric, unidirectional`,
-  partialLinks: `${network}, partial, each other, still reach, two members`,
+  partialLinks: `${network}, partial, each other, still reach, two members, one link, broken link`,
   slowLinks: `${network}, ${slow}, peer, ping, rtt, round trip, bandwidth`,
   unreliableLinks: `${network}, packet, loss, lossy, drop, flaky, flap, unreliable, unstable, intermittent`,
   clientLinks: `${network}, ${client}, ${slow}, connect, traffic`,
@@ -34,20 +34,20 @@ export const englishWords: Readonly<Record<IncidentCause, string>> = {
     'permission, denied, eacces, chmod, chown, owner, writable, writeable, not write, read only, readonly, access',
   damagedLog: `${damaged}, log, txnlog, wal, crc, checksum, bit, record, header`,
   damagedSnapshot: `${damaged}, snapshot, snap`,
-  directoryLost: `${disk}, ${removed}, director, dir, datadir, folder, database, lost, lose, loss, empty, blank, destroy, format, replaced`,
-  filesDeleted: `${removed}, file, log, txnlog, snapshot, cleanup, purge`,
+  directoryLost: `${disk}, ${removed}, director, dir, datadir, folder, database, lost, lose, loss, empty, blank, destroy, format, replaced, rebuild, empty majority`,
+  filesDeleted: `${removed}, file, log, txnlog, snapshot, cleanup, purge, in memory, open log`,
   writesLost: `${disk}, lost, lose, loss, write, fsync, persist, flush, cache, lie, lied, lying, ignor, acknowledg`,
-  inconsistentEpochs: 'epoch, acceptedepoch, currentepoch',
+  inconsistentEpochs: 'epoch, acceptedepoch, currentepoch, wins an election, win the election',
   oldBackup: `${old}, backup, image, restor, copy, rollback, rolled back`,
-  staleQuorum: `${old}, quorum, majority, behind`,
+  staleQuorum: `${old}, quorum, majority, behind, wrong history, two histories`,
   clockWrong: 'clock, ntp, skew, drift, time, date, future',
   wrongConfiguration:
-    'config, misconfig, cfg, setting, option, parameter, propert, typo, port, address, listen, bind, ip, id, myid, server list, wrong',
+    'config, misconfig, cfg, setting, option, parameter, propert, typo, port, address, listen, bind, ip, id, myid, server list, wrong, peer list, start again',
   wrongMembership: 'membership, voter, learner, observer, reconfig, member list, server list',
-  removedMemberBack: `${old}, zombie, ghost, remov, decommission, retired, former, came back, still running`,
+  removedMemberBack: `${old}, zombie, ghost, remov, decommission, retired, former, came back, still running, removed member, removed server`,
   zxidBehindClients: `${client}, zxid, seen, higher, newer, ahead, refus`,
   splitBrain:
-    'brain, split, two leader, 2 leader, second leader, both lead, multiple leader, two quorum, dual',
+    'brain, split, two leader, 2 leader, second leader, both lead, multiple leader, two quorum, dual, two histories, wrong history',
   applyStalled: 'apply, applied, applies, state machine, stall, stuck',
   divergence: 'diverg, differ, inconsisten, mismatch, digest, hash, out of sync, skip, disagree',
   overload: `${client}, overload, load, traffic, storm, retr, flood, herd, spike, surge, hammer, noisy, many request, qps`,

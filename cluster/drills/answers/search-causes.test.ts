@@ -4,6 +4,10 @@ import { expect, it } from 'vitest';
 import { causeLabels } from '../../api/drills/cause-labels.ts';
 import { textIn } from '../../api/drills/drills.ts';
 import { equivalentCauses, incidentCause, isPlannedWork } from '../../api/drills/incident-causes.ts';
+import { englishLessons } from '../course/lessons.en.ts';
+import { lessonsBefore } from '../course/lessons.ts';
+import { chineseLessons } from '../course/lessons.zh.ts';
+import type { Drill } from '../drill-file.ts';
 import { readDrill } from '../validation/read-drill.ts';
 import { searchCauses } from './search-causes.ts';
 
@@ -16,6 +20,8 @@ it.each([
   ['2 hung, not crashed', 'processPaused'],
   ['long GC on the leader', 'processPaused'],
   ["1 can't reach the others", 'partition'],
+  ['the quorum has the wrong history', 'staleQuorum'],
+  ['empty majority', 'directoryLost'],
   ['flaky cable', 'unreliableLinks'],
   ['somebody ran rmr on /config', 'deletedByClient'],
   ['thundering herd', 'overload'],
@@ -53,26 +59,40 @@ it('lists only offered causes, and none for unknown words', () => {
   expect(['gremlins', '2', '(*', ''].flatMap(search)).toEqual([]);
 });
 
-it('lists an accepted cause among the first three for the description of each drill', {
-  tags: ['slow'],
-}, () => {
-  const folder = join(import.meta.dirname, '../catalogue');
-  const misses = readdirSync(folder).flatMap((name) => {
-    const read = readDrill(readFileSync(join(folder, name), 'utf8'), name);
-    if (!read.ok) return [`${name} is invalid`];
-    const { method, diagnosis } = read.value;
-    const { cause } = diagnosis.answer;
-    if (isPlannedWork(diagnosis.answer)) return [];
-    const accepted = [cause, ...(equivalentCauses[cause] ?? []), ...diagnosis.alsoRight];
-    return (['en', 'zh'] as const).flatMap((language) => {
-      const steps = method.map((step) => textIn(step.name ?? '', language).replaceAll(/\$\w+/g, '2'));
-      const isFound = steps.some((text) =>
-        search(text)
+/** The texts of a drill, of which one must lead to its cause. */
+const sources: Record<string, (drill: Drill, language: 'en' | 'zh') => readonly string[]> = {
+  'the steps of its fault': ({ method }, language) => method.map(({ name = '' }) => textIn(name, language)),
+  'its briefing and its lesson': ({ briefing, lesson = '' }, language) =>
+    [briefing, lesson].flatMap((text) => sentencesOf(textIn(text, language))),
+  'the lesson that the course teaches first': ({ id }, language) =>
+    lessonsBefore(id).flatMap((name) => {
+      const { title, paragraphs } = (language === 'en' ? englishLessons : chineseLessons)[name];
+      return [title, ...paragraphs.flatMap(sentencesOf)];
+    }),
+};
+
+const sentencesOf = (text: string) => text.split(/(?<=\.)\s+|(?<=。)/);
+
+it.each(Object.entries(sources))(
+  "lists a drill's cause among the first three for %s",
+  { tags: ['slow'] },
+  (_, textsOf) => {
+    const folder = join(import.meta.dirname, '../catalogue');
+    const misses = readdirSync(folder).flatMap((name) => {
+      const read = readDrill(readFileSync(join(folder, name), 'utf8'), name);
+      if (!read.ok) return [`${name} is invalid`];
+      const { answer, alsoRight } = read.value.diagnosis;
+      if (isPlannedWork(answer)) return [];
+      const accepted = [answer.cause, ...(equivalentCauses[answer.cause] ?? []), ...alsoRight];
+      const finds = (text: string) =>
+        search(text.replaceAll(/\$\w+/g, '2'))
           .slice(0, 3)
-          .some((found) => accepted.includes(found)),
-      );
-      return isFound ? [] : [`${name} ${cause}: ${steps.join(' ')}`];
+          .some((found) => accepted.includes(found));
+      return (['en', 'zh'] as const).flatMap((language) => {
+        const texts = textsOf(read.value, language);
+        return texts.length === 0 || texts.some(finds) ? [] : [`${name} ${answer.cause}: ${texts.join(' ')}`];
+      });
     });
-  });
-  expect(misses).toEqual([]);
-});
+    expect(misses).toEqual([]);
+  },
+);

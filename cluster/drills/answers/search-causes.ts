@@ -26,7 +26,14 @@ const termsByCause = new Map(
 const allTerms = [...termsByCause.values()].flat();
 
 /** A term that belongs to one cause weighs 1. */
-const weights = { wholeLabel: 10, partOfLabel: 2, sentence: 1, unfinishedWord: 0.5, resemblance: 0.1 };
+const weights = {
+  wholeLabel: 10,
+  partOfLabel: 2,
+  phrase: 1.5,
+  sentence: 1,
+  unfinishedWord: 0.5,
+  resemblance: 0.1,
+};
 /** In "crashed because the disk is full", the crash is the effect. */
 const namesReason = new RegExp(String.raw`\b(?:because|due|after)\b|${chineseGrammar.because}`);
 const effectFactor = 0.5;
@@ -76,9 +83,10 @@ function scoreTerms(text: string, cause: IncidentCause): number {
   return found.reduce((sum, term) => sum + weightOf(term), begun);
 }
 
-/** "Disk" belongs to many causes, so it says less than "quota". */
+/** "Disk" belongs to many causes, so it says less than "quota". A phrase says more than one word. */
 function weightOf(term: string): number {
-  return 1 / Math.sqrt(allTerms.filter((other) => other === term).length);
+  const isPhrase = han.test(term) ? term.length > 3 : term.includes(' ');
+  return (isPhrase ? weights.phrase : 1) / Math.sqrt(allTerms.filter((other) => other === term).length);
 }
 
 function hasTerm(text: string, term: string): boolean {
