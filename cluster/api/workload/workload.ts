@@ -100,7 +100,7 @@ export const workloadVerdict = z.object({
   refused: z.number(),
   /** As in the totals of a running workload. */
   failed: z.number().optional(),
-  /** Acknowledged writes that are missing and were not overwritten or deleted, lowest zxid first. */
+  /** Acknowledged writes that the quorum lacks and that were not overwritten or deleted, lowest zxid first. */
   lost: z.array(lostWrite).max(lostWritesListedMax),
   lostCount: z.number(),
   /** The lost writes that a permitted rollback explains. */
@@ -126,6 +126,8 @@ export const workloadVerdict = z.object({
   }),
   /** Violated guarantees for sessions, watches, ephemeral znodes, locks and account totals. */
   broken: z.array(displayText).max(100),
+  /** The members whose znodes differ from those on which most members agree. `broken` then has an example. */
+  diverged: z.array(z.string()).optional(),
   /** The number of members whose final state was read. */
   read: z.number(),
   /** Why other members could not be read. */

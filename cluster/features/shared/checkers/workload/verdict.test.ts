@@ -46,6 +46,23 @@ describe('checkWorkload', () => {
     expect(check(wrongLater, { forgotten, trees }).linearizability.verdict).toBe('illegal');
   });
 
+  it.each([
+    [3, 1, 0, ['member 1']],
+    [5, 2, 0, ['member 1', 'member 2']],
+    [3, 2, 1, ['member 3']],
+    [2, 1, 1, undefined],
+  ])(
+    'among %i members, of which %i lack a write, counts %i as lost',
+    (size, lacking, lostCount, diverged) => {
+      const trees = Array.from({ length: size }, (_, index) => ({
+        member: `member ${index + 1}`,
+        znodes: finalState(index < lacking ? { '/a': 'a1' } : { '/a': 'a1', '/b': 'b1' }),
+      }));
+      const verdict = check(new ScriptedHistory().create('/a', 'a1').create('/b', 'b1'), { trees });
+      expect([verdict.lostCount, verdict.diverged, verdict.broken.length]).toEqual([lostCount, diverged, 1]);
+    },
+  );
+
   it('infers an unreported rollback only if loss is permitted', () => {
     const history = new ScriptedHistory()
       .create('/a', 'a1')

@@ -50,11 +50,14 @@ export function checkWorkload(
   const paired = pairOperations(history.events);
   assert(paired.ok, 'malformed workload history');
   const { operations } = paired.value;
-  const distinct = distinctTrees(trees);
-  const found = distinct.length === 0 ? [null] : distinct.map(({ znodes }) => znodes);
+  const groups = groupEqualTrees(trees);
+  const quorum = groups.find(({ members }) => members.length * 2 > trees.length);
+  const found = groups.length === 0 ? [{ znodes: null, members: ['none'] }] : groups;
   const durabilityWith = (rollbacks: readonly Rollback[]): Durability => {
     const writes = writesByPath(operations, rollbacks);
-    return mergeWorstCase(found.map((znodes) => checkDurability(writes, znodes)));
+    return mergeResults(
+      found.map(({ znodes, members }) => ({ ...checkDurability(writes, znodes), copies: members.length })),
+    );
   };
   // A drill permits loss by zxid alone. The recovery to that zxid supplies the survivor's terms.
   const allowed = permitted.map((rollback) => ({
@@ -70,7 +73,7 @@ export function checkWorkload(
   const durability = durabilityWith(rollbacks);
   const writes = writesByPath(operations, rollbacks);
   const violations = [
-    ...(distinct.length > 1 ? [describeDivergence(distinct)] : []),
+    ...(groups.length > 1 ? [describeDivergence(groups)] : []),
     ...checkSessions(history, writes),
     ...checkWatches(history, writes),
     ...checkEphemerals(
@@ -78,8 +81,9 @@ export function checkWorkload(
       trees.flatMap(({ znodes }) => znodes),
     ),
     ...checkFencingTokens(history),
-    ...checkBalances(history, found[0] ?? []),
+    ...checkBalances(history, groups[0]?.znodes ?? []),
   ];
+  const diverged = quorum === undefined ? [] : groups.slice(1).flatMap(({ members }) => members);
   return {
     acknowledged: totals.acknowledged,
     unknown: totals.unknown,
@@ -104,6 +108,7 @@ export function checkWorkload(
       budgetMs,
     }),
     broken: violations.slice(0, violationsListedMax),
+    ...(diverged.length > 0 && { diverged: diverged.toSorted() }),
     read: trees.length,
     unread: [...unread],
   };
@@ -133,13 +138,20 @@ function latestOf(timesMs: readonly number[]): number | null {
   return timesMs.reduce<number | null>((latest, ms) => Math.max(latest ?? ms, ms), null);
 }
 
-function distinctTrees(trees: readonly MemberTree[]): readonly MemberTree[] {
-  const known = new Map<string, MemberTree>();
+interface EqualTrees extends MemberTree {
+  readonly members: string[];
+}
+
+/** The largest group is first. */
+function groupEqualTrees(trees: readonly MemberTree[]): readonly EqualTrees[] {
+  const groups = new Map<string, EqualTrees>();
   for (const tree of trees) {
     const text = linesOf(tree).join('\n');
-    if (!known.has(text)) known.set(text, tree);
+    const group = groups.get(text) ?? { ...tree, members: [] };
+    group.members.push(tree.member);
+    groups.set(text, group);
   }
-  return [...known.values()];
+  return [...groups.values()].sort((a, b) => b.members.length - a.members.length);
 }
 
 const linesOf = ({ znodes }: MemberTree): readonly string[] =>
@@ -161,13 +173,20 @@ function describeDivergence([firstTree, secondTree]: readonly MemberTree[]): Dis
   });
 }
 
-/** Takes the worst case: a write that is missing on any member is lost. */
-function mergeWorstCase(results: readonly Durability[]): Durability {
-  const lost = new Map<string, LostWrite>();
-  for (const write of results.flatMap((result) => result.lost)) lost.set(write.serial, write);
+/**
+ * A write is lost unless most of the members that were read have it. A minority that lacks it has diverged, which is a
+ * violation of its own. The other counts take the worst member.
+ */
+function mergeResults(results: readonly (Durability & { readonly copies: number })[]): Durability {
+  const total = results.reduce((sum, { copies }) => sum + copies, 0);
+  const missing = new Map<string, { readonly write: LostWrite; readonly copies: number }>();
+  for (const { lost, copies } of results)
+    for (const write of lost)
+      missing.set(write.serial, { write, copies: copies + (missing.get(write.serial)?.copies ?? 0) });
+  const lost = [...missing.values()].flatMap(({ write, copies }) => (copies * 2 >= total ? write : []));
   const maxOf = (count: (result: Durability) => number) => Math.max(...results.map(count));
   return {
-    lost: [...lost.values()].sort((a, b) => a.zxid - b.zxid),
+    lost: lost.sort((a, b) => a.zxid - b.zxid),
     resurrected: maxOf((result) => result.resurrected),
     phantom: maxOf((result) => result.phantom),
     foreignZnodes: maxOf((result) => result.foreignZnodes),
