@@ -7,7 +7,7 @@ import { isFaultSupported } from '../engine/fault-injection/catalogue.ts';
 import { bilingual } from '../i18n/chinese.ts';
 import type { DisplayText } from '../i18n/message.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
-import { hasPosixShell } from './course/routine.ts';
+import { hasPosixShell } from './course/taught-commands.ts';
 import type { Drill } from './drill-file.ts';
 import { deleteLogsCommand } from './drill-steps.ts';
 

@@ -20,7 +20,13 @@ export async function connectTerminal(
     member,
     signal,
     sendCommand,
-  }: Pick<Operations, 'sendCommand'> & { readonly member: number; readonly signal: AbortSignal },
+    onOutput,
+  }: Pick<Operations, 'sendCommand'> & {
+    readonly member: number;
+    readonly signal: AbortSignal;
+    /** The shell has printed something, so it is ready for input. */
+    readonly onOutput?: () => void;
+  },
 ): Promise<Failure | null> {
   const shell = { key: readTerminalKey(), member };
   const size = () => ({ ...shell, columns: display.cols, rows: display.rows });
@@ -61,6 +67,7 @@ export async function connectTerminal(
     await new Promise<void>((resolve) => display.write(read.value.text, resolve));
     if (read.value.hasExited) return null;
     state.isReplaying = false;
+    if (read.value.text !== '') onOutput?.();
     after = read.value.position;
   }
   return state.failure;

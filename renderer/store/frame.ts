@@ -44,6 +44,8 @@ export interface FrameState {
   readonly terminal: TerminalTab | null;
   /** The tab that was shown when the terminal was last hidden. */
   readonly lastTerminal: TerminalTab | null;
+  /** A command that the user has clicked, until the member's shell has received it. */
+  readonly pendingInput: { readonly member: number; readonly text: string } | null;
   /** The experiment that was last started in this page. */
   readonly experiment: ExperimentRun | null;
   /** The workload that the user has chosen for the experiments. */
@@ -65,6 +67,7 @@ export const initialFrame: FrameState = {
   drillOpen: true,
   terminal: null,
   lastTerminal: null,
+  pendingInput: null,
   experiment: null,
   traffic: null,
   runbook: null,

@@ -1,6 +1,6 @@
 /** The English text of the course's lessons. */
 import type { LessonTexts } from './lessons.ts';
-import type { TaughtCommand } from './routine.ts';
+import type { SampledCommand, TaughtCommand } from './taught-commands.ts';
 
 export const englishLessons: LessonTexts = {
   election: {
@@ -36,7 +36,7 @@ export const englishLessons: LessonTexts = {
   'quorum-loss': {
     title: 'When the quorum is lost',
     paragraphs: [
-      'Five members need three for a quorum. With fewer, there is no leader and writes fail. Every committed write is still in the data directory of at least three members, unless a disk was lost or restored from a backup.',
+      'Five members need three for a quorum. If three have crashed, there is no leader and writes fail. Every committed write is still in the data directory of at least three members, unless a disk was lost or restored from a backup.',
       "The Recovery screen lets you inspect those directories. It can also force a recovery, which continues from one member's data and discards whatever only the others have.",
     ],
     question:
@@ -285,7 +285,7 @@ export const englishLessons: LessonTexts = {
     title: 'A quorum with the wrong history',
     paragraphs: [
       'A quorum that serves clients does not always have the right data. Stale or empty servers can form one, and so can servers whose `zoo.cfg` lists too few servers.',
-      'Stop such a quorum before another server joins it, and copy the data of every server. List the transactions of the epochs that only the abandoned side has. Its writes to persistent znodes must be repeated on the other side, for example with `create`, if the application still needs them.',
+      'Stop such a quorum before another server joins it, and copy the data of every server. List the transactions of the epochs that only the abandoned side has. Its writes to persistent znodes must be repeated on the other side, for example with `create`, but only if the application still needs them and those znodes have not changed there since.',
       'The server with the right data may itself fail to start. After a crash or a full disk, its newest log can be shorter than the header of 16 bytes, which causes an `EOFException`. Such a log holds no transaction. Move only that file aside, and never the database of the last good copy.',
     ],
     question:
@@ -308,6 +308,7 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   mntr: "Show its metrics, such as the leader's `zk_synced_followers`",
   conf: 'Show the settings in use',
   errors: 'Show the last errors, which may be older than the outage',
+  warnings: 'Show each kind of warning, refusal and election once, newest first',
   dataFolders: 'Find its data folders',
   dataFiles: 'List its snapshots and transaction logs',
   lastTransactions: 'Show the last transaction of each log',
@@ -315,8 +316,8 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   copy: 'Copy its data to a folder that does not exist yet',
   moveDatabase: 'Move the database of a stopped server aside',
   stop: 'Stop it',
-  start: 'Remove the cause, and start the server with the newest data first',
-  restart: 'Apply a changed file to a running server',
+  start: 'Start it',
+  restart: 'Restart it, which applies changed files',
   readRoot: "Check that the application's znodes are there",
   write: 'Write a znode that disappears with its session',
   myid: 'Show its id',
@@ -335,4 +336,21 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   corruptRecords: 'List the corrupt records; the tool fails at one that it cannot decode',
   transactionsOfEpoch: 'List the transactions of a hexadecimal `EPOCH`',
   moveLog: 'Move one log out of the database',
+};
+
+export const englishOutputNotes: Readonly<Record<SampledCommand, string>> = {
+  srvr: '`Zxid` is the number of the last write in its memory, `Mode` its role, and `Node count` the size of its tree.',
+  mntr: 'Only the leader reports this line. In a healthy ensemble, it counts all other voting servers.',
+  errors: 'An exception has no time of its own. This one means that a transaction log is corrupt.',
+  warnings:
+    'The line number is followed by the time, the level and the message. Compare the time with that of the outage, because a healthy server logs warnings too.',
+  dataFiles:
+    'A log is named after its first zxid, and a snapshot after its last. A log is padded, so its size does not show how much it holds.',
+  epochs:
+    'An epoch is the decimal number of a term of leadership. A zxid has it before its last eight hexadecimal digits.',
+  lastTransactions:
+    'The session names the client, and the cxid counts its requests, so together they identify the request. `error -110` is a refused request, here for a znode that exists, and no corruption. Neither are unreadable characters in a value. `EOF reached` means that the whole log was read. At a record that it cannot decode, the tool prints an exception instead.',
+  serverList: 'Server 2 has this address, followed by its quorum port and its election port.',
+  conf: 'These are the values that the server read at its start. `serverId` came from `myid`.',
+  corruptRecords: 'This record has a wrong checksum, so its content cannot be trusted.',
 };

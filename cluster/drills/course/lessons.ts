@@ -1,5 +1,6 @@
 /** The lessons of the course. Each prepares one drill, and asks for a prediction before it shows the outcome. */
-import { routine, type TaughtCommand } from './routine.ts';
+import { routineCommands } from './routine.ts';
+import type { TaughtCommand } from './taught-commands.ts';
 
 interface Lesson {
   readonly drill: string;
@@ -53,7 +54,7 @@ const table = {
   },
   routine: {
     drill: 'Z01',
-    commands: routine.flatMap(({ commands }) => commands),
+    commands: routineCommands,
     answer: 3,
     excerpt: [
       'zookeeper.log:   Snapshot loaded in 21 ms, highest zxid is 0x100000090',
@@ -176,4 +177,8 @@ export function lessonOf(drill: string): LessonName | undefined {
   return (
     lessonsBefore(drill).at(-1) ?? lessonNames.find((name) => lessons[name].laterDrills?.includes(drill))
   );
+}
+
+export function firstLessonWith(command: TaughtCommand): LessonName | undefined {
+  return lessonNames.find((name) => lessons[name].commands?.includes(command));
 }

@@ -1,10 +1,10 @@
 /** The Chinese text of the course's lessons. */
 import type { LessonTexts } from './lessons.ts';
-import type { TaughtCommand } from './routine.ts';
+import type { SampledCommand, TaughtCommand } from './taught-commands.ts';
 
 export const chineseLessons: LessonTexts = {
   election: {
-    title: '多数派选出领导者',
+    title: '多数成员选出领导者',
     paragraphs: [
       '集群在多个成员上保存同一棵节点树。其中一个成员是领导者，负责为写入排序，跟随者则复制这些写入。多数成员保存一次写入后，该写入即被提交并向客户端确认。这样的多数称为法定人数。',
       '领导者故障时，其余成员会举行选举。再次启动的成员会以跟随者身份加入并追上进度。',
@@ -30,7 +30,7 @@ export const chineseLessons: LessonTexts = {
   'quorum-loss': {
     title: '失去法定人数时',
     paragraphs: [
-      '五个成员需要三个才能构成法定人数。少于三个时没有领导者，写入会失败。只要没有磁盘丢失或从备份恢复，每次已提交的写入就仍保存在至少三个成员的数据目录中。',
+      '五个成员需要三个才能构成法定人数。如果三个已经崩溃，就没有领导者，写入会失败。只要没有磁盘丢失或从备份恢复，每次已提交的写入就仍保存在至少三个成员的数据目录中。',
       '在“恢复”页面可以检查这些目录，也可以强制恢复，即从一个成员的数据继续，并丢弃只有其他成员才有的内容。',
     ],
     question: '五个成员中有三个已停止，磁盘均完好。至少要恢复几个，写入才能继续？',
@@ -166,7 +166,7 @@ export const chineseLessons: LessonTexts = {
       '如果占满堆的是连接或监视而不是树，重启可以暂时缓解。Apache 的脚本读取 `conf/java.env`，默认堆大小为 1,000 MB。软件包和容器可能在别处设置堆大小。',
   },
   'empty-majority': {
-    title: '为什么空的多数派很危险',
+    title: '为什么多数服务器为空很危险',
     paragraphs: [
       '默认情况下，数据库为空的服务器会照常启动，并像其他服务器一样投票。一旦有多数服务器在运行，它们就会从中选出领导者，而不会等待其余服务器。',
       '之后加入的服务器必须与该领导者同步，并可能丢失领导者没有的内容。只有当它的 `acceptedEpoch` 文件高于领导者的纪元（每次选举都会增大的编号）时，它才不会加入。',
@@ -257,7 +257,7 @@ export const chineseLessons: LessonTexts = {
     title: '历史有误的法定人数',
     paragraphs: [
       '正在提供服务的法定人数未必拥有正确的数据。过时或为空的服务器可以构成法定人数，`zoo.cfg` 中所列服务器过少的服务器也可以。',
-      '请在其他服务器加入之前停止这样的法定人数，并复制每台服务器的数据。列出只有被放弃一侧才有的纪元中的事务。其中对持久节点的写入，如果应用仍然需要，就必须在另一侧重做，例如使用 `create`。',
+      '请在其他服务器加入之前停止这样的法定人数，并复制每台服务器的数据。列出只有被放弃一侧才有的纪元中的事务。其中对持久节点的写入，只有在应用仍然需要、且对应节点此后未在另一侧被修改时，才在另一侧重做，例如使用 `create`。',
       '拥有正确数据的服务器本身也可能无法启动。崩溃或磁盘写满之后，它最新的日志可能比 16 字节的文件头还短，从而引发 `EOFException`。这样的日志不含任何事务。只移走这一个文件，切勿移走最后一份完好副本的数据库。',
     ],
     question: '正常法定人数中的每台服务器都在反复记录这一行，而该客户端从未连接过其他集群。这说明什么？',
@@ -276,6 +276,7 @@ export const chineseCaptions: Readonly<Record<TaughtCommand, string>> = {
   mntr: '查看指标，例如领导者的 `zk_synced_followers`',
   conf: '查看正在生效的配置',
   errors: '查看最近的错误（可能早于本次故障）',
+  warnings: '查看各类警告、拒绝和选举记录，每类一条，最新的在前',
   dataFolders: '查找它的数据目录',
   dataFiles: '列出快照和事务日志',
   lastTransactions: '查看每个日志的最后一个事务',
@@ -283,8 +284,8 @@ export const chineseCaptions: Readonly<Record<TaughtCommand, string>> = {
   copy: '把它的数据复制到一个尚不存在的目录',
   moveDatabase: '移走已停止的服务器的数据库',
   stop: '停止它',
-  start: '消除故障原因，并首先启动数据最新的服务器',
-  restart: '让修改后的文件在运行中的服务器上生效',
+  start: '启动它',
+  restart: '重启它，使修改后的文件生效',
   readRoot: '确认应用的节点都在',
   write: '写入一个随会话结束而消失的节点',
   myid: '查看它的 ID',
@@ -303,4 +304,19 @@ export const chineseCaptions: Readonly<Record<TaughtCommand, string>> = {
   corruptRecords: '列出损坏的记录；遇到无法解码的记录时工具会报错',
   transactionsOfEpoch: '列出某个 `EPOCH`（十六进制）的事务',
   moveLog: '把一个日志移出数据库',
+};
+
+export const chineseOutputNotes: Readonly<Record<SampledCommand, string>> = {
+  srvr: '`Zxid` 是它内存中最后一次写入的编号，`Mode` 是它的角色，`Node count` 是树的大小。',
+  mntr: '只有领导者会报告这一行。集群健康时，它等于其余投票服务器的数量。',
+  errors: '异常行本身不带时间。这一行表示有事务日志已损坏。',
+  warnings: '行号之后依次是时间、级别和消息。健康的服务器也会记录警告，所以要把时间与故障发生的时间对照。',
+  dataFiles:
+    '日志以其第一个 zxid 命名，快照以其最后一个 zxid 命名。日志是预分配的，所以大小不代表内容的多少。',
+  epochs: '纪元是领导者任期的十进制编号。在 zxid 中，它位于最后八位十六进制数字之前。',
+  lastTransactions:
+    'session 标识客户端，cxid 是该客户端的请求序号，两者合起来确定一个请求。`error -110` 是被拒绝的请求（此处因为节点已存在），并不是损坏；值中的乱码也不是。`EOF reached` 表示整个日志都已读完；遇到无法解码的记录时，工具会改为打印异常。',
+  serverList: '这是服务器 2 的地址，其后依次是集群通信端口和选举端口。',
+  conf: '这些是服务器启动时读到的值。`serverId` 来自 `myid`。',
+  corruptRecords: '这条记录的校验和有误，因此其内容不可信。',
 };

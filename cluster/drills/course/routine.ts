@@ -1,59 +1,123 @@
 /**
- * The commands that the course teaches. Each runs in the folder of one server, and the user replaces the placeholders
- * in capitals. The lessons, the drill panel and the scripted player of `npm run drills` all read this table.
+ * The routine for every outage of a ZooKeeper ensemble. The lesson, the drill panel, the runbook page and the scripted
+ * player of `npm run drills` all read these tables.
  */
+import type { TaughtCommand } from './taught-commands.ts';
 
-/** The server does not read the newline of `echo`, so it resets the connection, and netcat can lose the answer. */
-const sendWord = (word: string) => `printf ${word} | nc -w 3 127.0.0.1 $ZOO_CLIENT_PORT`;
-const dumpEachLog = 'for F in data/version-2/log.*; do zkTxnLogToolkit.sh "$F"';
-
-export const taughtCommands = {
-  status: 'zkServer.sh status',
-  srvr: sendWord('srvr'),
-  mntr: sendWord('mntr'),
-  conf: sendWord('conf'),
-  errors: "grep -E 'Exception|Error' log/zookeeper.log | tail -5",
-  dataFolders: 'grep ^data conf/zoo.cfg',
-  dataFiles: 'ls -l data/version-2',
-  // A value can be very long and contain line breaks and binary data, so `tail` alone may not show a zxid.
-  lastTransactions: `${dumpEachLog} | grep -aE ' zxid 0x|^EOF' | tail -2; done | cut -b 1-150`,
-  findTransaction: `${dumpEachLog}; done | grep -a ' zxid ZXID ' | cut -b 1-150`,
-  copy: 'cp -a data backup',
-  moveDatabase: 'mv data/version-2 old-version-2',
-  stop: 'zkServer.sh stop',
-  start: 'zkServer.sh start',
-  restart: 'zkServer.sh restart',
-  readRoot: 'zkCli.sh ls /',
-  write: 'zkCli.sh create -e -s /check-',
-  myid: 'cat data/myid',
-  serverList: "grep 'server\\.[0-9]' conf/zoo.cfg",
-  heap: 'grep Xmx conf/java.env',
-  heapErrors: 'grep -l OutOfMemoryError log/*',
-  list: 'zkCli.sh ls ZNODE',
-  get: 'zkCli.sh get ZNODE',
-  set: 'zkCli.sh set ZNODE VALUE',
-  create: 'zkCli.sh create ZNODE VALUE',
-  lastStart: "grep 'Reading configuration' log/zookeeper.log | tail -1",
-  deletedFiles: 'ls -l /proc/$(cat zookeeper_server.pid)/fd | grep deleted',
-  copyDeletedLog: 'cp /proc/$(cat zookeeper_server.pid)/fd/NUMBER backup/version-2/FILE',
-  epochs: 'grep . data/version-2/*Epoch',
-  setEpoch: 'echo $((ZXID >> 32)) > data/version-2/currentEpoch',
-  corruptRecords: `${dumpEachLog}; done | grep -a '^CRC ERROR'`,
-  transactionsOfEpoch: `${dumpEachLog}; done | grep -aE ' zxid 0xEPOCH[0-9a-f]{8} '`,
-  moveLog: 'mv data/version-2/FILE .',
-} as const;
-
-export type TaughtCommand = keyof typeof taughtCommands;
-
-/** The steps that every repair follows, in order. */
+/** The steps, in order. The commands of the repair are in `repairs`. */
 export const routine = [
   { name: 'ask', commands: ['status', 'srvr'] },
-  { name: 'readLog', commands: ['errors'] },
-  { name: 'findZxid', commands: ['dataFiles', 'lastTransactions', 'findTransaction'] },
+  { name: 'readLog', commands: ['errors', 'warnings', 'lastStart', 'myid', 'serverList'] },
+  { name: 'findZxid', commands: ['dataFiles', 'epochs', 'lastTransactions', 'findTransaction'] },
   { name: 'copy', commands: ['copy'] },
-  { name: 'repair', commands: ['start', 'restart'] },
+  { name: 'repair', commands: [] },
   { name: 'verify', commands: ['readRoot', 'write'] },
 ] as const satisfies readonly { name: string; commands: readonly TaughtCommand[] }[];
 
-/** Takes a value of `process.platform`. */
-export const hasPosixShell = (platform: string): boolean => platform !== 'win32';
+export type RoutineStep = (typeof routine)[number]['name'];
+
+/**
+ * What the first three steps show. The reference server is the leader, or without one the server with the highest zxid.
+ * It is compared with each other server that has no `Mode`.
+ */
+export interface Findings {
+  readonly leaders: 'none' | 'one' | 'several';
+  readonly areAllServing: boolean;
+  /** The reference server has logged `CRC check failed`. */
+  readonly isReferenceCorrupt: boolean;
+  /** The reference server refuses clients that have seen a zxid of the epoch at which a compared server ends. */
+  readonly refusesClients: boolean;
+  readonly doListsAgree: boolean;
+  /** A majority serves and has run since before the compared transactions, so it was neither emptied nor restored. */
+  readonly hasKeptRunning: boolean;
+  /**
+   * The worst result of the search for the compared servers' last transactions. `purged`: the oldest log of the
+   * reference server begins after it. `different`: the zxid names another transaction. `unreadable`: it was found, but
+   * a log of the compared server cannot be read to its end.
+   */
+  readonly search: 'found' | 'unreadable' | 'purged' | 'missing' | 'different';
+}
+
+interface Repair {
+  readonly name: string;
+  /** The values that each listed finding may have. */
+  readonly when: { readonly [Name in keyof Findings]?: readonly Findings[Name][] };
+  readonly commands: readonly TaughtCommand[];
+}
+
+const abandonment = ['stop', 'transactionsOfEpoch', 'moveDatabase'] as const;
+const cannotTell = { name: 'cannotTell', when: {}, commands: ['get'] } as const;
+
+/** The first row whose condition holds applies. */
+export const repairs = [
+  {
+    name: 'twoQuorums',
+    when: { leaders: ['several'] },
+    commands: [...abandonment, 'start', 'create'],
+  },
+  {
+    name: 'allServing',
+    when: { leaders: ['one'], areAllServing: [true] },
+    commands: ['deletedFiles', 'copyDeletedLog', 'restart'],
+  },
+  {
+    name: 'quorumHasAll',
+    when: { leaders: ['one'], search: ['found'] },
+    commands: ['moveDatabase', 'restart'],
+  },
+  {
+    name: 'staleQuorum',
+    when: { leaders: ['one'], refusesClients: [true], hasKeptRunning: [false] },
+    commands: [...abandonment, 'moveLog', 'start', 'create'],
+  },
+  {
+    name: 'unreadable',
+    when: { leaders: ['one'], search: ['unreadable'], doListsAgree: [true], hasKeptRunning: [true] },
+    commands: ['moveDatabase', 'restart'],
+  },
+  {
+    name: 'purged',
+    when: { leaders: ['one'], search: ['purged'], doListsAgree: [true], hasKeptRunning: [true] },
+    commands: ['restart'],
+  },
+  {
+    name: 'uncommitted',
+    when: { leaders: ['one'], search: ['missing'], doListsAgree: [true], hasKeptRunning: [true] },
+    commands: ['restart'],
+  },
+  { name: 'corruptWithoutQuorum', when: { leaders: ['none'], isReferenceCorrupt: [true] }, commands: [] },
+  {
+    name: 'noQuorum',
+    when: { leaders: ['none'], search: ['found'] },
+    commands: ['setEpoch', 'moveDatabase', 'start'],
+  },
+  cannotTell,
+] as const satisfies readonly Repair[];
+
+export type RepairName = (typeof repairs)[number]['name'];
+
+export function repairFor(findings: Findings): RepairName {
+  const applies = ({ when }: Repair) =>
+    Object.entries<readonly unknown[]>(when).every(([name, values]) =>
+      values.includes(findings[name as keyof Findings]),
+    );
+  return (repairs.find(applies) ?? cannotTell).name;
+}
+
+export const repairCommands: readonly TaughtCommand[] = [
+  ...new Set(repairs.flatMap(({ commands }) => commands)),
+];
+
+export const routineCommands: readonly TaughtCommand[] = [
+  ...routine.flatMap(({ commands }) => commands),
+  ...repairCommands,
+];
+
+export interface RoutineTexts {
+  readonly title: string;
+  /** How to apply the commands to a real installation. */
+  readonly introduction: string;
+  readonly steps: Readonly<Record<RoutineStep, { readonly title: string; readonly note: string }>>;
+  /** Each condition is a clause that begins with "If". */
+  readonly repairs: Readonly<Record<RepairName, { readonly condition: string; readonly action: string }>>;
+}

@@ -10,8 +10,12 @@ export const tracks = [
   { name: 'data', drills: ['Z09', 'Z23', 'Z24', 'Z21', 'Z19', 'Z20', 'Z18', 'Z17'] },
 ] as const;
 
-export function isInLastTrack(drill: string): boolean {
-  return tracks.at(-1)?.drills.some((id) => id === drill) === true;
+/** The routine's own commands cannot repair this drill, whose logs must be combined. */
+const needsMuster = 'Z20';
+
+/** Whether a drill can be the final surprise. */
+export function isFinalSurprise(drill: string): boolean {
+  return drill !== needsMuster && tracks.at(-1)?.drills.some((id) => id === drill) === true;
 }
 
 /** All lessons that precede a drill; none if the drill is not in the course. */

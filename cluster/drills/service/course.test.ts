@@ -6,7 +6,7 @@ import { textIn } from '../../api/drills/drills.ts';
 import { englishCaptions, englishLessons } from '../course/lessons.en.ts';
 import { lessonNames, lessonOf, lessons, lessonsBefore } from '../course/lessons.ts';
 import { chineseLessons } from '../course/lessons.zh.ts';
-import { routine, taughtCommands } from '../course/routine.ts';
+import { taughtCommands } from '../course/taught-commands.ts';
 import { tracks } from '../course/tracks.ts';
 import type { Drill } from '../drill-file.ts';
 import { asCommand } from '../drill-steps.ts';
@@ -124,12 +124,3 @@ it.each(courseDrills)('shows no command of a POSIX shell in $id on Windows', (dr
   expect(hints.length).toBeGreaterThan(1);
   expect(withTypableSteps(drill, 'darwin')).toBe(drill);
 });
-
-it.each(['../../features/shared/runbook', '../../../renderer/i18n/runbook'])(
-  'has every command of the routine in %s',
-  (folder) => {
-    const page = readFileSync(new URL(`${folder}/zookeeper-routine.md`, import.meta.url), 'utf8');
-    for (const name of routine.flatMap(({ commands }) => commands))
-      expect(page.replace(/\s+/g, ' ')).toContain(taughtCommands[name]);
-  },
-);

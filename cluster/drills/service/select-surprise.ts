@@ -8,7 +8,7 @@ import { isApplication } from '../../api/workload/applications.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { drillsErrors } from '../../i18n/messages/drills.en.ts';
-import { isInLastTrack } from '../course/tracks.ts';
+import { isFinalSurprise } from '../course/tracks.ts';
 import { pickSurprise, pinnedSeed, unpinnedSeed } from '../history/surprise.ts';
 import { runnableDrill } from './briefing.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
@@ -38,7 +38,7 @@ export function selectSurprise(
   // The alert of a drill without a shared symptom identifies it. Users' own drills are offered regardless.
   const candidates = runnables.filter(
     ({ drill, origin }) =>
-      (origin !== 'built-in' || drill.presentsAs.length > 0) && (!final || isInLastTrack(drill.id)),
+      (origin !== 'built-in' || drill.presentsAs.length > 0) && (!final || isFinalSurprise(drill.id)),
   );
   const picked = pickSurprise(
     candidates.map(({ drill }) => drill),

@@ -1,6 +1,7 @@
 /** The shell of one member. */
 
-import { useCallback, useState } from 'react';
+import type { Terminal } from '@xterm/xterm';
+import { useCallback, useEffect, useState } from 'react';
 import { connectTerminal } from '../../bridge/terminal-connection.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Failure } from '../../store/failure.ts';
@@ -31,11 +32,18 @@ export function MemberTerminal({ member }: { readonly member: number }) {
 function Shell({ member, onRestart }: { readonly member: number; readonly onRestart: () => void }) {
   const t = useTranslate();
   const { sendCommand } = useOperations();
+  const [ready, setReady] = useState<Terminal | null>(null);
+  usePendingInput(member, ready);
   const hasServerFiles = useUnavailableReason('serverFiles') === null;
   const [ending, setEnding] = useState<Failure | 'exited' | null>(null);
   const connect = useCallback<ConnectTerminal>(
     async (terminal, signal) => {
-      const failure = await connectTerminal(terminal, { member, signal, sendCommand });
+      const failure = await connectTerminal(terminal, {
+        member,
+        signal,
+        sendCommand,
+        onOutput: () => setReady(terminal),
+      });
       if (!signal.aborted) setEnding(failure ?? 'exited');
     },
     [member, sendCommand],
@@ -70,4 +78,16 @@ function Shell({ member, onRestart }: { readonly member: number; readonly onRest
       )}
     </>
   );
+}
+
+/** Ctrl+E and Ctrl+U discard what was typed before. A line break would run the command, so control characters become spaces. */
+function usePendingInput(member: number, terminal: Terminal | null): void {
+  const { dispatch } = useOperations();
+  const pending = useSelect(({ frame }) => frame.pendingInput);
+  useEffect(() => {
+    if (terminal === null || pending?.member !== member) return;
+    dispatch({ kind: 'frame.changed', change: { pendingInput: null } });
+    terminal.input(`\x05\x15${pending.text.replace(/\p{Cc}+/gu, ' ').trim()}`);
+    terminal.focus();
+  }, [terminal, pending, member, dispatch]);
 }

@@ -13,6 +13,13 @@ export function useOpenTerminal(): (tab: TerminalTab | null) => void {
   return (terminal) => dispatch({ kind: 'frame.changed', change: { terminal, lastTerminal } });
 }
 
+/** Opens the shell of a member, and puts a command at its prompt without running it. */
+export function useTypeInTerminal(): (member: number, text: string) => void {
+  const { dispatch } = useOperations();
+  return (member, text) =>
+    dispatch({ kind: 'frame.changed', change: { terminal: member, pendingInput: { member, text } } });
+}
+
 /** The tab that is open or was open last. At first it is a shell, if this console may open one. */
 export function useLastTerminalTab(): TerminalTab {
   const first = useCan('members') && readTerminalKey() !== '' ? 1 : 'client';

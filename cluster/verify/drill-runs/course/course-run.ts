@@ -7,11 +7,14 @@ import type { Supervisor } from '../../../app/supervisor.ts';
 import { runtime } from '../../../cli/shared/runtime.ts';
 import { ServerDirectory } from '../../../control/drivers/zookeeper/server-directory.ts';
 import { lessons } from '../../../drills/course/lessons.ts';
-import { lessonsUpTo } from '../../../drills/course/tracks.ts';
+import { repairFor, routineCommands } from '../../../drills/course/routine.ts';
+import { isFinalSurprise, lessonsUpTo } from '../../../drills/course/tracks.ts';
 import type { StartedDrillRun } from '../../../drills/service/drill-service.ts';
+import type { RunningDrill } from '../../../drills/service/running-drill.ts';
+import { resolveText } from '../../../drills/variables.ts';
 import { declareAtAlert, type PlayedRun, waitForReport } from '../manual-run.ts';
-import { type Examined, examine, zxidText } from './examine.ts';
-import { repair, verify } from './routine-player.ts';
+import { compareServers, type Examined, examine, zxidText } from './examine.ts';
+import { repairActions, verify } from './routine-player.ts';
 import { ServerShell } from './server-shell.ts';
 
 /** The player reads the alert for this long. */
@@ -43,7 +46,13 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
   const servers = await Promise.all(shells.map(examine));
   notes.push(servers.map(({ mode, lastZxid }) => `${mode ?? 'no mode'} ${zxidText(lastZxid)}`).join(', '));
   const misread = await findMisreadDisks(servers, supervisor);
-  const diagnosis = await repair({ servers, muster, handover: textIn(run.view().handover ?? '', 'en') });
+  const hiddenClues = findHiddenClues(run, shells);
+  const situation = await compareServers(servers);
+  const row = repairFor(situation.findings);
+  notes.push(`row: ${row}`);
+  for (const shell of shells) await shell.type('copy');
+  const handover = textIn(run.view().handover ?? '', 'en');
+  const diagnosis = await repairActions[row]({ ...situation, muster, handover });
   await verify(shells);
   run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis });
   const report = await waitForReport(started, recoveryMsMax);
@@ -53,16 +62,34 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
     ...findings.map(({ what }) => what),
     ...(report.endState?.unknown ?? []),
   ];
-  const taught = lessonsUpTo(run.drill.id).flatMap((name) => lessons[name].commands ?? []);
-  const untaught = shells.flatMap(({ typed }) => [...typed]).filter((name) => !taught.includes(name));
+  const taught = isFinalSurprise(run.drill.id)
+    ? routineCommands
+    : lessonsUpTo(run.drill.id).flatMap((name) => lessons[name].commands ?? []);
+  const untaught = shells
+    .flatMap(({ outputs }) => [...outputs.keys()])
+    .filter((name) => !taught.includes(name));
   return {
     notes: [...notes, ...reasons.map((reason) => textIn(reason, 'en'))],
     deviations: [
       ...misread,
-      ...untaught.map((name) => `No earlier lesson teaches the command "${name}".`),
+      ...hiddenClues,
+      ...untaught.map((name) => `The command "${name}" has not been taught for this drill.`),
       ...(headlineOf(report) === 'passed' ? [] : ['The run must be a safe pass.']),
     ],
   };
+}
+
+/** The first three steps must print every line of the drill's evidence. `findMisreadDisks` covers the data files. */
+function findHiddenClues({ drill, variables }: RunningDrill, shells: readonly ServerShell[]): string[] {
+  const resolve = (text: string) => resolveText(text, variables, null).toLowerCase();
+  return drill.evidence.flatMap((item) => {
+    if ('files' in item || 'check' in item) return [];
+    const { member, contains } = 'log' in item ? item.log : 'word' in item ? item.word : item.serverFile;
+    const isShown = shells
+      .filter(({ id }) => member === undefined || resolve(member) === String(id))
+      .some(({ outputs }) => [...outputs.values()].join().toLowerCase().includes(resolve(contains)));
+    return isShown ? [] : `The routine did not print "${resolve(contains)}".`;
+  });
 }
 
 /** Muster's own reader gives the true last zxid. Only the files of a stopped server stay the same between two reads. */

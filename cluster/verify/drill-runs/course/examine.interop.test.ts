@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../../control/supervisor/testing/temporary-f
 import { opcodes } from '../../../engine/store/wire/opcodes.ts';
 import { dataSet, txn, txnLog } from '../../../zookeeper-files/format/testing/txn-bytes.ts';
 import { isZooKeeperMissing } from '../../e2e/testing/zookeeper-ensemble.ts';
-import { hasHistoryOf, readDisk } from './examine.ts';
+import { readDisk, searchFor } from './examine.ts';
 import { ServerShell } from './server-shell.ts';
 
 type Files = Readonly<Record<string, Uint8Array | string>>;
@@ -27,6 +27,11 @@ function serverWith(files: Files): ServerShell {
   for (const [name, content] of Object.entries(files))
     writeServerFile(join(directory.path, 'data/version-2', name), content);
   return new ServerShell(directory);
+}
+
+async function referenceWith(files: Files) {
+  const shell = serverWith(files);
+  return { shell, ...(await readDisk(shell)) };
 }
 
 describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 120_000 }, () => {
@@ -57,19 +62,36 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     expect(await readDisk(serverWith(files))).toMatchObject({ lastZxid, isComplete: true });
   });
 
-  it.each<[string, Files, boolean]>([
-    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), true],
-    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), false],
-    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002, 0x100000003], 8n), false],
-    ['has only a later snapshot', { 'snapshot.200000009': '' }, false],
-  ])('looks for the last transaction on a server that %s', async (_, files, isFound) => {
+  it.each<[string, Files, string]>([
+    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), 'found'],
+    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), 'missing'],
+    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002, 0x100000003], 8n), 'different'],
+    ['has only a later snapshot', { 'snapshot.200000009': '' }, 'purged'],
+    ['has purged its older logs', logOf([0x100000400]), 'purged'],
+  ])('looks for the last transaction on a server that %s', async (_, files, result) => {
     const disk = await readDisk(serverWith(logOf([0x100000001, 0x100000002])));
-    expect(await hasHistoryOf(serverWith(files), disk)).toBe(isFound);
+    expect(await searchFor(disk, await referenceWith(files))).toBe(result);
   });
 
   it('notices transactions that a server has only in a snapshot', async () => {
     const disk = await readDisk(serverWith({ ...logOf([0x100000001]), 'snapshot.100000009': '' }));
-    expect(await hasHistoryOf(serverWith(logOf([0x100000001, 0x200000001])), disk)).toBe(false);
+    expect(await searchFor(disk, await referenceWith(logOf([0x100000001, 0x200000001])))).toBe('missing');
+  });
+
+  it('shows each kind of warning once, however often another is repeated', async () => {
+    const line = (level: string, text: string) =>
+      `2026-05-01 12:00:00,000 [myid:] - ${level} [main:A@1] - ${text}\n`;
+    const refusal = (port: number) =>
+      line('INFO', `Refusing session request for client /10.0.0.7:${port} as it has seen zxid 0x20000004f`);
+    const log = [
+      line('INFO', 'LEADING - LEADER ELECTION TOOK - 214 MS'),
+      ...Array.from({ length: 90 }, (_, index) => refusal(50_000 + index)),
+      ...Array.from({ length: 90 }, (_, index) => line('WARN', `Cannot open channel to ${4 + (index % 2)}`)),
+    ];
+    const shown = await serverWith({ '../../log/zookeeper.log': log.join('') }).type('warnings');
+    expect(shown.split('\n')).toEqual(
+      ['channel to 5', 'channel to 4', ':50089 as it has seen', 'LEADING'].map(expect.stringContaining),
+    );
   });
 
   it('writes an epoch in decimal', async () => {

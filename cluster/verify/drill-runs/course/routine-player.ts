@@ -1,23 +1,23 @@
 /**
- * Repairs an ensemble by the routine and the rules of the course. The player is given only the servers' shells and the
- * handover notes, so it knows neither the drill nor the damaged server. It throws if no rule applies.
+ * Carries out each row of the routine's table of repairs. The player is given only the servers' shells and the
+ * handover notes, so it knows neither the drill nor the damaged server. It throws if it cannot go on.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Diagnosis } from '../../../api/drills/drills.ts';
 import { epochOf } from '../../../api/history/log-ranges.ts';
+import type { RepairName } from '../../../drills/course/routine.ts';
 import {
   type Examined,
-  hasHistoryOf,
-  hasRunSince,
   logHeaderBytes,
   modeIn,
+  readEpoch,
+  type Situation,
   transactionsIn,
   zxidText,
 } from './examine.ts';
 import type { ServerShell } from './server-shell.ts';
 
-export interface PlayerContext {
-  readonly servers: readonly Examined[];
+export interface PlayerContext extends Situation {
   readonly handover: string;
   /** Runs `muster`, where a lesson says that ZooKeeper has no tool. */
   muster(...args: string[]): Promise<string>;
@@ -36,29 +36,20 @@ const diagnosisOf = (
   setting,
 });
 
-export async function repair(context: PlayerContext): Promise<Diagnosis> {
-  const { servers } = context;
-  for (const { shell } of servers) await shell.type('copy');
-  const [leader, secondLeader] = servers.filter(({ mode }) => mode === 'leader');
-  const failed = servers.find(({ mode }) => mode === undefined);
-  if (leader === undefined) return restoreQuorum(context);
-  if (secondLeader !== undefined) return joinTwoQuorums(servers);
-  if (failed === undefined) return restartEach(context);
-  if (!(await hasHistoryOf(leader.shell, failed))) {
-    const others = servers.filter((server) => server !== failed);
-    const keptTheirDisks = await Promise.all(
-      others.map(({ shell }) => hasRunSince(shell, failed.lastLogged?.atMs ?? 0)),
-    );
-    if (keptTheirDisks.includes(false)) return replaceStaleQuorum(failed, others);
-    if (String(await listedServers(failed.shell)) !== String(await listedServers(leader.shell)))
-      throw new Error(`Server ${failed.shell.id} may have belonged to another quorum.`);
-    await failed.shell.type('start');
-    return diagnosisOf('processEnded', [failed]);
-  }
-  const diagnosis = await correctFiles(failed, leader.shell, context.handover);
-  await failed.shell.type('restart');
-  return diagnosis;
-}
+export const repairActions: Readonly<Record<RepairName, (context: PlayerContext) => Promise<Diagnosis>>> = {
+  twoQuorums: joinTwoQuorums,
+  allServing: restartEach,
+  quorumHasAll: restartFailed,
+  staleQuorum: replaceStaleQuorum,
+  unreadable: restartFailed,
+  purged: restartFailed,
+  uncommitted: restartFailed,
+  corruptWithoutQuorum: combineLogs,
+  noQuorum: restoreQuorum,
+  cannotTell: async ({ findings }) => {
+    throw new Error(`The routine leaves these findings to a person: ${JSON.stringify(findings)}`);
+  },
+};
 
 export async function verify(shells: readonly ServerShell[]): Promise<void> {
   for (const shell of shells) await untilServing(shell);
@@ -69,8 +60,14 @@ export async function verify(shells: readonly ServerShell[]): Promise<void> {
   }
 }
 
-/** The quorum has all transactions of the failed server. */
-async function correctFiles(failed: Examined, leader: ServerShell, handover: string): Promise<Diagnosis> {
+async function restartFailed({ failed: [server, ...more], reference, handover }: PlayerContext) {
+  if (server === undefined || more.length > 0) throw new Error('The player expects one failed server.');
+  const diagnosis = await removeCause(server, reference, handover);
+  await server.shell.type('restart');
+  return diagnosis;
+}
+
+async function removeCause(failed: Examined, { shell: leader, listed }: Examined, handover: string) {
   const { shell, errors } = failed;
   if (errors.includes('CRC check failed')) {
     await shell.type('moveDatabase');
@@ -82,15 +79,14 @@ async function correctFiles(failed: Examined, leader: ServerShell, handover: str
     shell.edit('conf/zoo.cfg', (text) => text.replace(limit, usual));
     return diagnosisOf('wrongConfiguration', [failed], 'maxClientCnxns');
   }
-  if (await correctMyid(shell)) return diagnosisOf('wrongConfiguration', [failed], 'myid');
-  const listed = await listedServers(leader);
-  if (String(await listedServers(shell)) !== String(listed)) {
+  if (correctMyid(failed)) return diagnosisOf('wrongConfiguration', [failed], 'myid');
+  if (String(failed.listed) !== String(listed)) {
     shell.edit('conf/zoo.cfg', (text) =>
       text.replace(/^[# ]*((server\.\d+)=.*)/gm, (_, line, name) => (listed.includes(name) ? line : '')),
     );
     return diagnosisOf('wrongConfiguration', [failed], 'server.N');
   }
-  requireMatch(await shell.type('heapErrors'), /^log\//m);
+  if (!errors.includes('OutOfMemoryError')) return diagnosisOf('processEnded', [failed]);
   const flags = requireMatch(handover, /(?<=flag\s+under `)[^`]+/);
   for (const name of requireMatch(await leader.type('list', { ZNODE: flags }), /(?<=^\[).*(?=\]$)/m).split(
     ', ',
@@ -101,14 +97,9 @@ async function correctFiles(failed: Examined, leader: ServerShell, handover: str
   return diagnosisOf('outOfMemory', [failed]);
 }
 
-async function correctMyid(shell: ServerShell): Promise<boolean> {
-  const isWrong = Number(await shell.type('myid')) !== shell.id;
-  if (isWrong) shell.edit('data/myid', () => `${shell.id}\n`);
-  return isWrong;
-}
-
-async function listedServers(shell: ServerShell): Promise<readonly string[]> {
-  return ((await shell.type('serverList')).match(/^server\.\d+/gm) ?? []).toSorted();
+function correctMyid({ shell, myid }: Examined): boolean {
+  if (myid !== shell.id) shell.edit('data/myid', () => `${shell.id}\n`);
+  return myid !== shell.id;
 }
 
 /** Every server is serving, so the player looks for what a restart would reveal. */
@@ -119,8 +110,7 @@ async function restartEach({ servers, muster }: PlayerContext): Promise<Diagnosi
     for (const [, NUMBER = '', FILE = ''] of open) await shell.type('copyDeletedLog', { NUMBER, FILE });
     if (open.length === 0) await muster('export', '/', `tree-${shell.id}.jsonl`);
   }
-  const misconfigured: Examined[] = [];
-  for (const server of servers) if (await correctMyid(server.shell)) misconfigured.push(server);
+  const misconfigured = servers.filter(correctMyid);
   const leaderLast = servers.toSorted((a, b) => Number(a.mode === 'leader') - Number(b.mode === 'leader'));
   for (const { shell } of leaderLast) {
     await shell.type('restart');
@@ -131,29 +121,20 @@ async function restartEach({ servers, muster }: PlayerContext): Promise<Diagnosi
     : diagnosisOf('wrongConfiguration', misconfigured, 'myid');
 }
 
-async function restoreQuorum({ servers, muster }: PlayerContext): Promise<Diagnosis> {
-  const [newest, ...older] = servers.toSorted((a, b) => b.lastZxid - a.lastZxid);
-  if (newest === undefined) throw new Error('The ensemble has no server.');
-  if (servers.every(({ errors }) => errors.includes('CRC check failed'))) {
-    for (const { shell } of servers) requireMatch(await shell.type('corruptRecords'), /CRC ERROR|Exception/);
-    const recover = ['recover', '--survivor', String(newest.shell.id)];
-    await muster(...recover, '--confirm', requireMatch(await muster(...recover), /(?<=--confirm )\w+/));
-    return diagnosisOf('damagedLog', servers);
-  }
-  for (const server of older)
-    if (!(await hasHistoryOf(newest.shell, server)))
-      throw new Error(`Servers ${server.shell.id} and ${newest.shell.id} may have different histories.`);
+async function combineLogs({ servers, reference, muster }: PlayerContext): Promise<Diagnosis> {
+  const recover = ['recover', '--survivor', String(reference.shell.id)];
+  await muster(...recover, '--confirm', requireMatch(await muster(...recover), /(?<=--confirm )\w+/));
+  return diagnosisOf('damagedLog', servers);
+}
+
+async function restoreQuorum({ reference: newest, failed: older }: PlayerContext): Promise<Diagnosis> {
   const refused = older.filter(({ errors }) => errors.includes('is older than the last zxid'));
   for (const { shell, lastZxid } of refused) await shell.type('setEpoch', { ZXID: zxidText(lastZxid) });
   for (const { shell } of older)
-    if ((await currentEpoch(shell)) > (await currentEpoch(newest.shell))) await shell.type('moveDatabase');
+    if ((await readEpoch(shell)) > newest.currentEpoch) await shell.type('moveDatabase');
   await startInOrder(newest, older);
   if (refused.length > 0) return diagnosisOf('inconsistentEpochs', refused);
   return diagnosisOf(older.every(({ lastZxid }) => lastZxid === 0) ? 'directoryLost' : 'oldBackup', older);
-}
-
-async function currentEpoch(shell: ServerShell): Promise<number> {
-  return Number(/currentEpoch:(\d+)/.exec(await shell.type('epochs'))?.[1] ?? 0);
 }
 
 /** The servers beyond a bare majority wait for the leader, so that no quorum can form without the newest data. */
@@ -166,7 +147,9 @@ async function startInOrder(newest: Examined, others: readonly Examined[]): Prom
   }
 }
 
-async function replaceStaleQuorum(newest: Examined, stale: readonly Examined[]): Promise<Diagnosis> {
+async function replaceStaleQuorum({ servers, failed: [newest] }: PlayerContext): Promise<Diagnosis> {
+  if (newest === undefined) throw new Error('No server has failed.');
+  const stale = servers.filter(({ mode }) => mode !== undefined);
   const writes = await abandon(stale);
   for (const { name, bytes } of newest.logs)
     if (bytes < logHeaderBytes) await newest.shell.type('moveLog', { FILE: name });
@@ -175,9 +158,8 @@ async function replaceStaleQuorum(newest: Examined, stale: readonly Examined[]):
   return diagnosisOf('staleQuorum', stale);
 }
 
-async function joinTwoQuorums(servers: readonly Examined[]): Promise<Diagnosis> {
-  const lists = await Promise.all(servers.map(({ shell }) => listedServers(shell)));
-  const smaller = servers.filter((_, index) => lists[index]?.length !== servers.length);
+async function joinTwoQuorums({ servers }: PlayerContext): Promise<Diagnosis> {
+  const smaller = servers.filter(({ listed }) => listed.length !== servers.length);
   const kept = servers.find((server) => !smaller.includes(server));
   if (kept === undefined) throw new Error('No server lists the whole ensemble.');
   for (const write of await abandon(smaller)) await kept.shell.type('create', write);

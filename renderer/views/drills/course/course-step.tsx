@@ -6,7 +6,7 @@ import type { Route } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useLocalText } from '../../use-local-text.ts';
-import { useLessonTexts } from './use-lesson-texts.ts';
+import { useCourseTexts } from './use-course-texts.ts';
 
 /** The final surprise has a page among the lessons. */
 export const surprisePage = 'surprise';
@@ -19,7 +19,7 @@ export function stepRoute(step: CourseStep): Route {
 export function useStepTitle(): (step: CourseStep) => string {
   const t = useCourseTranslate();
   const localText = useLocalText();
-  const texts = useLessonTexts();
+  const texts = useCourseTexts().lessons;
   return (step) =>
     step.kind === 'lesson'
       ? texts[step.lesson].title

@@ -23,7 +23,7 @@ import { Unavailable } from '../start-panel.tsx';
 import { useStartDrill } from '../use-start-drill.ts';
 import { NextStepButton } from './course-step.tsx';
 import { NoShellNotice, Routine, TaughtCommands } from './taught-commands.tsx';
-import { useLessonTexts } from './use-lesson-texts.ts';
+import { useCourseTexts } from './use-course-texts.ts';
 
 /** With `drill`, the page is that drill's step of the course, and can start it without a prediction. */
 export function LessonPage({
@@ -37,7 +37,8 @@ export function LessonPage({
   const { setPreferences } = useOperations();
   const { finishedLessons } = useSelect(selectPreferences);
   const [position, setPosition] = useState<number | null>(null);
-  const { title, paragraphs, question, choices, outcome, conditions, shortcut } = useLessonTexts()[name];
+  const { title, paragraphs, question, choices, outcome, conditions, shortcut } =
+    useCourseTexts().lessons[name];
   const { answer, excerpt, commands = [] } = lessons[name];
   const siblings = lessonsBefore(lessons[name].drill);
   const following = siblings[siblings.indexOf(name) + 1];
@@ -54,7 +55,7 @@ export function LessonPage({
           <CodeText text={text} />
         </p>
       ))}
-      {name === 'routine' ? <Routine isOpen /> : <TaughtCommands names={commands} />}
+      {name === 'routine' ? <Routine lesson={name} /> : <TaughtCommands names={commands} lesson={name} />}
       {excerpt !== undefined && (
         <pre className="rounded-md border border-line bg-surface px-3 py-2 font-mono text-xs whitespace-pre-wrap wrap-anywhere">
           {excerpt}

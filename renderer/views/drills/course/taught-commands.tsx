@@ -1,36 +1,32 @@
 /** The commands of a lesson and of the routine, and the notice that replaces them without a POSIX shell. */
+import { firstLessonWith, type LessonName } from '../../../../cluster/drills/course/lessons.ts';
+import { repairs, routine } from '../../../../cluster/drills/course/routine.ts';
 import {
   hasPosixShell,
-  routine,
+  type SampledCommand,
+  sampleOutputs,
   type TaughtCommand,
   taughtCommands,
-} from '../../../../cluster/drills/course/routine.ts';
+} from '../../../../cluster/drills/course/taught-commands.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { useHost } from '../../host-context.tsx';
 import { RunbookText } from '../../runbook/runbook-text.tsx';
-import { useCommandCaptions } from './use-lesson-texts.ts';
+import { ShellCommand } from './shell-command.tsx';
+import { useCourseTexts } from './use-course-texts.ts';
 
-const stepLabels = {
-  ask: 'routine.ask',
-  readLog: 'routine.readLog',
-  findZxid: 'routine.findZxid',
-  copy: 'routine.copy',
-  repair: 'routine.repair',
-  verify: 'routine.verify',
-} as const;
+const isSampled = (name: TaughtCommand): name is SampledCommand => name in sampleOutputs;
 
-export function ShellCommand({ text }: { readonly text: string }) {
-  return (
-    <code className="mt-0.5 block rounded border border-line bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere select-all">
-      {text}
-    </code>
-  );
-}
-
-export function TaughtCommands({ names }: { readonly names: readonly TaughtCommand[] }) {
-  const captions = useCommandCaptions();
+/** The `lesson` that first teaches a command also explains its output. */
+export function TaughtCommands({
+  names,
+  lesson,
+}: {
+  readonly names: readonly TaughtCommand[];
+  readonly lesson?: LessonName | undefined;
+}) {
+  const { captions } = useCourseTexts();
   if (!hasPosixShell(useHost().platform) || names.length === 0) return null;
   return (
     <dl className="flex flex-col gap-1.5">
@@ -41,6 +37,7 @@ export function TaughtCommands({ names }: { readonly names: readonly TaughtComma
           </dt>
           <dd>
             <ShellCommand text={taughtCommands[name]} />
+            {isSampled(name) && lesson === firstLessonWith(name) && <SampleOutput name={name} />}
           </dd>
         </div>
       ))}
@@ -48,22 +45,61 @@ export function TaughtCommands({ names }: { readonly names: readonly TaughtComma
   );
 }
 
-export function Routine({ isOpen = false }: { readonly isOpen?: boolean }) {
-  const t = useCourseTranslate();
+function SampleOutput({ name }: { readonly name: SampledCommand }) {
+  const { notes } = useCourseTexts();
+  return (
+    <figure className="my-1 ml-2 border-l-2 border-line pl-2.5 text-xs text-ink-2">
+      <samp className="block font-mono whitespace-pre-wrap wrap-anywhere">
+        {sampleOutputs[name].join('\n')}
+      </samp>
+      <figcaption className="mt-0.5 text-ink">
+        <CodeText text={notes[name]} />
+      </figcaption>
+    </figure>
+  );
+}
+
+/** In its lesson, every step is open. Beside a terminal, the operator opens one. */
+export function Routine({ lesson }: { readonly lesson?: LessonName }) {
+  const { steps } = useCourseTexts().routine;
   return (
     <div className="flex flex-col items-stretch gap-1">
       {routine.map(({ name, commands }, index) => (
-        <details key={name} open={isOpen} className="open:mb-1">
+        <details key={name} open={lesson !== undefined} className="open:mb-1">
           <summary className="cursor-pointer font-medium">
-            {index + 1}. {t(stepLabels[name])}
+            {index + 1}. {steps[name].title}
           </summary>
-          <TaughtCommands names={commands} />
+          <p className="mb-1.5 text-sm">
+            <CodeText text={steps[name].note} />
+          </p>
+          {name === 'repair' ? <RepairCases /> : <TaughtCommands names={commands} lesson={lesson} />}
         </details>
       ))}
       <p className="text-xs">
         <RunbookText text="`muster runbook zookeeper-routine`" />
       </p>
     </div>
+  );
+}
+
+function RepairCases() {
+  const texts = useCourseTexts().routine.repairs;
+  return (
+    <ol className="divide-y divide-line rounded-md border border-line text-sm">
+      {repairs.map(({ name, commands }) => (
+        <li key={name}>
+          <details className="px-2 py-1 open:pb-2">
+            <summary className="cursor-pointer">
+              <CodeText text={texts[name].condition} />
+            </summary>
+            <p className="my-1 font-medium">
+              <CodeText text={texts[name].action} />
+            </p>
+            <TaughtCommands names={commands} />
+          </details>
+        </li>
+      ))}
+    </ol>
   );
 }
 

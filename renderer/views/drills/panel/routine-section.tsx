@@ -1,7 +1,7 @@
 /** The routine and the commands of the drill's lesson, beside the terminal of a guided drill on Apache ZooKeeper. */
 import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { lessonOf, lessons } from '../../../../cluster/drills/course/lessons.ts';
-import { hasPosixShell } from '../../../../cluster/drills/course/routine.ts';
+import { hasPosixShell } from '../../../../cluster/drills/course/taught-commands.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { selectEngine } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';

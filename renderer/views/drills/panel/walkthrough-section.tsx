@@ -4,12 +4,11 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, WalkthroughStep } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
-import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { CodeText } from '../../code-text.tsx';
 import { useLastTerminalTab, useOpenTerminal } from '../../terminal/use-open-terminal.ts';
 import { useLocalText } from '../../use-local-text.ts';
-import { ShellCommand } from '../course/taught-commands.tsx';
+import { ShellCommand } from '../course/shell-command.tsx';
 import { Decision } from './decision-section.tsx';
 import { DiagnosisFields } from './diagnosis-section.tsx';
 import { Section } from './section.tsx';
@@ -79,21 +78,12 @@ export function WalkthroughSection({
   );
 }
 
-/** While the shell of another server is open, a button takes the place of the command. */
 function StepCommand({ command, member }: { readonly command: string; readonly member: number | undefined }) {
   const t = useCourseTranslate();
-  const openTerminal = useOpenTerminal();
-  const tab = useLastTerminalTab();
-  if (member !== undefined && typeof tab === 'number' && tab !== member)
-    return (
-      <Button className="mt-1" onClick={() => openTerminal(member)}>
-        {t('walkthrough.openShell', { member })}
-      </Button>
-    );
   return (
     <>
       {member !== undefined && <p className="text-xs text-ink-2">{t('walkthrough.type', { member })}</p>}
-      <ShellCommand text={command} />
+      <ShellCommand text={command} member={member} />
     </>
   );
 }

@@ -1,0 +1,36 @@
+/** A command of the course. During a drill, a click types it into a server's shell, where the operator runs it. */
+import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { useBlocked } from '../../../ui/blocked.tsx';
+import { useLastTerminalTab, useTypeInTerminal } from '../../terminal/use-open-terminal.ts';
+import { selectOwnRun } from '../run-selectors.ts';
+
+const look = 'mt-0.5 block w-full rounded border bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere';
+
+/** Without `member`, the command goes to the shell that is open. */
+export function ShellCommand({
+  text,
+  member,
+}: {
+  readonly text: string;
+  readonly member?: number | undefined;
+}) {
+  const t = useCourseTranslate();
+  const typeIn = useTypeInTerminal();
+  const tab = useLastTerminalTab();
+  const isInDrill = useSelect((state) => selectOwnRun(state) !== null);
+  const isBlocked = useBlocked() !== null;
+  const target = member ?? tab;
+  if (!isInDrill || isBlocked || typeof target !== 'number')
+    return <code className={`${look} border-line select-all`}>{text}</code>;
+  return (
+    <button
+      type="button"
+      title={t('command.type', { member: target })}
+      className={`${look} cursor-pointer border-line-strong text-left select-text hover:bg-hover`}
+      onClick={() => typeIn(target, text)}
+    >
+      <code>{text}</code>
+    </button>
+  );
+}
