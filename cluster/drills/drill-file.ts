@@ -110,9 +110,26 @@ const expectedLoss = z.discriminatedUnion('kind', [
 ]);
 
 const decision = z.strictObject({
-  question: localText.describe('What the operator must decide or predict.'),
-  choices: z.array(localText).min(2).max(5).describe('The possible answers.'),
-  answer: z.number().int().min(1).describe('The position of the correct choice.'),
+  question: localText.describe('What the operator must find out or decide.'),
+  choices: z
+    .array(localText)
+    .min(2)
+    .max(5)
+    .optional()
+    .describe('The possible answers. Omit them if the answer is a list of members.'),
+  answer: z
+    .union([z.number().int().min(1), z.array(z.string()).min(1)])
+    .describe(
+      'The position of the correct choice, or members such as `[$victim]`, for which Muster writes the choices.',
+    ),
+  evidence: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'The position in `evidence` of the item that a wrong answer is shown. Default: the decisive one.',
+    ),
   outcome: localText.describe('The explanation, which is shown after the answer.'),
 });
 

@@ -1,5 +1,6 @@
 /** The schema of a drill's evidence: what an unassisted operator can observe to identify the cause. */
 import { z } from 'zod';
+import type { ObservedEvidence } from '../api/drills/drill-report.ts';
 import { localText } from '../api/drills/drills.ts';
 import { readOnlyWords } from '../api/ensemble/four-letter-words.ts';
 import { check } from './drill-steps.ts';
@@ -51,3 +52,16 @@ export const evidence = z
   ])
   .meta({ id: 'evidence', description: 'One observation that points to the cause.' });
 export type Evidence = z.infer<typeof evidence>;
+
+/**
+ * Without a marked item, the last one is taken, because drills list their evidence from symptom to cause. The fault has
+ * changed the files even if they were repaired before they were read, but any other item may not have appeared.
+ */
+export function decisiveClue(evidence: readonly ObservedEvidence[]): ObservedEvidence | undefined {
+  const observed = evidence.filter(({ atMs }) => atMs !== null);
+  return (
+    observed.find(({ isDecisive }) => isDecisive) ??
+    observed.at(-1) ??
+    evidence.findLast(({ source }) => source === 'files')
+  );
+}

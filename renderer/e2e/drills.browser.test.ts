@@ -75,6 +75,12 @@ async function diagnose(members: readonly string[], cause: string, setting?: str
   await drillPanel().getByText('Correct', { exact: true }).waitFor();
 }
 
+/** The terminal can wrap a command anywhere. */
+const endingWith = (command: string) =>
+  new RegExp(
+    `${[...command.replace(/\s/g, '')].map((letter) => `[${letter.replace(/[\\\]^]/, '\\$&')}]`).join('\\s*')}$`,
+  );
+
 async function decide(choice: RegExp): Promise<void> {
   await drillPanel().getByRole('button', { name: choice }).click();
   await drillPanel().getByText('Correct', { exact: true }).waitFor();
@@ -127,7 +133,13 @@ async function switchLanguage(language: 'en' | 'zh'): Promise<void> {
 
 /** Waits for the drill to end and for the original console to show a passing report. */
 async function expectPassingReport(title: string): Promise<void> {
+  // The debrief opens before its verdicts are known.
+  await page.getByRole('main').getByText('Checking…').first().waitFor({ timeout: 180_000 });
+  expect(await page.getByRole('main').locator('.takeaways').innerText()).toMatch(
+    /^What happened.*Decisive clue/s,
+  );
   await page.getByRole('toolbar', { name: 'Report' }).waitFor({ timeout: 180_000 });
+  expect(await page.getByRole('main').locator('.lane i').allInnerTexts()).toContain('leader');
   await page.getByRole('heading', { name: title, level: 1 }).waitFor();
   expect(new URL(page.url()).origin).toBe(new URL(live.address).origin);
   const reasons = await page.getByRole('main').locator('.why, .takeaways').allInnerTexts();
@@ -205,7 +217,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
     const ids = await waitForMembers('Crashed', 3);
-    await decide(/^Check that their data is intact/);
+    await decide(/^Inspect the three directories/);
     for (const id of ids) await startMember(id);
     await expectPassingReport('Deployments hanging');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
@@ -357,7 +369,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   );
 
   it.skipIf(isZooKeeperMissing)(
-    'follows the walk-through by typing each command that it shows (Z01)',
+    'follows the walk-through by clicking each command that it shows (Z01)',
     { tags: ['exhaustive'], timeout: 400_000 },
     async () => {
       await live.close();
@@ -367,26 +379,28 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       const steps = drillPanel().getByRole('region', { name: 'Steps' }).locator('ol > li');
       await steps.first().waitFor(slowStep);
       const terminal = page.locator('.xterm:visible');
-      for (const step of await steps.all()) {
+      expect(await steps.count()).toBe(7);
+      for (let index = 0; index < (await steps.count()); index += 1) {
+        const step = steps.nth(index);
         await step.and(page.locator('[aria-current]')).waitFor(slowStep);
-        await terminal
-          .getByText(/server-\d:/)
-          .last()
-          .waitFor();
+        expect(await partsOutOfView({ step })).toEqual([]);
         const screen = (await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ' ');
-        const otherShell = step.getByRole('button', { name: /^Go to the shell/ });
-        if (await otherShell.isVisible()) await otherShell.click();
-        const [command] = await step.locator('details > code').allInnerTexts();
-        if (command === undefined) await decide(/^Copy the data/);
-        else {
-          await terminal.click();
-          await page.keyboard.type(
-            `${command.replace('ZXID', screen.match(/(?<= zxid )0x\w+/g)?.at(-1) ?? '')}\n`,
-          );
+        const [command] = await step.locator('details > button > code').allInnerTexts();
+        if (command === undefined) {
+          await decide(/^Let the server synchronize/);
+          continue;
         }
+        await step.getByRole('button').click();
+        await expect.poll(async () => (await terminal.innerText()).trimEnd()).toMatch(endingWith(command));
+        if (command.includes('ZXID')) {
+          await page.keyboard.press('Control+U');
+          await page.keyboard.type(command.replace('ZXID', screen.match(/(?<= zxid )0x\w+/g)?.at(-1) ?? ''));
+        }
+        await page.keyboard.press('Enter');
       }
       await expectPassingReport('Server down after a host reboot');
       await page.getByRole('main').locator('.story code', { hasText: 'cp -a data backup' }).waitFor();
+      await page.getByRole('main').locator('.lane .mark[title="zkServer.sh start"]').waitFor();
     },
   );
 

@@ -205,9 +205,12 @@ export const drillCommands = {
       beside: z.string().max(200).nullable().default(null),
       format: z.enum(['html', 'md']),
       language: z.enum(['en', 'zh']),
+      /** While the run is being verified, an HTML page with what is known so far is returned instead of an error. */
+      provisional: z.boolean().optional(),
     }),
     output: z.object({
       text: z.string(),
+      isProvisional: z.literal(true).optional(),
       /** The report includes commands that the operator typed. */
       hasCommands: z.boolean().optional(),
       /** The options that reproduce the run; null for a stored report of another version. */

@@ -198,8 +198,17 @@ const walkthroughStep = z.object({
 });
 export type WalkthroughStep = z.infer<typeof walkthroughStep>;
 
-/** The operator's answer to the question of a guided drill. */
-export const decisionMade = z.object({ choice: localText, right: z.boolean(), outcome: localText });
+/** The evidence that shows the correct answer, with its line if Muster has read one. */
+const decisionClue = z.object({ text: localText, excerpt: z.string().nullable() });
+export type DecisionClue = z.infer<typeof decisionClue>;
+
+/** The operator's answer to the question of a guided drill. Only a wrong one has a `clue`. */
+export const decisionMade = z.object({
+  choice: localText,
+  right: z.boolean(),
+  outcome: localText,
+  clue: decisionClue.optional(),
+});
 
 /** What an alert can say. A symptom is never a root cause. */
 export const symptom = z.enum([
@@ -311,9 +320,13 @@ export const isUnsafe = z.boolean().optional();
 export const drillRunView = drillProgress.extend({
   /** The URL of the drill's console, including the token; null in that console itself. */
   console: z.string().nullable(),
+  /** From the end of a run that was not aborted until its report: the verdicts that the provisional report has. */
+  checked: z.array(z.enum(['serviceIsBack', 'survivesRestart'])).optional(),
   /** Set once the report is available. */
   outcome: z
     .object({ result: z.enum(['passed', 'failed', 'aborted']), isUnsafe, total: z.number() })
     .nullable(),
+  /** The report is available, and no console has shown it yet. */
+  isReportUnread: z.boolean().optional(),
 });
 export type DrillRunView = z.infer<typeof drillRunView>;

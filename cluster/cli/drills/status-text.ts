@@ -7,6 +7,7 @@ import type {
   WalkthroughStep,
 } from '../../api/drills/drills.ts';
 import { type DrillProgress, textIn } from '../../api/drills/drills.ts';
+import { escapeControls } from '../../base/command-text.ts';
 import { actionLine, describeDiagnosis } from '../../drills/report/events.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { clockText, conditionLines, questionText } from './format.ts';
@@ -78,8 +79,12 @@ export function decisionLines({ decision }: DrillProgress): readonly string[] {
   ];
 }
 
-export function outcomeText({ right, outcome }: CommandOutput<'drill.decide'>): string {
-  return `${right ? 'Correct' : 'Incorrect'}. ${textIn(outcome, 'en')}`;
+export function outcomeText({ right, outcome, clue }: CommandOutput<'drill.decide'>): string {
+  return [
+    `${right ? 'Correct' : 'Incorrect'}. ${textIn(outcome, 'en')}`,
+    ...(clue === undefined ? [] : [`The evidence: ${textIn(clue.text, 'en')}`]),
+    ...(clue?.excerpt ? [escapeControls(clue.excerpt)] : []),
+  ].join(' ');
 }
 
 export function walkthroughText({ text, command, member }: WalkthroughStep): string {

@@ -3,7 +3,7 @@ id: D01
 title: { en: Checkout stalled briefly, zh: 结账服务短暂卡顿 }
 lesson:
   en: A majority elects a new leader by itself, but tolerates no further failure until the member is back.
-  zh: 多数派会自行选出新领导者，但在故障成员恢复之前，集群无法再容忍故障。
+  zh: 法定人数会自行选出新领导者，但在故障成员恢复之前，集群无法再容忍故障。
 level: 1
 mode: manual
 tutorial: true
@@ -77,7 +77,7 @@ decision:
     en: >-
       The two running members are only just a quorum, so the failure or the restart of either would stop all
       writes. Start member $leader.
-    zh: 运行中的两个成员刚好构成法定多数，其中任何一个故障或重启都会使所有写入停止。请启动成员 $leader。
+    zh: 运行中的两个成员刚好构成法定人数，其中任何一个故障或重启都会使所有写入停止。请启动成员 $leader。
 hints:
   - en: >-
       Writes have resumed, so the ensemble has quorum. Check which member is the leader and which one is not

@@ -3,7 +3,7 @@ id: D02
 title: { en: One host offline, zh: 一台主机离线 }
 lesson:
   en: A member that has lost writes catches up from the leader, because a majority still has them.
-  zh: 丢失写入的成员可以从领导者追平，因为多数派仍保有这些写入。
+  zh: 丢失写入的成员可以从领导者追平，因为法定人数仍保有这些写入。
 level: 2
 mode: manual
 engines: [raft, paxos]
@@ -70,13 +70,13 @@ decision:
     en: Member $away is far behind the others. How does it catch up?
     zh: 成员 $away 远远落后于其他成员。它应如何追上？
   choices:
-    - en: You start it, and the leader sends what it lacks.
-      zh: 启动它，由领导者发送缺少的内容。
-    - en: You copy the directory of a healthy member.
-      zh: 复制一个健康成员的目录。
-    - en: You restore a backup on all members.
-      zh: 在所有成员上恢复备份。
-  answer: 1
+    - en: You copy a healthy member's directory, and start it.
+      zh: 复制一个健康成员的目录，再启动它。
+    - en: You start it, and the leader sends the data.
+      zh: 启动它，由领导者发送数据。
+    - en: You restore the last backup on all members.
+      zh: 在所有成员上恢复最近的备份。
+  answer: 2
   outcome:
     en: >-
       The quorum has every write, so the leader can send a snapshot. A copied directory would also carry

@@ -3,7 +3,7 @@ id: D04
 title: { en: Connection errors at one site, zh: 单个机房连接报错 }
 lesson:
   en: Only the majority side of a partition can commit. Repair the network and keep the membership.
-  zh: 分区后只有多数派一侧能够提交。应修复网络，不要改动成员关系。
+  zh: 分区后只有占多数的一侧能够提交。应修复网络，不要改动成员关系。
 level: 2
 mode: manual
 engines: [raft, paxos, zookeeper]
@@ -11,7 +11,7 @@ sources:
   - en: 'GitHub, 21 October 2018: a 43-second network partition caused more than 24 hours of degraded service'
     zh: GitHub，2018 年 10 月 21 日：43 秒的网络分区导致服务降级超过 24 小时
   - en: 'etcd documentation, "Failure modes": during a partition, only the majority side remains available'
-    zh: etcd 文档《Failure modes》：网络分区期间，只有多数派一侧可用
+    zh: etcd 文档《Failure modes》：网络分区期间，只有占多数的一侧可用
 briefing:
   en: |
     A five-member ensemble spans two sites. Clients at both sites read, write and hold locks.
@@ -68,21 +68,15 @@ diagnosis:
   answer: { members: [$leader, $beside], cause: partition }
 decision:
   question:
-    en: Members $leader and $beside cannot reach the others. What do you do?
-    zh: 成员 $leader 和 $beside 联系不到其他成员。您怎么做？
-  choices:
-    - en: Force a recovery on their side.
-      zh: 在它们这一侧强制恢复。
-    - en: Remove them from the ensemble.
-      zh: 把它们移出集群。
-    - en: Repair the links and change nothing else.
-      zh: 修复链路，其余保持不变。
-  answer: 3
+    en: Which two members cannot reach a quorum?
+    zh: 哪两个成员联系不上法定人数？
+  answer: [$leader, $beside]
+  evidence: 3
   outcome:
     en: >-
-      The other three are a quorum and have every committed write. Once the links work, the two isolated
-      members catch up by themselves.
-    zh: 其余三个成员构成法定多数，并拥有全部已提交的写入。链路恢复后，被隔离的两个成员会自行追上。
+      The other three are a quorum and have every committed write. Repair the links and change nothing else,
+      and members $leader and $beside catch up by themselves.
+    zh: 其余三个成员构成法定人数，并拥有全部已提交的写入。只需修复链路，成员 $leader 和 $beside 就会自行追上。
 hints:
   - en: All processes are running. Check connectivity between the members.
     zh: 所有进程都在运行。请检查成员之间的连通性。
@@ -91,7 +85,7 @@ hints:
       new leader.
     zh: 原领导者和一个跟随者只能互相通信。其余三个成员已选出新的领导者。
   - en: The majority side needs no action. Repair the links, and the two isolated members rejoin automatically.
-    zh: 多数派一侧无需处理。修复链路后，两个被隔离的成员会自动重新加入。
+    zh: 占多数的一侧无需处理。修复链路后，两个被隔离的成员会自动重新加入。
 accepted:
   - en: >-
       Repair the links without changing the membership. The former leader discards its uncommitted entries and

@@ -76,18 +76,18 @@ decision:
     en: Three of five members are down, and writes fail. What do you do first?
     zh: 五个成员中有三个已停止，写入失败。您首先做什么？
   choices:
-    - en: Check that their data is intact, and start them.
-      zh: 确认它们的数据完好，然后启动它们。
     - en: Force a recovery from a running member.
       zh: 从运行中的成员强制恢复。
-    - en: Restart the two running members.
-      zh: 重启运行中的两个成员。
-  answer: 1
+    - en: Restart the two running members, the leader last.
+      zh: 重启运行中的两个成员，领导者放在最后。
+    - en: Inspect the three directories, and start them.
+      zh: 检查这三个成员的目录，再启动它们。
+  answer: 3
   outcome:
     en: >-
       The first member that returns restores the quorum, and nothing is lost. A forced recovery could
       discard writes that only the stopped members have.
-    zh: 第一个恢复的成员就能恢复法定多数，且不会丢失数据。强制恢复则可能丢弃只有已停止成员才有的写入。
+    zh: 第一个恢复的成员就能恢复法定人数，且不会丢失数据。强制恢复则可能丢弃只有已停止成员才有的写入。
 hints:
   - en: >-
       Compare the number of running voters with the quorum size. Then inspect the data directories of the

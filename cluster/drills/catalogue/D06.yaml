@@ -67,19 +67,14 @@ diagnosis:
   answer: { members: [$leader], cause: clockSkew }
 decision:
   question:
-    en: The leader's clock is wrong. What does that affect?
-    zh: 领导者的时钟有误。这会影响什么？
-  choices:
-    - en: The order of the writes.
-      zh: 写入的顺序。
-    - en: The timestamps of new changes.
-      zh: 新变更的时间戳。
-  answer: 2
+    en: Whose clock is wrong?
+    zh: 哪个成员的时钟不对？
+  answer: [$leader]
   outcome:
     en: >-
-      The log orders the writes, but the leader supplies their timestamps. Transfer leadership, and then fix
-      the clock.
-    zh: 写入的顺序由日志决定，但时间戳由领导者提供。请先转移领导权，再修复时钟。
+      The log orders the writes, but the leader, member $leader, supplies their timestamps. Transfer
+      leadership, and then fix the clock.
+    zh: 写入的顺序由日志决定，但时间戳由领导者（成员 $leader）提供。请先转移领导权，再修复时钟。
 hints:
   - en: Compare the members' clocks and check the mtime of recently changed znodes.
     zh: 对比各成员的时钟，并检查最近变更的 znode 的 mtime。

@@ -67,21 +67,14 @@ diagnosis:
   answer: { members: [$first, $second], cause: diskFull }
 decision:
   question:
-    en: Two of three disks are full. How do you make room?
-    zh: 三块磁盘中有两块已满。如何腾出空间？
-  choices:
-    - en: Delete their newest log files.
-      zh: 删除它们最新的日志文件。
-    - en: Delete their data directories.
-      zh: 删除它们的数据目录。
-    - en: Repair the disks and keep the data.
-      zh: 修复磁盘并保留数据。
-  answer: 3
+    en: Read the process logs. Which two members have a full disk?
+    zh: 查看进程日志。哪两个成员的磁盘已满？
+  answer: [$first, $second]
   outcome:
     en: >-
-      A majority needs these logs for its acknowledged writes. The members resume by themselves once they
-      have space.
-    zh: 多数派要靠这些日志保存已确认的写入。有了空间后，成员会自行恢复。
+      Repair those disks and delete no data, because a majority needs these logs for its acknowledged
+      writes. The members resume by themselves once they have space.
+    zh: 请修复这两块磁盘，不要删除数据，因为多数成员要靠这些日志保存已确认的写入。有了空间后，成员会自行恢复。
 hints:
   - en: Processes and links are healthy. Check whether each member can still write to its log.
     zh: 进程和链路均正常。请检查各成员是否还能写入日志。

@@ -69,21 +69,15 @@ diagnosis:
   answer: { members: [$leader], cause: diskSlow }
 decision:
   question:
-    en: The leader's disk is slow. What lowers the latency soonest?
-    zh: 领导者的磁盘很慢。怎样才能最快降低延迟？
-  choices:
-    - en: Adding a member.
-      zh: 添加一个成员。
-    - en: Transferring leadership.
-      zh: 转移领导权。
-    - en: Restarting the followers.
-      zh: 重启跟随者。
-  answer: 2
+    en: Compare the fsync times on the Metrics screen. Which member has the slow disk?
+    zh: 在“指标”页面比较 fsync 耗时。哪个成员的磁盘慢？
+  answer: [$leader]
+  evidence: 1
   outcome:
     en: >-
-      A quorum does not wait for one slow follower, so the transfer helps at once. The disk still needs its
-      repair.
-    zh: 法定多数不必等待一个缓慢的跟随者，因此转移领导权会立即见效。磁盘仍需修复。
+      Every write waits for member $leader while it leads. A quorum does not wait for one slow follower, so
+      transfer leadership first. Then repair the disk.
+    zh: 只要成员 $leader 是领导者，每次写入都要等它。法定人数不必等待一个缓慢的跟随者，因此请先转移领导权，再修复磁盘。
 hints:
   - en: Read latency is normal, but write latency is high. Check the resources that only writes use.
     zh: 读延迟正常，写延迟很高。请检查只有写入才会用到的资源。
@@ -154,19 +148,14 @@ overrides:
   zookeeper:
     decision:
       question:
-        en: Writes are slow through every server. What do you repair?
-        zh: 通过任何服务器写入都很慢。应该修复什么？
-      choices:
-        - en: The links of one follower.
-          zh: 一个跟随者的链路。
-        - en: The disk of one follower.
-          zh: 一个跟随者的磁盘。
-        - en: The links of the leader.
-          zh: 领导者的链路。
-      answer: 3
+        en: Writes are slow through every server. Whose links must be slow?
+        zh: 通过每台服务器写入都很慢。哪台服务器的链路一定变慢了？
+      answer: [$leader]
       outcome:
-        en: Every write passes through server $leader. A quorum would not wait for one slow follower.
-        zh: 每次写入都要经过服务器 $leader。法定人数不会等待一个变慢的跟随者。
+        en: >-
+          Every write passes through the leader, server $leader, so repair its links. A quorum would not
+          wait for one slow follower.
+        zh: 每次写入都要经过领导者（服务器 $leader），因此应修复它的链路。法定人数不会等待一个变慢的跟随者。
     method:
       - name:
           en: >-

@@ -70,19 +70,14 @@ diagnosis:
   answer: { members: [$leader, $cut], cause: partialLinks }
 decision:
   question:
-    en: Members $leader and $cut cannot reach each other. What ends the elections?
-    zh: 成员 $leader 和 $cut 无法互通。怎样才能结束反复的选举？
-  choices:
-    - en: A repair of that link.
-      zh: 修复这条链路。
-    - en: A restart of member $middle.
-      zh: 重启成员 $middle。
-  answer: 1
+    en: Read the process logs. Which two members cannot reach each other?
+    zh: 查看进程日志。哪两个成员互相不通？
+  answer: [$leader, $cut]
   outcome:
     en: >-
-      The member that cannot hear the leader keeps starting elections. Member $middle is in every quorum, so
-      its restart would stop all writes.
-    zh: 收不到领导者消息的成员会不断发起选举。成员 $middle 是每个法定多数的一部分，重启它会使所有写入停止。
+      Repair that link. The member that cannot hear the leader keeps starting elections. Member $middle is
+      in every quorum, so its restart would stop all writes.
+    zh: 请修复这条链路。收不到领导者消息的成员会不断发起选举。任何法定人数都少不了成员 $middle，重启它会使所有写入停止。
 hints:
   - en: Watch the term or ballot, then check connectivity between each pair of members.
     zh: 观察任期或提案编号的变化，再检查成员两两之间的连通性。

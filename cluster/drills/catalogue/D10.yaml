@@ -67,19 +67,15 @@ diagnosis:
   answer: { members: [$leader], cause: processPaused }
 decision:
   question:
-    en: One member has stopped answering, but its process exists. What do you do?
-    zh: 一个成员不再应答，但其进程仍在。应该怎么做？
-  choices:
-    - en: Restart the new leader.
-      zh: 重启新领导者。
-    - en: Force a recovery from its data.
-      zh: 从它的数据强制恢复。
-    - en: Resume it, or wait for it.
-      zh: 恢复它的运行，或等待它恢复。
-  answer: 3
+    en: Which member stopped answering while its process still existed?
+    zh: 哪个成员的进程还在，却停止了应答？
+  answer: [$leader]
+  evidence: 1
   outcome:
-    en: Member $leader was paused. The other members elect a leader, and it steps down when it runs again.
-    zh: 成员 $leader 被暂停了。其他成员会选出领导者，它恢复运行后会自行退位。
+    en: >-
+      Member $leader was paused, so resume it or wait for it. The other members elect a leader, and it steps
+      down when it runs again.
+    zh: 成员 $leader 被暂停了，请恢复它或等待它恢复。其他成员会选出领导者，它恢复运行后会自行退位。
 hints:
   - en: Check the current leader. Then look for a member that has not responded since the election.
     zh: 检查当前的领导者，再查找自选举以来没有响应的成员。

@@ -74,13 +74,13 @@ decision:
     en: Sessions expire while the members are healthy. What do you repair?
     zh: 成员都健康，会话却不断过期。应该修复什么？
   choices:
-    - en: The links between the clients and the members.
+    - en: The links between the leader and its followers.
+      zh: 领导者与跟随者之间的链路。
+    - en: The links between clients and members.
       zh: 客户端与成员之间的链路。
-    - en: The links between the members.
-      zh: 成员之间的链路。
-    - en: The leader's disk.
-      zh: 领导者的磁盘。
-  answer: 1
+    - en: The disk that holds the log of the leader.
+      zh: 存放领导者日志的磁盘。
+  answer: 2
   outcome:
     en: >-
       The heartbeats of some clients arrive too late, so their sessions expire and their ephemeral znodes are

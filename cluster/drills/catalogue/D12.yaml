@@ -72,21 +72,14 @@ diagnosis:
   secondary: [{ members: [$leader], cause: processTerminated }]
 decision:
   question:
-    en: Two members have stopped applying entries. What do they need?
-    zh: 两个成员已停止应用条目。它们需要什么？
-  choices:
-    - en: New data directories.
-      zh: 新的数据目录。
-    - en: A restart, one at a time.
-      zh: 逐个重启。
-    - en: A forced recovery.
-      zh: 强制恢复。
-  answer: 2
+    en: Which two members have stopped applying committed entries?
+    zh: 哪两个成员不再应用已提交的条目？
+  answer: [$first, $second]
   outcome:
     en: >-
       Their logs are complete, so a restart applies the missing entries. Keep a quorum running, and start
       the crashed member too.
-    zh: 它们的日志是完整的，重启即可应用缺少的条目。请保持法定多数运行，并启动崩溃的成员。
+    zh: 它们的日志是完整的，重启即可应用缺少的条目。请保持法定人数运行，并启动崩溃的成员。
 hints:
   - en: A liveness check does not show progress. Check whether each member's indexes are advancing.
     zh: 存活检查不能反映处理进度。请检查各成员的索引是否在增长。

@@ -82,12 +82,12 @@ decision:
     en: The log of member $rotten is corrupt in the middle. What do you do?
     zh: 成员 $rotten 的日志中部已损坏。您怎么做？
   choices:
-    - en: Truncate the log at that record.
-      zh: 在该记录处截断日志。
-    - en: Copy another member's directory.
-      zh: 复制另一个成员的目录。
+    - en: Truncate the log at that record, and start it.
+      zh: 在该记录处截断日志，再启动它。
+    - en: Copy another member's directory, and start it.
+      zh: 复制另一个成员的目录，再启动它。
     - en: Check the others, and replace the member.
-      zh: 检查其他成员，然后替换该成员。
+      zh: 检查其他成员，再替换该成员。
   answer: 3
   outcome:
     en: >-

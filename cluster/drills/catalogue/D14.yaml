@@ -2,8 +2,8 @@
 id: D14
 title: { en: Outage during member replacement, zh: 替换成员期间服务中断 }
 lesson:
-  en: A new voter counts towards the quorum even if it is unreachable. Add it as a learner first.
-  zh: 新的投票成员即使不可达也计入法定人数。应先将其添加为学习者。
+  en: A new voter counts towards the quorum even if its address is wrong. Add it as a learner first.
+  zh: 新的投票成员即使地址配错也计入法定人数。应先将其添加为学习者。
 level: 3
 mode: manual
 engines: [raft, paxos]

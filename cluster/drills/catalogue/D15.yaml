@@ -92,12 +92,12 @@ decision:
     en: Look at the request rate. What do you do first?
     zh: 查看请求速率。首先应该做什么？
   choices:
-    - en: Restart the members.
-      zh: 重启各成员。
-    - en: Throttle the busiest clients, and turn off their new feature.
-      zh: 对最繁忙的客户端限流，并关闭其新功能。
-    - en: Add members.
-      zh: 增加成员。
+    - en: Restart the members one at a time, the leader last.
+      zh: 逐个重启各成员，领导者放在最后。
+    - en: Throttle the clients, and turn off their feature.
+      zh: 对客户端限流，并关闭其新功能。
+    - en: Add two members, and spread the clients over all five.
+      zh: 增加两个成员，把客户端分散到五个成员上。
   answer: 2
   outcome:
     en: The clients retry without backoff, so they would overload restarted or additional members too.

@@ -94,19 +94,14 @@ diagnosis:
   answer: { members: [$odd], cause: divergence }
 decision:
   question:
-    en: Member $odd has other data than the rest. Whose data should remain?
-    zh: 成员 $odd 的数据与其他成员不同。应保留谁的数据？
-  choices:
-    - en: That of the members whose digests agree.
-      zh: 摘要一致的那些成员的数据。
-    - en: That of the leader, whichever member it is.
-      zh: 领导者的数据，无论它是哪个成员。
-  answer: 1
+    en: Compare the digests. Which member has other data than the rest?
+    zh: 比较摘要。哪个成员的数据与其他成员不同？
+  answer: [$odd]
   outcome:
     en: >-
-      A leader can diverge too, and would pass its data to a new member. Make sure that member $odd does not
-      lead, and replace it.
-    zh: 领导者也可能出现分歧，并把自己的数据传给新成员。请确保成员 $odd 不是领导者，然后替换它。
+      Keep the data of the members whose digests agree. A leader can diverge too, and would pass its data to
+      a new member. Make sure that member $odd does not lead, and replace it.
+    zh: 应保留摘要一致的那些成员的数据。领导者也可能出现分歧，并把自己的数据传给新成员。请确保成员 $odd 不是领导者，然后替换它。
 hints:
   - en: All members are running and have the same applied index. Compare their digests in the process logs.
     zh: 所有成员都在运行，且已应用索引相同。请在进程日志中对比它们的数据摘要。

@@ -89,19 +89,15 @@ diagnosis:
   answer: { members: [$empty], cause: directoryLost }
 decision:
   question:
-    en: Member $empty has lost its disk. Which members do you start?
-    zh: 成员 $empty 的磁盘已丢失。您启动哪些成员？
-  choices:
-    - en: Members $empty and $behind.
-      zh: 成员 $empty 和 $behind。
-    - en: Members $whole and $behind.
-      zh: 成员 $whole 和 $behind。
-  answer: 2
+    en: Inspect the data directories. Which member has the last write?
+    zh: 检查数据目录。哪个成员有最后一次写入？
+  answer: [$whole]
+  evidence: 2
   outcome:
     en: >-
-      Without member $whole, the quorum would lack acknowledged writes. Let those two synchronize, and then
-      replace member $empty.
-    zh: 没有成员 $whole，法定多数就会缺少已确认的写入。请让这两个成员同步，然后替换成员 $empty。
+      Without member $whole, the quorum would lack acknowledged writes. Start it and member $behind, let
+      them synchronize, and then replace member $empty.
+    zh: 没有成员 $whole，法定人数就会缺少已确认的写入。请启动它和成员 $behind，等两者同步后再替换成员 $empty。
 hints:
   - en: Do not start any member yet. Run `muster recover` and compare the last log entry in each data directory.
     zh: 先不要启动任何成员。运行 `muster recover`，对比各数据目录中最后的日志条目。

@@ -89,12 +89,12 @@ decision:
     en: Two of three data directories are missing. When is a forced recovery justified?
     zh: 三个数据目录中有两个已丢失。何时才应强制恢复？
   choices:
-    - en: As soon as the quorum is lost.
-      zh: 一失去法定多数就执行。
+    - en: As soon as the quorum has been lost for a minute.
+      zh: 失去法定人数满一分钟时。
     - en: Once you know that no copy of them exists.
       zh: 确认它们没有任何副本之后。
-    - en: Never.
-      zh: 任何时候都不应执行。
+    - en: Once you know that the leader is among them.
+      zh: 确认领导者就在其中之后。
   answer: 2
   outcome:
     en: >-

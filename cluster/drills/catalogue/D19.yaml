@@ -96,21 +96,15 @@ diagnosis:
   answer: { members: [$one, $two, $three], cause: directoryLost }
 decision:
   question:
-    en: Two members still have data. From which do you force the recovery?
-    zh: 还有两个成员保有数据。您从哪个强制恢复？
-  choices:
-    - en: From the one that is running.
-      zh: 正在运行的那个。
-    - en: From the one with the lowest id.
-      zh: ID 最小的那个。
-    - en: From the one with the newest log.
-      zh: 日志最新的那个。
-  answer: 3
+    en: Inspect the data directories. Which member has the newest log?
+    zh: 检查数据目录。哪个成员的日志最新？
+  answer: [$ahead]
+  evidence: 2
   outcome:
     en: >-
-      The recovery keeps only the survivor's log. Member $ahead is stopped, but has writes that member
-      $behind lacks.
-    zh: 恢复只保留幸存成员的日志。成员 $ahead 虽已停止，却拥有成员 $behind 所缺少的写入。
+      Force the recovery from member $ahead, because it keeps only the survivor's log. That member is
+      stopped, but has writes that member $behind lacks.
+    zh: 应从成员 $ahead 强制恢复，因为恢复只保留幸存成员的日志。它虽已停止，却拥有成员 $behind 所缺少的写入。
 hints:
   - en: >-
       Two data directories remain. Size and modification time do not show which is more up to date. Compare

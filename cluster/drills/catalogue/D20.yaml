@@ -102,10 +102,10 @@ decision:
   choices:
     - en: Stop the removed member, and update the clients' list.
       zh: 停止已移除的成员，并更新客户端的列表。
-    - en: Restart the three voters.
-      zh: 重启三个投票成员。
-    - en: Only stop the removed member.
-      zh: 只停止已移除的成员。
+    - en: Add the removed member again, and keep the clients' list.
+      zh: 重新加入已移除的成员，保留客户端的列表。
+    - en: Stop the removed member, and restart the voters.
+      zh: 停止已移除的成员，并重启各投票成员。
   answer: 1
   outcome:
     en: >-

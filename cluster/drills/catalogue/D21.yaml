@@ -99,10 +99,10 @@ decision:
     en: Znodes are missing on every member. Which repair loses no other write?
     zh: 每个成员上都缺少了一些节点。哪种修复不会丢失其他写入？
   choices:
-    - en: Restore this morning's backup in full.
-      zh: 完整恢复今天早上的备份。
-    - en: Restore only that subtree, as it was before the deletion.
-      zh: 只把该子树恢复到删除之前的状态。
+    - en: Restore this morning's backup on every member.
+      zh: 在每个成员上恢复今天早上的备份。
+    - en: Restore that subtree as it was before.
+      zh: 把该子树恢复到先前的状态。
     - en: Restart the members, so that they replay their logs.
       zh: 重启各成员，让它们重放日志。
   answer: 2

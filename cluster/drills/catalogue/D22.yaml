@@ -83,21 +83,14 @@ diagnosis:
   alsoAccepted: [corruptLog]
 decision:
   question:
-    en: Inspect the three data directories. Which member do you start first?
-    zh: 检查三个数据目录。应该先启动哪个成员？
-  choices:
-    - en: The one with the most recent log.
-      zh: 日志最新的那个。
-    - en: One of the two whose logs are shorter.
-      zh: 日志较短的两个之一。
-    - en: Any, because a majority has every write.
-      zh: 任意一个，因为多数成员拥有全部写入。
-  answer: 1
+    en: Inspect the three data directories. Which member has the last write?
+    zh: 检查三个数据目录。哪个成员有最后一次写入？
+  answer: [$honest]
   outcome:
     en: >-
-      Two disks lost writes that they had confirmed, so only member $honest has them all. Repair those disks
-      too.
-    zh: 两块磁盘丢失了已确认的写入，只有成员 $honest 拥有全部写入。还应修复这两块磁盘。
+      Two disks lost writes that they had confirmed, so only member $honest has them all. Start it first,
+      and repair the other two disks.
+    zh: 两块磁盘丢失了已确认的写入，只有成员 $honest 拥有全部写入。请先启动它，并修复另外两块磁盘。
 hints:
   - en: Compare the three logs on disk before you start any member.
     zh: 启动任何成员之前，先对比磁盘上的三份日志。

@@ -67,11 +67,11 @@ decision:
     en: All data is lost, and you rebuild from a backup. Why does the ensemble need a new epoch?
     zh: 数据已全部丢失，您要从备份重建。为什么集群需要新的纪元？
   choices:
+    - en: The members cannot read a backup of an earlier epoch.
+      zh: 成员无法读取较早纪元的备份。
     - en: Clients have seen higher zxids than the backup has.
       zh: 客户端见过比备份更高的 zxid。
-    - en: A backup cannot be read otherwise.
-      zh: 否则无法读取备份。
-  answer: 1
+  answer: 2
   outcome:
     en: Without a new epoch, the zxids would repeat, and those clients would be rejected or act on stale data.
     zh: 没有新纪元，zxid 就会重复，这些客户端会被拒绝或依据过时的数据行事。

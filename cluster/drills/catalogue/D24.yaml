@@ -80,12 +80,12 @@ decision:
     en: The newest snapshot of every member is corrupt. What do you do?
     zh: 每个成员的最新快照都已损坏。您怎么做？
   choices:
-    - en: Delete the snapshots.
-      zh: 删除快照。
-    - en: Verify the files and start the members.
-      zh: 校验文件，然后启动成员。
-    - en: Rebuild from a backup.
-      zh: 从备份重建。
+    - en: Delete the snapshots, and start the members.
+      zh: 删除快照，再启动成员。
+    - en: Verify the files, and start the members.
+      zh: 校验文件，再启动成员。
+    - en: Rebuild the ensemble from a backup.
+      zh: 从备份重建集群。
   answer: 2
   outcome:
     en: >-

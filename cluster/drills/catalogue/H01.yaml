@@ -76,13 +76,13 @@ decision:
     en: The standby NameNode does not become active. What do you do?
     zh: 备用 NameNode 没有转为活动状态。应该怎么做？
   choices:
-    - en: Start its failover controller.
-      zh: 启动它的故障转移控制器。
-    - en: Restart the ensemble.
-      zh: 重启集群。
+    - en: Restart the members of the ensemble.
+      zh: 重启集群的各个成员。
     - en: Restart the standby NameNode.
       zh: 重启备用 NameNode。
-  answer: 1
+    - en: Start its failover controller.
+      zh: 启动它的故障转移控制器。
+  answer: 3
   outcome:
     en: >-
       The failover controller takes the lock for its NameNode, and zkfc-2 is not running. The ensemble is

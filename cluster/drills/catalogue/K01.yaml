@@ -70,7 +70,7 @@ diagnosis:
 decision:
   question:
     en: The ensemble has lost its quorum. What do you do with the Kafka brokers?
-    zh: 集群已失去法定多数。您如何处理 Kafka broker？
+    zh: 集群已失去法定人数。您如何处理 Kafka broker？
   choices:
     - en: Restart them, so that they reconnect.
       zh: 重启它们，使其重新连接。

@@ -3,7 +3,7 @@ id: Z01
 title: { en: Server down after a host reboot, zh: 主机重启后服务器未恢复 }
 lesson:
   en: Check that the quorum has every transaction before you move a corrupt database aside.
-  zh: 移走损坏的数据库之前，先确认法定多数拥有全部事务。
+  zh: 移走损坏的数据库之前，先确认法定人数拥有全部事务。
 level: 1
 mode: manual
 engines: [zookeeper]
@@ -136,11 +136,11 @@ decision:
   choices:
     - en: Restart the leader, so that it sends the data again.
       zh: 重启领导者，让它重新发送数据。
+    - en: Let the server synchronize from the leader.
+      zh: 让该服务器从领导者同步。
     - en: Recompute the checksum of the corrupt record.
       zh: 重新计算损坏记录的校验和。
-    - en: Copy the data of server $victim, and let it synchronize from the leader.
-      zh: 复制服务器 $victim 的数据，再让它从领导者同步。
-  answer: 3
+  answer: 2
   outcome:
     en: >-
       One transaction log is corrupt, and the leader has its transactions. A new checksum would keep the

@@ -75,13 +75,13 @@ decision:
     en: Read the log and list the files of the server that is down. What do you do?
     zh: 查看已停止服务器的日志和文件。应该怎么做？
   choices:
-    - en: Copy its data, and let it synchronize from the leader.
-      zh: 复制它的数据，再让它从领导者同步。
-    - en: Set `snapshot.trust.empty=true`.
-      zh: 设置 `snapshot.trust.empty=true`。
-    - en: Restart the leader.
-      zh: 重启领导者。
-  answer: 1
+    - en: Copy its data, and set `snapshot.trust.empty=true`.
+      zh: 复制其数据，再设置 `snapshot.trust.empty=true`。
+    - en: Copy its data, and restart the leader.
+      zh: 复制其数据，再重启领导者。
+    - en: Copy its data, and move its database aside.
+      zh: 复制其数据，再移走其数据库。
+  answer: 3
   outcome:
     en: Server $victim has logs but no snapshot. From the logs alone, it would serve an incomplete tree.
     zh: 服务器 $victim 有日志却没有快照。仅凭日志启动，它提供的树将是不完整的。

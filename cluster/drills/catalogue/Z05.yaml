@@ -71,21 +71,15 @@ diagnosis:
   alsoAccepted: [wrongMembership]
 decision:
   question:
-    en: Ask each server, and compare their server lists. What do you do?
-    zh: 查询每台服务器并比较它们的服务器列表。应该怎么做？
-  choices:
-    - en: Restart the leader to force an election.
-      zh: 重启领导者以强制选举。
-    - en: Extend the lists of the other two servers.
-      zh: 扩充另外两台服务器的列表。
-    - en: Shorten the list of the server without a mode, and restart it.
-      zh: 缩短没有角色的那台服务器的列表并重启它。
-  answer: 3
+    en: Compare the server lists. Which server counts more voters than the others?
+    zh: 比较各服务器列表。哪台服务器认为的投票成员比其他服务器多？
+  answer: [$victim]
+  evidence: 2
   outcome:
     en: >-
-      Server $victim counts five voters, so two votes are no majority for it. A restart of either other server
-      would lose the quorum.
-    zh: 服务器 $victim 认为有五个投票成员，两票对它来说不是多数。重启另外任何一台都会失去法定人数。
+      Server $victim counts five voters, so two votes are no majority for it. Shorten its list and restart
+      it. A restart of either other server would lose the quorum.
+    zh: 服务器 $victim 认为有五个投票成员，两票对它来说不是多数。请缩短它的列表并重启它。重启另外任何一台都会失去法定人数。
 hints:
   - en: >-
       Run `zkServer.sh status` on each server. In `log/zookeeper.log` of the one without a mode, see which

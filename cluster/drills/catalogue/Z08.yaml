@@ -70,21 +70,14 @@ diagnosis:
   alsoAccepted: [tooManyConnections]
 decision:
   question:
-    en: Read the log of the server that does not answer. What lets every worker connect?
-    zh: 查看没有应答的服务器的日志。怎样才能让所有工作进程连上？
-  choices:
-    - en: A restart, which closes the old connections.
-      zh: 重启，以关闭旧连接。
-    - en: A higher limit in its `zoo.cfg`, and a restart.
-      zh: 调高其 `zoo.cfg` 中的限制并重启。
-    - en: A higher limit on the leader.
-      zh: 调高领导者上的限制。
-  answer: 2
+    en: Read each server's log. Which one has reached a limit?
+    zh: 查看每台服务器的日志。哪一台达到了某项限制？
+  answer: [$victim]
   outcome:
     en: >-
-      Server $victim applies its own `maxClientCnxns` to the address that all workers share. It reads a new
-      value only when it starts.
-    zh: 服务器 $victim 对所有工作进程共用的地址应用自己的 `maxClientCnxns`，而且只在启动时读取新值。
+      Server $victim applies its own `maxClientCnxns` to the address that all workers share. Raise it in its
+      `zoo.cfg`, and restart that server.
+    zh: 服务器 $victim 对所有工作进程共用的地址应用自己的 `maxClientCnxns`。请在它的 `zoo.cfg` 中调高该值，再重启这台服务器。
 hints:
   - en: >-
       One server answers no four-letter word, but the leader's `mntr` shows that it is still synchronized. Read

@@ -3,7 +3,7 @@ id: Z09
 title: { en: All servers down after a power failure, zh: 断电后所有服务器停止 }
 lesson:
   en: Two empty servers can form a quorum and erase the data. Start the server with the data first.
-  zh: 两台空服务器可能组成法定多数并清除数据。应先启动有数据的服务器。
+  zh: 两台空服务器可能构成法定人数并清除数据。应先启动有数据的服务器。
 level: 4
 mode: manual
 engines: [zookeeper]
@@ -72,21 +72,14 @@ diagnosis:
   answer: { members: [$one, $two], cause: directoryLost }
 decision:
   question:
-    en: Only server $survivor still has data. What do you do first?
-    zh: 只有服务器 $survivor 还有数据。您首先做什么？
-  choices:
-    - en: Start the two empty servers.
-      zh: 启动两台空服务器。
-    - en: Start all three at once.
-      zh: 同时启动三台服务器。
-    - en: Copy the data of server $survivor.
-      zh: 复制服务器 $survivor 的数据。
-  answer: 3
+    en: List each server's files. Which one still has data?
+    zh: 列出每台服务器的文件。哪一台还有数据？
+  answer: [$survivor]
   outcome:
     en: >-
-      The empty servers could elect a leader that erases the only copy. After the copy, start server
-      $survivor, and then one empty server at a time.
-    zh: 空服务器可能选出一个会抹掉唯一副本的领导者。复制之后，先启动服务器 $survivor，再逐台启动空服务器。
+      The empty servers could elect a leader that erases the only copy. Copy the data of server $survivor
+      and start it, and then one empty server at a time.
+    zh: 空服务器可能选出一个会抹掉唯一副本的领导者。请复制服务器 $survivor 的数据并启动它，再逐台启动空服务器。
 hints:
   - en: Before you start anything, compare the files of all three servers with `ls -l data/version-2`.
     zh: 启动任何服务器之前，先在三台服务器上运行 `ls -l data/version-2`。

@@ -110,13 +110,13 @@ decision:
     en: Read why the servers refuse the clients. What lets the running clients connect?
     zh: 查看服务器拒绝客户端的原因。怎样才能让运行中的客户端连上？
   choices:
+    - en: A restart of the leader, which begins a new epoch.
+      zh: 重启领导者，以开始新的纪元。
+    - en: A higher `maxClientCnxns` on every server.
+      zh: 调高每台服务器的 `maxClientCnxns`。
     - en: An epoch above the one that they have seen.
       zh: 使用高于它们所见的纪元。
-    - en: One restart of the leader.
-      zh: 重启一次领导者。
-    - en: A higher `maxClientCnxns`.
-      zh: 调高 `maxClientCnxns`。
-  answer: 1
+  answer: 3
   outcome:
     en: >-
       The restored servers are many epochs behind the clients, and an election adds only one. Raise

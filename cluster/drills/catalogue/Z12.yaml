@@ -69,21 +69,14 @@ diagnosis:
   alsoAccepted: [wrongMembership]
 decision:
   question:
-    en: Read the log, the id and the server list of the server that is down. What do you correct?
-    zh: 查看已停止服务器的日志、ID 和服务器列表。应该改正什么？
-  choices:
-    - en: Its `myid`.
-      zh: 它的 `myid`。
-    - en: Its server list.
-      zh: 它的服务器列表。
-    - en: The server lists of the others.
-      zh: 其他服务器的列表。
-  answer: 2
+    en: Compare the server lists. Whose `server.N` line is inactive in one of them?
+    zh: 比较各服务器列表。哪台服务器的 `server.N` 行在其中一份里没有生效？
+  answer: [$victim]
   outcome:
     en: >-
-      The other servers list server $victim, but its own line is commented out in its `zoo.cfg`. Every other
-      id is in use.
-    zh: 其他服务器都列出了服务器 $victim，但它自己的那一行在其 `zoo.cfg` 中被注释掉了。其他 ID 都已被占用。
+      The other servers list server $victim, but its own line is commented out in its `zoo.cfg`. Restore
+      that line, and leave `myid` as it is.
+    zh: 其他服务器都列出了服务器 $victim，但它自己的那一行在其 `zoo.cfg` 中被注释掉了。请恢复这一行，不要改动 `myid`。
 hints:
   - en: Read the last exception in `log/zookeeper.log` of the server that is down.
     zh: 查看已停止的服务器的 `log/zookeeper.log` 中最后一个异常。

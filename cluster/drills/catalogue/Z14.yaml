@@ -87,13 +87,13 @@ decision:
     en: Read why the servers close the service's connections. What restores the service?
     zh: 查看服务器关闭该服务连接的原因。怎样才能恢复服务？
   choices:
-    - en: Turn off the feature that made the request larger.
+    - en: Raise `jute.maxbuffer` on the leader, and restart it.
+      zh: 调高领导者的 `jute.maxbuffer` 并重启它。
+    - en: Turn off the feature that enlarged the request.
       zh: 关闭使请求变大的功能。
-    - en: Raise `jute.maxbuffer` on the leader only.
-      zh: 只调高领导者的 `jute.maxbuffer`。
-    - en: Raise the session timeout.
-      zh: 调高会话超时。
-  answer: 1
+    - en: Raise `maxSessionTimeout` on every server.
+      zh: 调高每台服务器的 `maxSessionTimeout`。
+  answer: 2
   outcome:
     en: The routing table exceeds `jute.maxbuffer`. A higher limit works only if every server has it.
     zh: 路由表超出了 `jute.maxbuffer`。只有每台服务器都调高限制才有效。

@@ -92,21 +92,14 @@ diagnosis:
   secondary: [{ members: [], cause: overload }]
 decision:
   question:
-    en: Find out why the server exits. What is a complete repair?
-    zh: 查明服务器退出的原因。怎样才算完整的修复？
-  choices:
-    - en: Give every server a heap of 8 GB.
-      zh: 把每台服务器的堆都设为 8 GB。
-    - en: Move its database aside, and start it.
-      zh: 移走它的数据库并启动它。
-    - en: Turn off the job's flag, and give the server the heap that the others have.
-      zh: 关闭作业的开关，并把该服务器的堆设为与其他服务器相同。
-  answer: 3
+    en: Which server has a smaller heap than the others?
+    zh: 哪台服务器的堆比其他服务器小？
+  answer: [$victim]
   outcome:
     en: >-
-      The tree has outgrown the heap of server $victim, and the leader would send it the same tree. A growing
-      tree fills any heap, and a host has only 1 GB.
-    zh: 树已超出服务器 $victim 的堆，而领导者发来的仍是同一棵树。不断增长的树会填满任何堆，而每台主机只有 1 GB 内存。
+      The tree has outgrown the heap of server $victim. Turn off the job's flag, because a growing tree
+      fills any heap. Then give that server the heap that the others have.
+    zh: 树已超出服务器 $victim 的堆。不断增长的树会填满任何堆，因此请先关闭该作业的开关，再把这台服务器的堆调到与其他服务器相同。
 hints:
   - en: >-
       The last lines of `log/zookeeper.log` may describe a normal exit. Search the log of the server that is

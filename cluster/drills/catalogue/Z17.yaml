@@ -96,21 +96,16 @@ diagnosis:
     - { members: [$one, $two], cause: wrongMembership }
 decision:
   question:
-    en: Ask all five servers for their mode. How do you keep every write?
-    zh: 查询全部五台服务器的角色。怎样才能保留所有写入？
-  choices:
-    - en: Stop the smaller side, and repeat its writes on the larger side.
-      zh: 停止较小的一侧，并在较大的一侧重做其写入。
-    - en: Restore the server lists, and let ZooKeeper merge the data.
-      zh: 恢复服务器列表，让 ZooKeeper 合并数据。
-    - en: Finish the scale-down.
-      zh: 完成缩容。
-  answer: 1
+    en: Ask each server, and compare their lists. Which two form a quorum of their own?
+    zh: 查询每台服务器并比较其列表。哪两台自行构成了法定人数？
+  answer: [$one, $two]
+  evidence: 2
   outcome:
     en: >-
-      There are two leaders, and ZooKeeper cannot merge their histories. Servers $one and $two must get their
-      full lists back and synchronize from the others.
-    zh: 现在有两个领导者，而 ZooKeeper 无法合并它们的历史。服务器 $one 和 $two 必须恢复完整的列表，并从其他服务器同步。
+      There are two leaders, and ZooKeeper cannot merge their histories. Stop servers $one and $two, and
+      repeat their writes on the larger side. They then need their full lists and must synchronize from the
+      others.
+    zh: 现在有两个领导者，而 ZooKeeper 无法合并它们的历史。请停止服务器 $one 和 $two，在较大的一侧重做它们的写入，再恢复其完整的列表，让它们从其他服务器同步。
 hints:
   - en: Run `zkServer.sh status` on all five servers, and compare their `server.N` lines.
     zh: 在全部五台服务器上运行 `zkServer.sh status`，并对比它们的 `server.N` 配置行。

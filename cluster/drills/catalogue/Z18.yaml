@@ -3,7 +3,7 @@ id: Z18
 title: { en: Server down after a storage incident, zh: 存储故障后服务器停止 }
 lesson:
   en: A serving quorum may have stale data. Compare the files before another server joins it.
-  zh: 正在服务的法定多数可能持有过期数据。让其他服务器加入之前先比较文件。
+  zh: 正在服务的法定人数可能持有过期数据。让其他服务器加入之前先比较文件。
 level: 5
 mode: manual
 engines: [zookeeper]
@@ -87,21 +87,16 @@ diagnosis:
     - { members: [$empty], cause: directoryLost }
 decision:
   question:
-    en: Search the leader's logs for the last transaction of the failed server. What do you do?
-    zh: 在领导者的日志中查找故障服务器的最后一个事务。应该怎么做？
-  choices:
-    - en: Move the failed server's database aside, and start it.
-      zh: 移走故障服务器的数据库并启动它。
-    - en: Restart the applications, so that they reconnect.
-      zh: 重启应用，让它们重新连接。
-    - en: Stop the quorum, and continue from the failed server's data.
-      zh: 停止法定人数，从故障服务器的数据继续。
-  answer: 3
+    en: >-
+      Read each server's log and its last zxid. Which one has the last write that the clients have seen?
+    zh: 查看每台服务器的日志和最后 zxid。哪一台有客户端见过的最后一次写入？
+  answer: [$full]
+  evidence: 2
   outcome:
     en: >-
-      The quorum was started from stale data, and only server $full has the recent writes. Copy its data. It
-      starts once its log without a header is moved aside.
-    zh: 该法定人数是从过时的数据启动的，只有服务器 $full 拥有最近的写入。请复制它的数据。移走没有文件头的日志后，它就能启动。
+      The quorum was started from stale data, so stop it. Only server $full has the recent writes. Copy its
+      data. It starts once its log without a header is moved aside.
+    zh: 该法定人数是从过时的数据启动的，请停止它。只有服务器 $full 拥有最近的写入。请复制它的数据。移走没有文件头的日志后，它就能启动。
 hints:
   - en: A leader does not prove that the quorum has your data. Search it for the failed server's last zxid.
     zh: 有领导者并不能证明达到法定人数的一方拥有您的数据。请在其日志中查找故障服务器的最后 zxid。

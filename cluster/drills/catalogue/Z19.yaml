@@ -78,21 +78,15 @@ diagnosis:
     - { members: [$lost], cause: directoryLost }
 decision:
   question:
-    en: Read the log of server $stale. Which value belongs in its `currentEpoch`?
-    zh: 查看服务器 $stale 的日志。它的 `currentEpoch` 应该是什么值？
-  choices:
-    - en: The value of its `acceptedEpoch`.
-      zh: 它的 `acceptedEpoch` 的值。
-    - en: The epoch of its own last zxid.
-      zh: 它自己最后一个 zxid 的纪元。
-    - en: One more than the highest epoch of any server.
-      zh: 所有服务器中最高的纪元加一。
-  answer: 2
+    en: Find the last zxid on each disk. Which server must win the next election?
+    zh: 查出每块磁盘上的最后 zxid。下一次选举必须由哪台服务器胜出？
+  answer: [$full]
+  evidence: 1
   outcome:
     en: >-
-      With a higher epoch than server $full, it would win the election with stale data. Copy the data of both
-      servers before you change the file.
-    zh: 如果纪元高于服务器 $full，它就会带着过时的数据赢得选举。修改文件之前，请先复制这两台服务器的数据。
+      Only server $full has the recent writes. Copy the data of both servers. Then set `currentEpoch` of
+      server $stale to the epoch of its own last zxid. With a higher one, it would win with stale data.
+    zh: 只有服务器 $full 拥有最近的写入。请先复制两台服务器的数据，再把服务器 $stale 的 `currentEpoch` 设为它自己最后一个 zxid 的纪元。设得更高，它就会带着过时的数据胜出。
 hints:
   - en: >-
       Read the last exception of the server that fails to start. Then find the last zxid on each disk.

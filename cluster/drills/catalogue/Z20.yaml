@@ -63,13 +63,13 @@ decision:
     en: Find the corrupt record on each server. Which repair loses no write?
     zh: 找出每台服务器上损坏的记录。哪种修复不会丢失写入？
   choices:
+    - en: Cut each log just before its corrupt record.
+      zh: 在各自损坏的记录之前截断每份日志。
+    - en: Recompute the checksums in the longest of the logs.
+      zh: 在最长的那份日志中重新计算校验和。
     - en: Combine the intact records of all three logs.
       zh: 合并三份日志中完好的记录。
-    - en: Remove the corrupt log on each server.
-      zh: 移除每台服务器上损坏的日志。
-    - en: Recompute the checksums on one server.
-      zh: 在一台服务器上重新计算校验和。
-  answer: 1
+  answer: 3
   outcome:
     en: >-
       Each corrupt record is intact on another server. ZooKeeper has no tool that combines logs, so copy the

@@ -74,13 +74,13 @@ decision:
     en: Compare each server's zxid in memory with its files. What do you do first?
     zh: 比较每台服务器内存中的 zxid 与其文件。首先应该做什么？
   choices:
-    - en: Save the data from a running server.
-      zh: 从运行中的服务器保存数据。
-    - en: Stop all servers, so that the files can be copied safely.
-      zh: 停止所有服务器，以便安全地复制文件。
+    - en: Stop all servers for a safe copy.
+      zh: 停止所有服务器再复制。
     - en: Restart the leader, so that it writes a snapshot.
       zh: 重启领导者，让它写出快照。
-  answer: 1
+    - en: Save the data from a running server.
+      zh: 从运行中的服务器保存数据。
+  answer: 3
   outcome:
     en: >-
       The logs were deleted, so only the running processes have the recent writes. Copy an open log together

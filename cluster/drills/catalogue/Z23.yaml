@@ -3,7 +3,7 @@ id: Z23
 title: { en: All servers down after a hypervisor failure, zh: 宿主机故障后所有服务器停止 }
 lesson:
   en: Servers restored from old images can form a quorum. Start the one with the newest data first.
-  zh: 从旧镜像恢复的服务器可能组成法定多数。应先启动数据最新的服务器。
+  zh: 从旧镜像恢复的服务器可能构成法定人数。应先启动数据最新的服务器。
 level: 4
 mode: manual
 engines: [zookeeper]
@@ -69,7 +69,7 @@ evidence:
       en: >-
         The log of server $current continues well past the last zxid of servers $one and $two. A majority
         cannot fall that far behind, so their files are old.
-      zh: 服务器 $current 的日志远远超过服务器 $one 和 $two 的最后一个 zxid。多数派不可能落后这么多，说明它们的文件是旧的。
+      zh: 服务器 $current 的日志远远超过服务器 $one 和 $two 的最后一个 zxid。多数服务器不可能落后这么多，说明它们的文件是旧的。
 diagnosis:
   question:
     en: What puts the data at risk, and on which servers?
@@ -80,21 +80,14 @@ diagnosis:
     - { members: [$one, $two], cause: directoryLost }
 decision:
   question:
-    en: Find the last zxid on each disk. Which servers do you start first?
-    zh: 查出每块磁盘上的最后 zxid。应该先启动哪些服务器？
-  choices:
-    - en: The two that the platform team has checked.
-      zh: 平台团队检查过的两台。
-    - en: All three at once.
-      zh: 同时启动三台。
-    - en: The one that the platform team did not mention, and then one other.
-      zh: 平台团队没有提到的那台，然后再启动一台。
-  answer: 3
+    en: Find the last zxid on each disk. Which server has the last write?
+    zh: 查出每块磁盘上的最后 zxid。哪台服务器有最后一次写入？
+  answer: [$current]
   outcome:
     en: >-
-      Only server $current has the recent writes, so copy its data before you start it. The other two are a
+      Only server $current has the recent writes, so copy its data and start it first. The other two are a
       quorum, and can elect a leader without it.
-    zh: 只有服务器 $current 拥有最近的写入，启动前请先复制它的数据。另外两台构成法定人数，没有它也能选出领导者。
+    zh: 只有服务器 $current 拥有最近的写入，请复制它的数据并首先启动它。另外两台构成法定人数，没有它也能选出领导者。
 hints:
   - en: Intact files need not be current. Before you start anything, find the last zxid on each disk.
     zh: 文件完好并不代表是最新的。启动任何服务器之前，先查出每块磁盘上的最后 zxid。

@@ -83,13 +83,13 @@ decision:
     en: Server $old has transactions that the others lack. What happens to them when it starts?
     zh: 服务器 $old 有其他服务器所没有的事务。它启动后，这些事务会怎样？
   choices:
-    - en: It discards them, and no acknowledged write is lost.
-      zh: 它会丢弃它们，且不会丢失已确认的写入。
-    - en: It sends them to the other servers.
-      zh: 它会把它们发送给其他服务器。
+    - en: It sends them to the leader, which commits them.
+      zh: 它把这些事务发给领导者，由领导者提交。
+    - en: It discards them, and joins the others.
+      zh: 它丢弃这些事务，并加入其他服务器。
     - en: It refuses to join until you replay them.
-      zh: 在您重放它们之前，它拒绝加入。
-  answer: 1
+      zh: 在您重放这些事务之前，它拒绝加入。
+  answer: 2
   outcome:
     en: >-
       The others have kept running, so these transactions were never committed, and the new leader makes the

@@ -55,21 +55,14 @@ diagnosis:
   answer: { members: [$victim], cause: misconfiguration, settings: [myid] }
 decision:
   question:
-    en: All three servers are healthy. What do you do first?
-    zh: 三台服务器都健康。首先应该做什么？
-  choices:
-    - en: Restart the leader.
-      zh: 重启领导者。
-    - en: Restart both followers.
-      zh: 同时重启两个跟随者。
-    - en: Compare each server's files with its answer to `conf`.
-      zh: 把每台服务器的文件与其 `conf` 应答进行比较。
-  answer: 3
+    en: Compare each server's files with its answer to `conf`. Which one would not start again?
+    zh: 把每台服务器的文件与它对 `conf` 的应答进行比较。哪一台将无法再次启动？
+  answer: [$victim]
   outcome:
     en: >-
-      A running server does not notice a wrong `zoo.cfg` or `myid`. Correct any difference, and then restart
-      one server at a time, the leader last.
-    zh: 运行中的服务器不会察觉 `zoo.cfg` 或 `myid` 有误。请先改正差异，再逐台重启，领导者放在最后。
+      The `myid` of server $victim is wrong, which a running server does not notice. Correct it, and then
+      restart one server at a time, the leader last.
+    zh: 服务器 $victim 的 `myid` 有误，而运行中的服务器不会察觉。请先改正，再逐台重启，领导者放在最后。
 hints:
   - en: Before you stop a server, compare its response to `conf` with `conf/zoo.cfg` and `data/myid`.
     zh: 停止服务器之前，先将它对 `conf` 的响应与 `conf/zoo.cfg` 和 `data/myid` 对比。

@@ -3,6 +3,7 @@
 import type { DrillReport, EndState, ScorePart, SkippedPrecaution } from '../../api/drills/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { isPlannedWork } from '../../api/drills/incident-causes.ts';
+import { divergenceOf } from '../scoring/consistency.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
@@ -38,6 +39,7 @@ function afterFailure(report: DrillReport, context: RenderContext): Advice {
     );
   if (loss !== null && loss.excess > 0)
     return withSolution(labels.protectData, labels.avoidableLoss({ count: loss.excess }));
+  if (divergenceOf(report.verdict) !== null) return withSolution(labels.resynchronize);
   const [harm] = report.endState?.harm ?? [];
   if (harm !== undefined) return withSolution(labels[adviceByHarm[harm.kind]]);
   const isUndiagnosed = moments.locatedMs === null && !autopilot && !isPlannedWork(report.answer);

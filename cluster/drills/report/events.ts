@@ -30,6 +30,12 @@ export interface ReportEvent {
   readonly text: LocalText;
   /** What the operator typed. It follows `text`, and has no markup. */
   readonly typed?: string;
+  /** The member in whose shell a command was typed. */
+  readonly member?: number | null;
+  /** Muster observed an action on that member before the next command there. */
+  readonly hasEffect?: boolean;
+  /** The operator has changed the ensemble. */
+  readonly isAction?: boolean;
 }
 
 /** Later events are available only in the JSON report. */
@@ -49,13 +55,29 @@ export function reportEvents(report: DrillReport): readonly ReportEvent[] {
   return [...entries.sort(byTime).slice(0, entriesMax), ...commandEvents(report)].sort(byTime);
 }
 
-function commandEvents({ commands = [] }: DrillReport): readonly ReportEvent[] {
-  return commands.map(({ atMs, member, text }) => ({
-    atMs,
-    kind: 'command',
-    text: bilingual(member === null ? reportMessages.typedAtPrompt : reportMessages.typedInShell({ member })),
-    typed: text,
-  }));
+/** An action is observed within this time of the command that caused it. */
+const effectDelayMaxMs = 30_000;
+
+function commandEvents({ commands = [], actions }: DrillReport): readonly ReportEvent[] {
+  const causes = actions.flatMap(({ atMs: actedAtMs, members }) =>
+    members.map((id) =>
+      commands.findLast(
+        ({ atMs, member }) => member === id && atMs <= actedAtMs && actedAtMs - atMs < effectDelayMaxMs,
+      ),
+    ),
+  );
+  return commands.map((command) => {
+    const { atMs, member, text: typed } = command;
+    const text = member === null ? reportMessages.typedAtPrompt : reportMessages.typedInShell({ member });
+    return {
+      atMs,
+      kind: 'command',
+      text: bilingual(text),
+      typed,
+      member,
+      hasEffect: causes.includes(command),
+    };
+  });
 }
 
 function injectionEvents({ injected: steps }: DrillReport): readonly ReportEvent[] {
@@ -117,6 +139,7 @@ function operatorEvents({ diagnoses, actions, decision }: DrillReport): readonly
       ({ atMs, text, outcome, unsafe }): ReportEvent => ({
         atMs,
         kind: unsafe.length > 0 ? 'unsafe' : 'operator',
+        isAction: outcome === 'done',
         text: composeBilingual((translate) => {
           const action = translate(text);
           return asSentence(outcome === 'refused' ? reportMessages.actionRejected({ action }) : action);

@@ -7,7 +7,7 @@ import { reportPage } from '../../base/report-page.ts';
 import type { RenderContext } from './header.ts';
 import { reportLabels } from './labels.ts';
 import { evidenceSection, zookeeperSection } from './lessons.ts';
-import { reportHeader, resultSection } from './opening.ts';
+import { type Progress, provisionalHeader, reportHeader, resultSection } from './opening.ts';
 import {
   actionSection,
   dataSection,
@@ -62,4 +62,15 @@ ${reportFooter(report, context)}`;
     style: reportStyle,
     content,
   });
+}
+
+/** The start of the debrief, for a run that is still being verified. */
+export function renderProvisionalReport(
+  report: DrillReport,
+  { language, ...progress }: Progress & { readonly language: 'en' | 'zh' },
+): string {
+  const context: RenderContext = { language, labels: reportLabels[language] };
+  const content = html`<header>${provisionalHeader(report, progress, context)}</header>
+${timelineSection(report, context) ?? ''}`;
+  return reportPage({ language, title: report.drill.id, style: reportStyle, content });
 }

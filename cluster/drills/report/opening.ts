@@ -1,7 +1,7 @@
 /** The first screen of the HTML report: the title, the verdicts and the takeaways. The score is folded below them. */
 
 import { type DrillReport, type Headline, headlineOf, type PastRun } from '../../api/drills/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills/drills.ts';
+import { type DrillRunView, type LocalText, textIn } from '../../api/drills/drills.ts';
 import { Html, html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -15,7 +15,13 @@ import type { ReportLabels } from './labels.ts';
 import { cell, listItems, row } from './markup.ts';
 import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, type ScoreRow, scoreRows } from './score-rows.ts';
-import { takeawaysOf, verdictLines } from './takeaways.ts';
+import {
+  incidentTakeaways,
+  type Takeaway,
+  takeawaysOf,
+  type VerdictLine,
+  verdictLines,
+} from './takeaways.ts';
 
 /** Icons keep the result recognizable in monochrome print. */
 const resultIcons: Readonly<Record<Headline, Html>> = {
@@ -33,24 +39,59 @@ const verdictIcons = {
 };
 
 export function reportHeader(report: DrillReport, earlier: readonly PastRun[], context: RenderContext): Html {
-  const { language, labels } = context;
   const headline = headlineOf(report);
-  return html`<div class="title ${headline}"><h1>${textIn(report.drill.title, language)}</h1>
-<div class="state">${resultIcons[headline]}${labels[headline]}</div></div>
-<p class="facts">${runSubtitle(report, labels)} · ${formatUtcDate(report.startedAtMs)}</p>
-${verdictList(report, earlier, context)}${takeawayList(report, context)}`;
+  const state = html`<div class="state">${resultIcons[headline]}${context.labels[headline]}</div>`;
+  return html`${titleLines(report, { headline, state }, context)}
+${verdictList(verdictLines(report, earlier, context))}${takeawayList(takeawaysOf(report, context), report, context)}`;
 }
 
-function verdictList(report: DrillReport, earlier: readonly PastRun[], context: RenderContext): Html {
-  const items = verdictLines(report, earlier, context).map(
+export interface Progress {
+  readonly checked: NonNullable<DrillRunView['checked']>;
+  readonly earlier: readonly PastRun[];
+}
+
+export function provisionalHeader(
+  report: DrillReport,
+  { checked, earlier }: Progress,
+  context: RenderContext,
+): Html {
+  const { labels } = context;
+  const pending = {
+    serviceIsBack: labels.checkingService,
+    nothingWasLost: labels.checkingData,
+    survivesRestart: labels.checkingRestart,
+  };
+  const verdicts = verdictLines(report, earlier, context).map(
+    (line): VerdictLine =>
+      checked.some((name) => name === line.name)
+        ? line
+        : { ...line, answer: 'unknown', lead: labels.checking, detail: pending[line.name] },
+  );
+  const takeaways = report.injectedAtMs === null ? [] : incidentTakeaways(report, context);
+  return html`${titleLines(report, { headline: '', state: html`` }, context)}
+${verdictList(verdicts)}${takeawayList(takeaways, report, context)}`;
+}
+
+function titleLines(
+  report: DrillReport,
+  { headline, state }: { readonly headline: string; readonly state: Html },
+  { language, labels }: RenderContext,
+): Html {
+  return html`<div class="title ${headline}"><h1>${textIn(report.drill.title, language)}</h1>
+${state}</div>
+<p class="facts">${runSubtitle(report, labels)} · ${formatUtcDate(report.startedAtMs)}</p>`;
+}
+
+function verdictList(lines: readonly VerdictLine[]): Html {
+  const items = lines.map(
     ({ title, answer, lead, detail }) =>
       html`<div class="${answer}"><dt>${title}</dt><dd class="state">${verdictIcons[answer]}${lead}</dd><dd>${withCode(detail)}</dd></div>`,
   );
   return items.length === 0 ? html`` : html`<dl class="verdicts">${items}</dl>`;
 }
 
-function takeawayList(report: DrillReport, context: RenderContext): Html {
-  const items = takeawaysOf(report, context).map(({ title, lead, excerpt, detail }) => {
+function takeawayList(takeaways: readonly Takeaway[], report: DrillReport, context: RenderContext): Html {
+  const items = takeaways.map(({ title, lead, excerpt, detail }) => {
     const quotation = excerpt === null ? '' : html`<code class="excerpt">${excerpt}</code>`;
     return html`<div><dt>${title}</dt><dd><b>${withCode(lead)}</b>${quotation}<p>${withCode(detail)}</p></dd></div>`;
   });

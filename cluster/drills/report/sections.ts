@@ -16,26 +16,28 @@ import { describeRemovedFaults } from './removed-faults.ts';
 import { chartRange, type TimeRange, timelineChart } from './timeline-chart.ts';
 
 /** More markers would obscure the chart. */
-const markersMax = 30;
+const markersMax = 60;
 const lostShownMax = 12;
 
 export type Section = (report: DrillReport, context: RenderContext) => Html | null;
 
 export const timelineSection: Section = (report, context) => {
   if (report.injectedAtMs === null) return null;
-  const { chart, eventList: events } = renderTimeline(report, { ...context, range: chartRange(report) });
-  const { timeline, timesSinceFault } = context.labels;
-  return section(timeline, html`${chart}<p class="quiet below">${timesSinceFault}</p>${events}`);
+  const { chart, note, eventList } = renderTimeline(report, { ...context, range: chartRange(report) });
+  return section(context.labels.timeline, html`${chart}<p class="quiet below">${note}</p>${eventList}`);
 };
 
 /** The timeline chart for `range` and the numbered list of events. */
 export function renderTimeline(
   report: DrillReport,
   { language, labels, range }: RenderContext & { readonly range: TimeRange },
-): { readonly chart: Html; readonly eventList: Html } {
+): { readonly chart: Html; readonly note: string; readonly eventList: Html } {
+  const hasLanes = report.lanes !== undefined;
   let number = 0;
   const events = reportEvents(report).map((entry) => {
-    const isMarked = entry.kind !== 'ensemble' && entry.kind !== 'command' && number < markersMax;
+    const isMarked =
+      (entry.kind === 'command' ? hasLanes && entry.hasEffect : entry.kind !== 'ensemble') &&
+      number < markersMax;
     if (isMarked) number += 1;
     return { ...entry, number: isMarked ? number : 0 };
   });
@@ -45,9 +47,17 @@ export function renderTimeline(
     const description = html`<span class="${kind === 'ensemble' ? 'plain' : ''}">${withCode(textIn(text, language))}${command}</span>`;
     return html`<li><span>${mark}</span><time>${labels.offset(atMs)}</time>${description}</li>`;
   });
-  const marked = events.filter(({ number: marker }) => marker > 0);
+  const { recoveredMs } = report.moments;
+  const steps = events.filter(({ number: marker, atMs }) => marker > 0 && atMs <= (recoveredMs ?? -1));
+  const last = steps.findLast(({ isAction }) => isAction);
+  const notes = [
+    labels.timesSinceFault,
+    ...(last === undefined ? [] : [labels.lastStep({ number: last.number })]),
+    ...(hasLanes && events.some(({ member }) => member) ? [labels.commandTicks] : []),
+  ];
   return {
-    chart: timelineChart(report, { marked, labels, range }),
+    chart: timelineChart(report, { events, language, labels, range }),
+    note: notes.join(' '),
     eventList: html`<ol class="story">${items}</ol>`,
   };
 }

@@ -1,4 +1,5 @@
 /** The styles that a drill report adds to the common page, including a print layout. */
+import { laneStyle } from '../../api/history/lane-bars.ts';
 
 const head = `
 .title{display:flex;align-items:baseline;justify-content:space-between;gap:4px 24px;flex-wrap:wrap}
@@ -62,6 +63,9 @@ background:var(--page);color:var(--ink);box-shadow:inset 0 0 0 1.5px var(--stron
 .mark.symptom{color:var(--bad);box-shadow:inset 0 0 0 1.5px var(--bad);border-radius:2px}
 .mark.operator{background:var(--ink);color:var(--page);box-shadow:none}
 .mark.well{color:var(--ok);box-shadow:inset 0 0 0 1.5px var(--ok)}
+.mark.command{background:var(--accent);color:var(--on);box-shadow:none}
+.member{margin-top:-6px}.lane .mark{position:absolute;z-index:1;top:1px;transform:translateX(-9px)}
+.lane u{position:absolute;top:-3px;margin-left:-4px;border:4px solid transparent;border-top:6px solid var(--ink-2)}
 .strip{height:22px}.requests{height:44px}.latency{height:72px}
 .plot rect{shape-rendering:crispEdges}
 .good{fill:var(--ok)}
@@ -123,4 +127,4 @@ details::details-content{content-visibility:visible}
 tr,.chart,.result,.figures,.runs,.counter{break-inside:avoid}
 .scroll{overflow:visible}.chart{min-width:0}.counter img{max-width:100%}thead{display:table-header-group}}`;
 
-export const reportStyle = [head, chart, parts, narrow, printed].join('');
+export const reportStyle = [head, laneStyle, chart, parts, narrow, printed].join('');

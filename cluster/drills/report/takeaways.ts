@@ -10,6 +10,7 @@ import { type LocalText, textIn } from '../../api/drills/drills.ts';
 import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { capitalize } from '../../i18n/template.ts';
+import { decisiveClue } from '../evidence.ts';
 import { bestTimeMs, summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
@@ -17,7 +18,7 @@ import { adviceFor } from './advice.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { sourceLabel } from './lessons.ts';
-import { harmOfKinds, type Verdict, verdictsOf } from './verdicts.ts';
+import { harmOfKinds, type Verdict, type Verdicts, verdictsOf } from './verdicts.ts';
 
 export interface Takeaway {
   readonly title: string;
@@ -29,6 +30,7 @@ export interface Takeaway {
 }
 
 export interface VerdictLine extends Takeaway {
+  readonly name: keyof Verdicts;
   readonly answer: Verdict['answer'];
 }
 
@@ -42,19 +44,17 @@ export function verdictLines(
   { language, labels }: RenderContext,
 ): readonly VerdictLine[] {
   if (report.result === 'aborted') return [];
-  const { serviceIsBack, nothingWasLost, survivesRestart } = verdictsOf(report);
+  const verdicts = verdictsOf(report);
   const answers = { yes: labels.yes, no: labels.no, accepted: labels.no, unknown: labels.notChecked };
-  const line = (title: string, { answer, reasons }: Verdict, ifYes: string) => ({
-    title,
-    answer,
-    lead: answers[answer],
-    excerpt: null,
-    detail: answer === 'yes' ? ifYes : reasons.map((reason) => textIn(reason, language)).join(' '),
-  });
+  const line = (name: keyof Verdicts, ifYes: string): VerdictLine => {
+    const { answer, reasons } = verdicts[name];
+    const detail = answer === 'yes' ? ifYes : reasons.map((reason) => textIn(reason, language)).join(' ');
+    return { name, title: labels[name], answer, lead: answers[answer], excerpt: null, detail };
+  };
   return [
-    line(labels.serviceIsBack, serviceIsBack, describeTime(summarizeDrillRun(report), earlier, labels)),
-    line(labels.nothingWasLost, nothingWasLost, labels.noLoss),
-    line(labels.survivesRestart, survivesRestart, labels.restartPassed),
+    line('serviceIsBack', describeTime(summarizeDrillRun(report), earlier, labels)),
+    line('nothingWasLost', labels.noLoss),
+    line('survivesRestart', labels.restartPassed),
   ];
 }
 
@@ -71,9 +71,8 @@ function describeTime(run: PastRun, earlier: readonly PastRun[], labels: RenderC
 /** Empty for a run that ended before the injection. */
 export function takeawaysOf(report: DrillReport, context: RenderContext): readonly Takeaway[] {
   if (report.injectedAtMs === null) return [];
-  const clue = isPlannedWork(report.answer) ? undefined : decisiveClue(report);
   const { language, labels } = context;
-  const { skippedPrecautions = [], relevantRemark, endState, drill } = report;
+  const { skippedPrecautions = [], endState, drill } = report;
   const note = (title: string, text: LocalText) => ({
     title,
     lead: '',
@@ -107,13 +106,27 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
       excerpt: null,
       detail: textIn(risk, language),
     })),
-    ...whatHappened(report, context),
-    ...(relevantRemark === undefined ? [] : [note(labels.relevantRemark, relevantRemark)]),
-    ...(clue === undefined ? [] : [describeClue(clue, report, context)]),
+    ...incidentTakeaways(report, context),
     ...unmetConditions(report, context),
     ...(report.result === 'aborted'
       ? []
       : [{ title: labels.nextTime, excerpt: null, ...adviceFor(report, context) }]),
+  ];
+}
+
+/** What happened, and the decisive clue. Both are known before the run is verified. */
+export function incidentTakeaways(report: DrillReport, context: RenderContext): readonly Takeaway[] {
+  const { answer, evidence, relevantRemark } = report;
+  const { language, labels } = context;
+  const clue = isPlannedWork(answer) ? undefined : decisiveClue(evidence);
+  return [
+    ...whatHappened(report, context),
+    ...(relevantRemark === undefined
+      ? []
+      : [
+          { title: labels.relevantRemark, lead: '', excerpt: null, detail: textIn(relevantRemark, language) },
+        ]),
+    ...(clue === undefined ? [] : [describeClue(clue, report, context)]),
   ];
 }
 
@@ -147,19 +160,6 @@ function whatHappened(
     { title: labels.whatHappened, lead: localize(cause, language), excerpt: null, detail },
     ...(decoys === '' ? [] : [{ title: labels.distraction, lead: '', excerpt: null, detail: decoys }]),
   ];
-}
-
-/**
- * Without a marked item, the last one is taken, because drills list their evidence from symptom to cause. The fault has
- * changed the files even if they were repaired before they were read, but any other item may not have appeared.
- */
-function decisiveClue({ evidence }: DrillReport): ObservedEvidence | undefined {
-  const observed = evidence.filter(({ atMs }) => atMs !== null);
-  return (
-    observed.find(({ isDecisive }) => isDecisive) ??
-    observed.at(-1) ??
-    evidence.findLast(({ source }) => source === 'files')
-  );
 }
 
 function describeClue(

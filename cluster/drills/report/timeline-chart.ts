@@ -1,12 +1,17 @@
 /**
- * The report's timeline chart: response phases, events, availability, requests and latency. The SVG stretches
+ * The report's timeline chart: response phases, events, lanes, requests and latency. The SVG stretches
  * to the available width, so labels are HTML elements to avoid distortion.
  */
 import type { DrillReport } from '../../api/drills/drill-report.ts';
+import { laneBars } from '../../api/history/lane-bars.ts';
 import type { WorkloadSecond } from '../../api/workload/workload.ts';
 import { type Html, html } from '../../base/html.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { localize } from '../localize.ts';
 import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
+import { toRunTime } from '../sleep.ts';
 import type { ReportEvent } from './events.ts';
+import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
 
 /** Relative to the injection. */
@@ -29,18 +34,13 @@ export function chartRange({ moments, seconds, injectedAtMs }: DrillReport): Tim
   return { fromMs: -Math.min(10_000, shownMs / 6), toMs: shownMs };
 }
 
-export function timelineChart(
-  report: DrillReport,
-  {
-    marked,
-    labels,
-    range,
-  }: {
-    readonly marked: readonly (ReportEvent & { readonly number: number })[];
-    readonly labels: ReportLabels;
-    readonly range: TimeRange;
-  },
-): Html {
+/** An event without a marker has the number 0. */
+type NumberedEvent = ReportEvent & { readonly number: number };
+type ChartOptions = RenderContext & { readonly events: readonly NumberedEvent[]; readonly range: TimeRange };
+
+export function timelineChart(report: DrillReport, options: ChartOptions): Html {
+  const { events, labels, range } = options;
+  const marked = events.filter(({ number, kind }) => number > 0 && kind !== 'command');
   const seconds = secondsIn(report, range);
   const leftOf = (ms: number) => `${percent(ms, range).toFixed(2)}%`;
   const lines = [firstSymptomMs(report.moments, report.score.formula), report.moments.recoveredMs].filter(
@@ -50,13 +50,14 @@ export function timelineChart(
     (ms) => html`<span style="left:${leftOf(ms)}">${labels.axisTime(ms)}</span>`,
   );
   const verticalLines = [0, ...lines].map((ms) => html`<i style="left:${leftOf(ms)}"></i>`);
+  const availability = html`<div class="label">${labels.service}</div>
+<div class="plot strip">${availabilityStrip(seconds, range)}</div>`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${labels.timeline}"><div class="chart">
 <div class="label">${labels.operator}</div>
 <div class="plot phases">${phaseBars(report, range, labels)}</div>
 <div class="label">${labels.events}</div>
 ${eventMarkers(marked, range)}
-<div class="label">${labels.service}</div>
-<div class="plot strip">${availabilityStrip(seconds, range)}</div>
+${laneRows(report, options) ?? availability}
 <div class="label">${labels.requests}<small>${labels.perSecond}</small></div>
 <div class="plot requests">${requestBars(seconds, range)}</div>
 <div class="label">${labels.writes}<small>p99</small></div>
@@ -65,6 +66,33 @@ ${eventMarkers(marked, range)}
 <div class="plot axis">${tickLabels}</div>
 <div class="lines" aria-hidden="true">${verticalLines}</div>
 </div></div>`;
+}
+
+/** The lanes of the Overview, with each typed command on the lane of its member. Null for a report without lanes. */
+function laneRows(report: DrillReport, { events, language, labels, range }: ChartOptions): Html | null {
+  const { lanes, injectedAtMs, sleeps = [] } = report;
+  if (lanes === undefined || injectedAtMs === null) return null;
+  const sinceFault = (wallMs: number) => toRunTime(wallMs, sleeps) - injectedAtMs;
+  const scale = {
+    range,
+    timeText: labels.offset,
+    translate: (text: DisplayText) => localize(text, language),
+  };
+  const bars = (spans: Parameters<typeof laneBars>[0]) =>
+    laneBars(
+      spans.map((span) => ({ ...span, fromMs: sinceFault(span.fromMs), toMs: sinceFault(span.toMs) })),
+      scale,
+    );
+  const command = ({ atMs, number, typed = '' }: NumberedEvent) => {
+    const place = html`style="left:${percent(atMs, range).toFixed(2)}%" title="${typed}"`;
+    return number === 0 ? html`<u ${place}></u>` : html`<b class="mark command" ${place}>${number}</b>`;
+  };
+  const members = lanes.members.map(({ member, spans }) => {
+    const commands = events.filter((event) => event.member === member && event.atMs <= range.toMs);
+    return html`<div class="label member">${labels.memberLane({ member })}</div>
+<div class="lane member">${bars(spans)}${commands.map(command)}</div>`;
+  });
+  return html`<div class="label">${labels.writes}</div><div class="lane">${bars(lanes.writes)}</div>${members}`;
 }
 
 function percent(ms: number, { fromMs, toMs }: TimeRange): number {
@@ -113,10 +141,7 @@ function phaseBars({ moments, score }: DrillReport, range: TimeRange, labels: Re
 }
 
 /** Numbered event markers, stacked where they would overlap. */
-function eventMarkers(
-  marked: readonly (ReportEvent & { readonly number: number })[],
-  range: TimeRange,
-): Html {
+function eventMarkers(marked: readonly NumberedEvent[], range: TimeRange): Html {
   const widthPercent = 3;
   const lanes: number[] = [];
   const placed = marked.map(({ atMs, kind, number }) => {

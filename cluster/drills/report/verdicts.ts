@@ -3,7 +3,7 @@ import type { DrillReport, EndState } from '../../api/drills/drill-report.ts';
 import type { LocalText } from '../../api/drills/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
-import { consistencyOf } from '../scoring/consistency.ts';
+import { consistencyOf, divergenceOf } from '../scoring/consistency.ts';
 
 export interface Verdict {
   /** `accepted` is a loss that the drill allows. */
@@ -14,7 +14,11 @@ export interface Verdict {
 export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>>;
 
 export function verdictsOf(report: DrillReport): Verdicts {
-  const reasons = harmOfKinds(report, 'service');
+  const divergence = divergenceOf(report.verdict);
+  const reasons = [
+    ...(divergence === null ? [] : [bilingual(divergence)]),
+    ...harmOfKinds(report, 'service'),
+  ];
   return {
     serviceIsBack: {
       answer: report.moments.recoveredMs === null || reasons.length > 0 ? 'no' : 'yes',
@@ -40,7 +44,9 @@ function judgeData(report: DrillReport): Verdict {
     ...(application?.lostCount ? [application.summary] : []),
     ...(phantom > 0 ? [reportMessages.phantomValues({ count: phantom })] : []),
     ...(duplicate > 0 ? [reportMessages.duplicateValues({ count: duplicate })] : []),
-    ...(consistencyOf(verdict) === 'inconsistent' ? [reportMessages.inconsistent] : []),
+    ...(consistencyOf(verdict) === 'inconsistent' && divergenceOf(verdict) === null
+      ? [reportMessages.inconsistent]
+      : []),
   ];
   const reasons = [...damage.map(bilingual), ...harmOfKinds(report, 'znodes')];
   if (reasons.length > 0) return { answer: 'no', reasons };

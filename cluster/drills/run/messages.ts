@@ -1,6 +1,6 @@
 /** Inputs and effects of the drill run state machine. */
 import type { TypedCommand } from '../../api/drills/drill-report.ts';
-import type { Diagnosis, LocalText } from '../../api/drills/drills.ts';
+import type { DecisionClue, Diagnosis, LocalText } from '../../api/drills/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
 import type { Observation } from '../observation.ts';
@@ -21,7 +21,12 @@ export type RunInput =
   | { readonly kind: 'declared'; readonly nowMs: number }
   | { readonly kind: 'diagnosed'; readonly nowMs: number; readonly diagnosis: Diagnosis }
   /** `choice` starts at 1. */
-  | { readonly kind: 'decided'; readonly nowMs: number; readonly choice: number }
+  | {
+      readonly kind: 'decided';
+      readonly nowMs: number;
+      readonly choice: number;
+      readonly clue?: DecisionClue | undefined;
+    }
   | ({ readonly kind: 'typed' } & TypedCommand)
   | { readonly kind: 'begun' }
   | { readonly kind: 'hintTaken' }

@@ -3,17 +3,16 @@ import type { DrillReport, TypedCommand } from '../../api/drills/drill-report.ts
 import {
   type DrillProgress,
   helpPrices,
-  type LocalText,
   type OperatorAction,
   type SubmittedDiagnosis,
 } from '../../api/drills/drills.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import type { Observation } from '../observation.ts';
+import type { Cast, Observation } from '../observation.ts';
 import { hasNamedSetting } from '../scoring/run-record.ts';
-import { resolveLocal, type Variables } from '../variables.ts';
-import type { RunPlan } from './plan.ts';
-import { decisionOf, isTutorial } from './plan.ts';
+import { questionOf } from './decision.ts';
+import type { RunInput } from './messages.ts';
+import { decisionOf, isTutorial, type RunPlan } from './plan.ts';
 
 const guessesMax = 3;
 const commandsMax = 500;
@@ -101,18 +100,13 @@ export class OperatorState {
   }
 
   /** Only the first answer counts, because the outcome reveals the correct one. */
-  decide(position: number, atMs: number, variables: Variables): void {
-    const asked = decisionOf(this.#plan.request);
+  decide({ choice: position, nowMs, clue }: Extract<RunInput, { kind: 'decided' }>, cast: Cast): void {
+    const asked = questionOf(this.#plan.request, cast);
     const choice = asked?.choices[position - 1];
     if (asked === undefined || choice === undefined) return;
-    const resolve = (text: LocalText) => resolveLocal(text, variables, null);
-    this.decision ??= {
-      atMs,
-      question: resolve(asked.question),
-      choice: resolve(choice),
-      right: position === asked.answer,
-      outcome: resolve(asked.outcome),
-    };
+    const { question, outcome } = asked;
+    const right = position === asked.answer;
+    this.decision ??= { atMs: nowMs, question, choice, right, outcome, ...(!right && clue && { clue }) };
   }
 
   recordCommand(command: TypedCommand): void {

@@ -69,6 +69,7 @@ export interface DebriefResult {
 export interface FinalData extends HostData, DebriefResult {
   readonly ending: RunEnding;
   readonly endedWallMs: number;
+  readonly lanes?: RunRecord['lanes'];
   /** The last observation, if any. */
   readonly observation: Observation | null;
   readonly recoverableZxid: string | null;

@@ -140,7 +140,7 @@ export class DrillRun {
         this.#gradeDiagnosis(input.diagnosis, input.nowMs);
         return [];
       case 'decided':
-        this.operator.decide(input.choice, input.nowMs, this.#variables);
+        this.operator.decide(input, this.#cast);
         return [];
       case 'typed':
         this.operator.recordCommand({ atMs: input.atMs, member: input.member, text: input.text });

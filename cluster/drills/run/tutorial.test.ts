@@ -65,6 +65,25 @@ it('checks each step of a walk-through, and passes over a skipped step that only
   expect(statesAfterTyping(2)).toEqual(['done', 'open', 'current', 'done']);
 });
 
+it('hides the steps after the decision until it is made, and shows the evidence for a wrong answer', () => {
+  const walkthrough = [
+    { text: 'Decide.', until: 'diagnosed' },
+    { text: 'Copy.', on: '$leader', until: 'copied' },
+  ];
+  const clue = { text: 'It has logged this.', excerpt: '[2] LEADING' };
+  const fact = { question: 'Who leads?', answer: ['$leader'], outcome: 'It won.' };
+  for (const choice of [1, 2]) {
+    const harness = new RunHarness({ walkthrough, decision: fact }, 'person');
+    harness.observe('healthy', 2_000);
+    harness.observe('degraded', 6_000);
+    expect(harness.view().walkthrough).toMatchObject([{ text: 'Decide.' }]);
+    harness.run.step({ kind: 'decided', nowMs: harness.nowMs, choice, clue });
+    harness.observe('degraded');
+    expect(harness.view().walkthrough).toHaveLength(2);
+    expect(harness.view().decision?.made?.clue).toEqual(choice === 2 ? undefined : clue);
+  }
+});
+
 it('waits with the debrief while it asks for a copy', () => {
   const harness = new RunHarness({ diagnosis: { ...harnessDrillFile.diagnosis, required: false } }, 'person');
   harness.observe('healthy', 2_000);

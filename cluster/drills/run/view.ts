@@ -13,6 +13,7 @@ import { unsafeRules } from '../actions/unsafe-rules.ts';
 import { sinceInjection, unsafeProblems } from '../scoring/evaluate-run.ts';
 import { computeMilestones, type MilestoneInput } from '../scoring/milestones.ts';
 import { resolveLocal } from '../variables.ts';
+import { questionOf } from './decision.ts';
 import { introduceRun } from './introduction.ts';
 import { decisionOf, isSelfPaced } from './plan.ts';
 import type { DrillRun } from './run.ts';
@@ -38,7 +39,7 @@ export function runView(
     surprise: isConcealed,
   });
   const visibleActions = unassisted && !operator.hasDiagnosed ? actions.map(withoutCause) : actions;
-  const asked = decisionOf(run.plan.request);
+  const asked = isReported ? questionOf(run.plan.request, run.cast) : undefined;
   const prices = helpPrices(unassisted);
   return {
     ...identity,
@@ -52,11 +53,11 @@ export function runView(
     phase: run.phase,
     nextStep: nextTutorialStep(run),
     walkthrough: isReported ? run.walkthrough.view() : undefined,
-    decision: asked && {
-      question: isReported ? resolveCast(asked.question) : question,
-      choices: isReported ? asked.choices.map(resolveCast) : [],
+    decision: decisionOf(run.plan.request) && {
+      question: asked?.question ?? question,
+      choices: asked?.choices ?? [],
       made: operator.decision ?? null,
-      answer: operator.decision && asked.answer,
+      answer: operator.decision && asked?.answer,
     },
     missingCopies: [...run.missingCopies],
     observedSymptoms: [...updates.observedSymptoms],

@@ -5,7 +5,7 @@ import { evaluateCheck } from '../evaluate-check.ts';
 import type { Observation } from '../observation.ts';
 import { resolveLocal, resolveText, type Variables } from '../variables.ts';
 import type { OperatorState } from './operator-state.ts';
-import { isTaught, type RunRequest } from './plan.ts';
+import { decisionOf, isTaught, type RunRequest } from './plan.ts';
 
 type Step = Drill['walkthrough'][number];
 
@@ -13,6 +13,8 @@ const onlyReads = ({ until }: Step) => typeof until === 'object' && !('probe' in
 
 export class Walkthrough {
   readonly #steps: readonly Step[];
+  /** The step with the decision. The later steps would reveal its answer. */
+  readonly #decisionStep: Step | undefined;
   readonly #operator: OperatorState;
   readonly #variables: Variables;
   /** A step stays done, although a later one may undo its effect. */
@@ -20,6 +22,7 @@ export class Walkthrough {
 
   constructor(request: RunRequest, operator: OperatorState, variables: Variables) {
     this.#steps = isTaught(request) ? request.drill.walkthrough : [];
+    this.#decisionStep = decisionOf(request) && this.#steps.find(({ until }) => until === 'diagnosed');
     this.#operator = operator;
     this.#variables = variables;
   }
@@ -59,6 +62,8 @@ export class Walkthrough {
         state: this.#done.has(step) ? 'done' : step === current ? 'current' : 'open',
       }),
     );
+    if (this.#decisionStep !== undefined && !this.#done.has(this.#decisionStep))
+      return steps.slice(0, this.#steps.indexOf(this.#decisionStep) + 1);
     return steps.length === 0 ? undefined : steps;
   }
 

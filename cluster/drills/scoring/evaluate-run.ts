@@ -12,7 +12,7 @@ import { composeBilingual } from '../localize.ts';
 import { votersOf } from '../members.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { availabilityOf, avoidableDowntime } from './availability.ts';
-import { type Consistency, consistencyOf } from './consistency.ts';
+import { type Consistency, consistencyOf, divergenceOf } from './consistency.ts';
 import { needlessElections, needlessExpirations } from './disruption.ts';
 import { compareWithReference } from './economy.ts';
 import { lossOf, lossPenaltyOf, unknownLossReason } from './loss.ts';
@@ -63,6 +63,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     }),
     ...(record.wasMachineSlow && { wasMachineSlow: true }),
     skippedPrecautions: [...record.skippedPrecautions],
+    ...(record.lanes && { lanes: record.lanes }),
     ...(record.endState === null ? {} : { endState: record.endState }),
     ...(record.relevantRemark === null ? {} : { relevantRemark: record.relevantRemark }),
     faults: [...record.faults],
@@ -290,7 +291,8 @@ function failureReasons(
     problems.push(bilingual(reportMessages.phantomValues({ count: verdict.phantom })));
   if (verdict !== null && verdict.duplicate > 0)
     problems.push(bilingual(reportMessages.duplicateValues({ count: verdict.duplicate })));
-  if (consistency === 'inconsistent') problems.push(bilingual(reportMessages[consistency]));
+  if (consistency === 'inconsistent')
+    problems.push(bilingual(divergenceOf(verdict) ?? reportMessages.inconsistent));
   return [...problems, ...unsafeProblems(actions)];
 }
 

@@ -58,6 +58,7 @@ export interface RunRecord {
   /** Start of the debriefing, or the current time during a run. */
   readonly endedAtMs: number;
   readonly ending: RunEnding;
+  readonly lanes?: DrillReport['lanes'];
 
   readonly declaredAtMs: readonly number[];
   readonly diagnoses: readonly SubmittedDiagnosis[];

@@ -5,7 +5,7 @@ import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '../tes
 import { type DebriefOptions, debrief } from './debrief.ts';
 
 /** Runs the debrief of a recovered drill with the given workload verdict. */
-function debriefWith(verdict: WorkloadVerdict, calls: string[] = []) {
+function debriefWith(verdict: WorkloadVerdict, calls: string[] = [], signal = new AbortController().signal) {
   const unharmed = (name: string) => async () => {
     calls.push(name);
     return {};
@@ -26,6 +26,8 @@ function debriefWith(verdict: WorkloadVerdict, calls: string[] = []) {
     },
     recoverableZxid: null,
     sleeps: [],
+    signal,
+    onChecked: (name: string) => calls.push(name),
   } as unknown as DebriefOptions);
 }
 
@@ -47,8 +49,17 @@ it('keeps the clients and their znodes until the restart test has ended', async 
   expect(calls.filter((name) => name !== 'fault.list')).toEqual([
     'tree',
     'service',
+    'serviceIsBack',
     'restart',
+    'survivesRestart',
     'workload.stop',
     'fault.heal',
   ]);
+});
+
+it('aborts a recovered run whose verification was interrupted', async () => {
+  expect((await debriefWith(cleanVerdict)).ending).toBeUndefined();
+  expect((await debriefWith(cleanVerdict, [], AbortSignal.abort())).ending).toMatchObject({
+    kind: 'aborted',
+  });
 });

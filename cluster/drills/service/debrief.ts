@@ -1,12 +1,15 @@
 /** The final phase of a run: verifies the client history and the end state, heals the faults and runs the rollbacks. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { EndState } from '../../api/drills/drill-report.ts';
+import type { DrillRunView } from '../../api/drills/drills.ts';
 import type { FaultRecord } from '../../api/faults/faults.ts';
 import type { WorkloadVerdict } from '../../api/workload/workload.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
+import { bilingual } from '../../i18n/chinese.ts';
 import { LocalizedError } from '../../i18n/error.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { compareDigests, reportsDigests } from '../digests.ts';
@@ -20,6 +23,8 @@ import { resolveVariables, type Variables } from '../variables.ts';
 import { type EndStateCheck, mergeEndStates } from './end-state/end-state-check.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { compareHashes, forceDigest } from './hash-digests.ts';
+
+export type CheckedVerdict = NonNullable<DrillRunView['checked']>[number];
 
 export interface DebriefOptions {
   readonly drill: Drill;
@@ -38,6 +43,8 @@ export interface DebriefOptions {
   readonly endStateCheck: EndStateCheck;
   /** Ends the restart test early. */
   readonly signal: AbortSignal;
+  /** Receives the end state so far, each time that it decides another verdict. */
+  readonly onChecked: (verdict: CheckedVerdict, endState: EndState) => void;
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -47,25 +54,35 @@ const healthyTimeoutMs = 20_000;
 const compareTimeoutMs = 5_000;
 const compareIntervalMs = 50;
 
-/** An aborted run is not verified. */
-export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
-  const { ending, send } = options;
+/** An aborted run is not verified. A recovered run whose verification is interrupted becomes an aborted one. */
+export async function debrief(
+  options: DebriefOptions,
+): Promise<DebriefResult & { readonly ending?: RunEnding }> {
+  const { ending, send, signal } = options;
   if (ending.kind === 'aborted')
     return { verdict: null, after: null, digests: 'unknown', endState: null, faults: await listFaults(send) };
   const result = await (ending.kind === 'recovered' ? verifyRecovered(options) : verifyUnrecovered(options));
+  const isInterrupted = ending.kind === 'recovered' && signal.aborted;
   await rollBack(options);
-  return { ...result, faults: await listFaults(send) };
+  const why = bilingual(drillsMessages.verificationInterrupted);
+  return {
+    ...result,
+    faults: await listFaults(send),
+    ...(isInterrupted && { ending: { kind: 'aborted', why } }),
+  };
 }
 
 /** The ensemble is verified as it is, and then restarted. The clients keep running, so their history includes the restart. */
 async function verifyRecovered(options: DebriefOptions): Promise<Omit<DebriefResult, 'faults'>> {
   const { supervisor, endStateCheck, observation, signal } = options;
   const checked = [await checkTree(options), await endStateCheck.checkService(signal)];
+  options.onChecked('serviceIsBack', mergeEndStates(checked));
   // A restart can replace a diverged tree, so the digests are compared first.
   const digests = await settledDigests(options);
   const after = supervisor.view();
   await healEnvironment(options);
   checked.push(await endStateCheck.checkServers(observation, signal));
+  if (!signal.aborted) options.onChecked('survivesRestart', mergeEndStates(checked));
   const verdict = await stopAndVerifyWorkload(options);
   await heal(options);
   return { verdict, after, digests, endState: mergeEndStates(checked) };
@@ -76,6 +93,8 @@ async function verifyUnrecovered(options: DebriefOptions): Promise<Omit<DebriefR
   const { supervisor, endStateCheck } = options;
   const after = supervisor.view();
   const settings = endStateCheck.listSettings();
+  for (const verdict of ['serviceIsBack', 'survivesRestart'] as const)
+    options.onChecked(verdict, mergeEndStates([settings]));
   await heal(options);
   await supervisor.untilHealthy(healthyTimeoutMs);
   const endState = mergeEndStates([settings, await checkTree(options)]);

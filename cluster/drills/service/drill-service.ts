@@ -18,6 +18,7 @@ import { concatText } from '../../i18n/message.ts';
 import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { measuredPars, summarizeDrillRun } from '../history/past-run.ts';
 import { unpinnedSeed } from '../history/surprise.ts';
+import { renderProvisionalReport } from '../report/html-report.ts';
 import { planRun, type RunRequest } from '../run/plan.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import { followAlert } from './alert-events.ts';
@@ -83,6 +84,7 @@ export class DrillService implements ConsoleDrills {
   readonly #activeRuns = new Map<RunningDrill, Promise<unknown>>();
   readonly #closing = new AbortController();
   #current: CurrentRun | null = null;
+  #lastShownRun: string | null = null;
 
   constructor(options: DrillServiceOptions) {
     this.#options = options;
@@ -220,7 +222,8 @@ export class DrillService implements ConsoleDrills {
   read(): DrillRunView | null {
     if (this.#current === null) return null;
     const { run, outcome, console } = this.#current;
-    return { ...run.view(), outcome: outcome(), console };
+    const isReportUnread = outcome() !== null && this.#lastShownRun !== run.name;
+    return { ...run.view(), checked: run.checked, outcome: outcome(), isReportUnread, console };
   }
 
   onChange(listener: () => void): Stop {
@@ -237,7 +240,24 @@ export class DrillService implements ConsoleDrills {
   }
 
   async document(input: CommandInput<'drill.document'>): Outcome<CommandOutput<'drill.document'>> {
-    return renderStoredReport(input, this.#options.history);
+    const { history } = this.#options;
+    const run = this.#current?.run;
+    if (run?.name !== input.run) return renderStoredReport(input, history);
+    const record = input.provisional === true && input.format === 'html' ? run.provisionalRecord() : null;
+    if (record !== null) {
+      const options = { checked: run.checked ?? [], earlier: history.runs(), language: input.language };
+      return ok({
+        text: renderProvisionalReport(evaluateRun(record), options),
+        isProvisional: true,
+        order: null,
+      });
+    }
+    const stored = renderStoredReport(input, history);
+    if (stored.ok && this.#lastShownRun !== run.name) {
+      this.#lastShownRun = run.name;
+      this.#notify();
+    }
+    return stored;
   }
 
   /** Aborts all runs, waits for their cleanup and rejects new ones. */

@@ -1,12 +1,13 @@
 /** Records when each item of a drill's evidence first appears, using only what an unassisted operator can read. */
 
 import type { ObservedEvidence } from '../../api/drills/drill-report.ts';
+import type { DecisionClue } from '../../api/drills/drills.ts';
 import { unassistedEnsemble, unassistedEvent } from '../../api/drills/unassisted.ts';
-import { directoryState } from '../../api/recovery/recovery.ts';
+import { directoryState, type SurveyedMember } from '../../api/recovery/recovery.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
 import { offlineCommands } from '../actions/unsafe-rules.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
-import type { Evidence } from '../evidence.ts';
+import { decisiveClue, type Evidence } from '../evidence.ts';
 import { memberOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { injectionWallMs } from '../probes/time-ranges.ts';
@@ -49,6 +50,13 @@ export class EvidenceCollector {
       ...(item.decisive === true ? { isDecisive: true } : {}),
       ...(this.#found.get(item) ?? { atMs: null, excerpt: null }),
     }));
+  }
+
+  get decisionClue(): DecisionClue | undefined {
+    const { items } = this;
+    const position = this.#run.plan.request.drill.decision?.evidence;
+    const item = position === undefined ? (decisiveClue(items) ?? items.at(-1)) : items[position - 1];
+    return item && { text: item.text, excerpt: item.excerpt };
   }
 
   async collect(observation: Observation, send: InvokeCommand): Promise<void> {
@@ -114,9 +122,10 @@ export class EvidenceCollector {
     if ('files' in item) {
       const id = this.#memberId(item.files.member);
       const survey = await send('recovery.survey', {});
-      const found = survey.ok ? survey.value.members.find(({ member }) => member === id) : undefined;
+      const members = survey.ok ? survey.value.members : [];
+      const found = members.find(({ member }) => member === id);
       return found !== undefined && directoryState(found.directory) === item.files.state
-        ? { wallMs, excerpt: null }
+        ? { wallMs, excerpt: describeLogEnds(members) }
         : null;
     }
     const source = 'log' in item ? item.log : 'word' in item ? item.word : item.serverFile;
@@ -165,6 +174,18 @@ export class EvidenceCollector {
   #memberId(name: string): number {
     return Number(resolveText(name, this.#run.variables, null));
   }
+}
+
+/** The last position on each disk. Null if they all agree, or if one is unknown. */
+function describeLogEnds(members: readonly SurveyedMember[]): string | null {
+  const ends = members.map(({ directory }) => {
+    if (directory.kind === 'server')
+      return directory.lastZxid === null ? '-' : `zxid 0x${BigInt(directory.lastZxid).toString(16)}`;
+    if (directory.kind === 'readable') return `index ${directory.last.index}`;
+    return directoryState(directory) === 'missing' ? '-' : null;
+  });
+  if (ends.includes(null) || new Set(ends).size === 1) return null;
+  return members.map(({ member }, index) => `[${member}] ${ends[index]}`).join('  ');
 }
 
 function unassistedObservation(observation: Observation): Observation {

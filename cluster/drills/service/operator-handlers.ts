@@ -62,10 +62,10 @@ function diagnose(
 function decide(run: RunningDrill, choice: number): Result<CommandOutput<'drill.decide'>, ApiError> {
   const count = run.view().decision?.choices.length ?? 0;
   if (count === 0 || run.view().decision?.made) return fail(drillsErrors.nothingToDecide());
-  run.dispatch({ kind: 'decided', nowMs: run.nowMs, choice });
+  run.dispatch({ kind: 'decided', nowMs: run.nowMs, choice, clue: run.evidence.decisionClue });
   const made = run.view().decision?.made;
   return made
-    ? ok({ choice: made.choice, right: made.right, outcome: made.outcome })
+    ? ok({ choice: made.choice, right: made.right, outcome: made.outcome, clue: made.clue })
     : fail(drillsErrors.noSuchChoice({ choice, last: count }));
 }
 

@@ -1,7 +1,7 @@
 /** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 
 import type { CommandOutput } from '../../api/commands.ts';
-import type { DrillReport } from '../../api/drills/drill-report.ts';
+import type { DrillReport, EndState } from '../../api/drills/drill-report.ts';
 import type { DrillProgress } from '../../api/drills/drills.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { WorkloadSecond } from '../../api/workload/workload.ts';
@@ -28,7 +28,7 @@ import type { RunEnding, RunRecord } from '../scoring/run-record.ts';
 import type { Variables } from '../variables.ts';
 import { ActionRecorder } from './action-recorder.ts';
 import { copyDatabase } from './copy-database.ts';
-import { debrief } from './debrief.ts';
+import { type CheckedVerdict, debrief } from './debrief.ts';
 import { deleteLogs } from './delete-logs.ts';
 import { DrillIncidents } from './drill-incidents.ts';
 import { startDrillInstance } from './drill-instance.ts';
@@ -85,6 +85,14 @@ const commandCharactersMax = 2_000;
 /** How long in-flight commands may take after the run ends. */
 const drainTimeoutMs = { recovered: 15_000, notRecovered: 15_000, aborted: 2_000 };
 
+const unverified: DebriefResult = {
+  verdict: null,
+  after: null,
+  digests: 'unknown',
+  endState: null,
+  faults: [],
+};
+
 /** These change the files directly, and are not commands of the API. */
 const shellCommands = new Map([
   ['shell.copyDatabase', copyDatabase],
@@ -112,6 +120,9 @@ export class RunningDrill {
   #ending: RunEnding | null = null;
   #endedAtMs: number | null = null;
   #recoverableZxid: string | null = null;
+  #lanes: DrillReport['lanes'];
+  /** Null unless the run has ended without an abort, and has no report yet. */
+  #verification: { readonly checked: CheckedVerdict[]; readonly endState: EndState | null } | null = null;
   readonly #timer = new InterruptibleTimer();
   readonly #ended = new Latch();
   readonly #ready = new Latch();
@@ -210,6 +221,7 @@ export class RunningDrill {
       const recording = encodeRecording(await instance.finishRecording());
       const record = await this.#debrief(instance, this.#ending, endStateCheck);
       const report = this.#options.saveReport(record, recording, this.#clock.sleeps());
+      this.#verification = null;
       this.dispatch({ kind: 'debriefed' });
       await this.#options.beforeClose();
       return report;
@@ -227,6 +239,16 @@ export class RunningDrill {
       facts: partialRunRecord(this.#run, this.#hostData()),
       nowMs: this.#clock.nowMs(),
     });
+  }
+
+  get checked(): CheckedVerdict[] | undefined {
+    return this.#verification?.checked;
+  }
+
+  /** What is known while the run is being verified. Its result and its score mean nothing yet. */
+  provisionalRecord(): RunRecord | null {
+    if (this.#verification === null || this.#ending === null) return null;
+    return this.#record({ ...unverified, endState: this.#verification.endState, ending: this.#ending });
   }
 
   /** Fires on every change of `view()`, and on every poll. */
@@ -344,6 +366,8 @@ export class RunningDrill {
       case 'debrief':
         this.#ending = effect.ending;
         this.#endedAtMs = this.#clock.nowMs();
+        this.#lanes = this.#readLanes();
+        if (effect.ending.kind !== 'aborted') this.#verification = { checked: [], endState: null };
         this.#ended.open();
         this.#timer.interrupt();
         return;
@@ -409,9 +433,9 @@ export class RunningDrill {
     this.#actionRecorder.stopSearching();
     const observation = this.#observer?.peek() ?? null;
     const sources = this.#directServices();
-    const result: DebriefResult =
+    const result =
       observation === null
-        ? { verdict: null, after: null, digests: 'unknown', endState: null, faults: [] }
+        ? unverified
         : await debrief({
             drill: this.drill,
             variables: this.#run.variables,
@@ -425,13 +449,30 @@ export class RunningDrill {
             endStateCheck,
             signal: this.#interruption.signal,
             injectionEndMs: this.#run.injection.completedAtMs,
+            onChecked: (verdict, endState) => {
+              this.#verification = { checked: [...(this.checked ?? []), verdict], endState };
+              for (const listener of this.#listeners) listener();
+            },
             onDefect: this.#options.instanceContext.onDefect,
           });
+    return this.#record({ ending, ...result }, observation);
+  }
+
+  #readLanes(): DrillReport['lanes'] {
+    const range = { failure: null, fromMs: this.#startedWallMs, toMs: null, clients: 0 };
+    const read = this.#instance?.supervisor.explanations.readAllLanes(range);
+    return read?.ok ? read.value : undefined;
+  }
+
+  #record(
+    result: DebriefResult & { readonly ending: RunEnding },
+    observation = this.#observer?.peek() ?? null,
+  ): RunRecord {
     return buildRunRecord(this.#run, {
       ...this.#hostData(),
       ...result,
-      ending,
       observation,
+      lanes: this.#lanes,
       recoverableZxid: this.#recoverableZxid,
       endedWallMs: Date.now(),
       measured: this.#options.measured,

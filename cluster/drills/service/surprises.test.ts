@@ -5,7 +5,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { textIn } from '../../api/drills/drills.ts';
 import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
-import { isInLastTrack } from '../course/tracks.ts';
+import { isFinalSurprise } from '../course/tracks.ts';
 import type { Drill } from '../drill-file.ts';
 import { drillOnEngine } from '../engines.ts';
 import { planOpening } from '../run/opening.ts';
@@ -182,5 +182,5 @@ it('never crashes the faulty server of Z05 as a distraction, nor any server unde
 it('draws the final surprise from the last track of the course', () => {
   const sources = { catalogue, history: new DrillHistory(missing) };
   const drawn = seeds.map((seed) => selectSurprise({ seed, final: true }, sources));
-  expect(drawn.every((picked) => picked.ok && isInLastTrack(picked.value.drill.id))).toBe(true);
+  expect(drawn.every((picked) => picked.ok && isFinalSurprise(picked.value.drill.id))).toBe(true);
 });

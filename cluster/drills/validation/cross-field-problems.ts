@@ -1,6 +1,7 @@
 /** Validation beyond the schema: references to variables, commands and probes, and cross-field constraints. */
 
 import { fault } from '../../api/faults/faults.ts';
+import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import type { MethodStep } from '../drill-steps.ts';
@@ -116,11 +117,26 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
   ];
 }
 
-function guidanceProblems({ decision, walkthrough }: Drill): readonly PathProblem[] {
+function decisionProblems({ decision, evidence, cast, ensemble }: Drill): readonly PathProblem[] {
+  if (decision === undefined) return [];
+  const { answer, choices, evidence: position = 0 } = decision;
+  const problem = (field: string, reason: DisplayText) => [{ path: ['decision', field], reason }];
+  if (position > evidence.length) return problem('evidence', drillMessages.unknownEvidence({ position }));
+  if (typeof answer === 'number')
+    return answer > (choices?.length ?? 0)
+      ? problem('answer', drillMessages.unknownChoice({ position: answer }))
+      : [];
+  if (choices !== undefined) return problem('choices', drillMessages.choicesWithMembers);
+  const areRoles = answer.every((name) => name.startsWith('$') && Object.hasOwn(cast, name.slice(1)));
+  return areRoles && new Set(answer).size === answer.length && answer.length < ensemble.size
+    ? []
+    : problem('answer', drillMessages.answerNeedsRoles);
+}
+
+function guidanceProblems(drill: Drill): readonly PathProblem[] {
+  const { walkthrough } = drill;
   return [
-    ...(decision !== undefined && decision.answer > decision.choices.length
-      ? [{ path: ['decision', 'answer'], reason: drillMessages.unknownChoice({ position: decision.answer }) }]
-      : []),
+    ...decisionProblems(drill),
     ...walkthrough.flatMap(({ on, until }, index) =>
       on === undefined && (until === 'copied' || until === 'emptied')
         ? [{ path: ['walkthrough', index, 'until'], reason: drillMessages.stepNeedsMember }]

@@ -251,5 +251,10 @@ export const drillMessages = defineMessages('drill', {
   tooSlowForLimit: 'The machine was too slow to judge a recovery within {limit}, so this run is not scored.',
   removeDataFiles: 'remove data files of member {member}',
   unknownChoice: '`choices` has no choice {position}.',
+  unknownEvidence: '`evidence` has no item {position}.',
+  choicesWithMembers: 'Muster writes the choices if the answer is a list of members. Remove `choices`.',
+  answerNeedsRoles: 'List distinct roles, such as `$victim`, and leave out at least one member.',
+  memberChoice: { one: 'Member {members}', other: 'Members {members}' },
+  serverChoice: { one: 'Server {members}', other: 'Servers {members}' },
   stepNeedsMember: 'This step needs a member in `on`.',
 });

@@ -227,5 +227,10 @@ export const drill: Translation<typeof drillMessages> = {
   tooSlowForLimit: '本机速度过慢，无法判断能否在 {limit} 内恢复，因此本次演练不计分。',
   removeDataFiles: '移除成员 {member} 的数据文件',
   unknownChoice: '`choices` 中没有第 {position} 个选项。',
+  unknownEvidence: '`evidence` 中没有第 {position} 项。',
+  choicesWithMembers: '答案是成员列表时，选项由 Muster 生成。请删除 `choices`。',
+  answerNeedsRoles: '请列出互不相同的角色（例如 `$victim`），且不能包含全部成员。',
+  memberChoice: '成员 {members}',
+  serverChoice: '服务器 {members}',
   stepNeedsMember: '此步骤需要在 `on` 中指定成员。',
 };

@@ -21,6 +21,8 @@ export const drillsMessages = defineMessages('drills', {
   surveyFailed: 'Cannot inspect the data directories: {reason}',
   listBackupsFailed: 'Cannot list the backups: {reason}',
   abortedByOperator: 'The operator aborted the drill.',
+  verificationInterrupted:
+    'The ensemble had recovered, but the run was stopped before Muster had verified its data and its restart.',
   abortedByShutdown: 'Muster was stopped.',
   lowDiskSpace:
     'The disk is nearly full: {folder} has less than {megabytes} MB free. Free some space and run the drill again.',

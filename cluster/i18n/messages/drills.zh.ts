@@ -22,6 +22,7 @@ export const drills: Translation<typeof drillsMessages> & ErrorTranslation<typeo
   surveyFailed: '无法检查数据目录：{reason}',
   listBackupsFailed: '无法列出备份：{reason}',
   abortedByOperator: '操作者中止了演练。',
+  verificationInterrupted: '集群已经恢复，但 Muster 尚未验证其数据和重启，演练就被停止了。',
   abortedByShutdown: 'Muster 已停止。',
   lowDiskSpace: '磁盘即将写满：{folder} 剩余空间不足 {megabytes} MB。请释放空间后重新运行演练。',
   memberDidNotStart: '成员 {member} 未能启动。',

@@ -154,24 +154,24 @@ export const fix: Translation<typeof fixMessages> = {
 
   damagedWhileServing: '保持服务器运行并按计划操作，计划会确保重启前它的树已写入磁盘。',
   logGap:
-    '不要降级，降级只会掩盖缺口。如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据。',
+    '不要降级，降级只会掩盖缺口。如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据。',
   damagedLog:
-    '如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据，该命令会列出所有损失。',
+    '如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据，该命令会列出所有损失。',
   orDisposable:
     '仅当这是测试环境且可以丢弃全部 znode 时，才可重命名两个数据目录中的 `version-2`，以空数据启动。',
 
   damagedSnapshot:
-    '如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from` 合并它的日志和备份。',
+    '如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from` 合并它的日志和备份。',
 
   upgradeWithoutSnapshot:
     '在 `{config}` 中添加 `snapshot.trust.empty=true`，待服务器写出快照后再删除。此设置需要 3.5.6 或更高版本。',
   missingSnapshot:
     '如果刚从 3.4 升级且没有删除过文件，请设置 `snapshot.trust.empty=true`，直到出现快照。否则请恢复或挂载 `dataDir`：它和 `dataLogDir` 都需要持久存储卷。',
   orResynchronize:
-    '如果正在服务的法定多数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。',
+    '如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。',
 
   epochAboveLeader:
-    '请先比较数据，因为法定多数可能是以空数据或旧数据启动的。仅当它拥有该服务器的全部写入时，才把该服务器的 `version-2` 目录移开，让它重新同步。',
+    '请先比较数据，因为法定人数可能是以空数据或旧数据启动的。仅当它拥有该服务器的全部写入时，才把该服务器的 `version-2` 目录移开，让它重新同步。',
   inconsistentEpochs:
     '先复制 `{dataDir}/version-2`，再更正其中的文件：`currentEpoch` 须达到本服务器最后一个 zxid 的纪元，`acceptedEpoch` 须达到 `currentEpoch`。不要调得更高，否则数据过旧的服务器可能成为领导者。',
 
@@ -268,10 +268,10 @@ export const fix: Translation<typeof fixMessages> = {
 
   splitBrain: '停止执行写入的应用，不要重启任何服务器。按计划操作，计划会保留一段历史并导出另一段的更改。',
 
-  quorumLacksTransactions: '不要启动或重启拥有这些写入的服务器。按计划操作，计划会先把它们并入法定多数。',
+  quorumLacksTransactions: '不要启动或重启拥有这些写入的服务器。按计划操作，计划会先把它们并入法定人数。',
 
   incompleteTree:
-    '比较所有服务器的数据。如果正在服务的法定多数拥有正确的树和该服务器的全部写入，就把该服务器的 `version-2` 目录移开，让它重新同步。',
+    '比较所有服务器的数据。如果正在服务的法定人数拥有正确的树和该服务器的全部写入，就把该服务器的 `version-2` 目录移开，让它重新同步。',
 
   certificateExpired:
     '在使用该证书的每一方的密钥库中更新证书。如果文件已经是新的，请逐台重启服务器，使其加载新证书。',

@@ -1,9 +1,30 @@
-/** The names of the lanes of a timeline, and the labels of its marks. */
+/** The names of the lanes of a timeline, the states in a saved report, and the labels of the marks. */
 import { defineMessages } from '../message.ts';
 
 export const laneMessages = defineMessages('lanes', {
   others: { one: '1 other client', other: '{count} other clients' },
   muster: { one: "Muster's client", other: "Muster's {count} clients" },
+
+  acknowledged: 'acknowledged',
+  available: 'available',
+  writesStopped: 'stopped',
+  notObserved: 'not observed',
+  leader: 'leader',
+  follower: 'follower',
+  learner: 'learner',
+  electing: 'no leader',
+  starting: 'starting',
+  isPaused: 'paused',
+  isDown: 'down',
+  unreachable: 'unreachable',
+  served: 'served',
+  waiting: 'no service',
+  isExpired: 'expired',
+  cutOffRole: '{role}, cut off',
+  catchingUpRole: '{role}, catching up',
+  impairedRole: '{role}, impaired',
+  holds: 'holds {path}',
+  queued: 'queued for {path}',
 
   killed: '{who} killed',
   down: '{who} down',

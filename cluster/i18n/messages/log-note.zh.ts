@@ -110,7 +110,7 @@ export const logNote: Translation<typeof logNoteMessages> = {
   peerRefused:
     '该对等服务器没有在监听，在它启动之前这是正常的。如果它正在运行，请从其 `/etc/hosts` 的回环地址行中删除其名称或设置 `quorumListenOnAllIPs=true`，并检查其 `myid` 和防火墙。',
   notServing:
-    '服务器在加入法定多数之前会拒绝客户端。如果持续如此，请检查是否有多数服务器在运行，并能通过端口 2888 和 3888 互相访问。',
+    '服务器在加入法定人数之前会拒绝客户端。如果持续如此，请检查是否有多数服务器在运行，并能通过端口 2888 和 3888 互相访问。',
   noStatus:
     '服务器要么已退出，要么尚未形成法定人数。请检查是否有多数服务器在运行、防火墙是否阻断了端口 2888 和 3888，并诊断它的 `logs/*.out`。',
   otherProtocol:

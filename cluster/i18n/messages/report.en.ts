@@ -149,6 +149,18 @@ export const reportMessages = defineMessages('report', {
   // Data verification
   data: 'Data',
   consistent: 'The client history is consistent.',
+  membersDiverged: {
+    one: 'Member {members} serves other data than the quorum, which has every write.',
+    other: 'Members {members} serve other data than the quorum, which has every write.',
+  },
+  resynchronize: 'Let a member with incomplete data synchronize from the quorum before it serves clients.',
+  checking: 'Checking…',
+  checkingData: "Muster compares the clients' writes with the data after the restart.",
+  checkingService: "Muster checks the clients' requests.",
+  checkingRestart: 'Muster restarts every member.',
+  memberLane: 'Member {member}',
+  lastStep: 'The last step before the recovery was number {number}.',
+  commandTicks: 'A small triangle on the lane of a member is another command in its shell.',
   inconsistent: 'The client history is inconsistent.',
   undecided: 'The consistency check was inconclusive.',
   noHistory: 'No client history was recorded, so the data could not be verified.',

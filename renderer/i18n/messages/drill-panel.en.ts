@@ -4,6 +4,7 @@ export const en = {
   'drillPanel.clock': '{name}: {phase}, {time}',
   'drillPanel.inProgress': 'Drill in progress: {drill}',
   'drillPanel.continue': 'Continue {drill}',
+  'drillPanel.openDebrief': 'Open the debrief',
   'drillPanel.stale': 'Not connected. Showing the last known state.',
   'drillPanel.cannotPass': 'This run can no longer be passed.',
   'drillPanel.cannotPassHelp': 'Continue for practice, or give up to see the debrief.',

@@ -7,6 +7,7 @@ export const zh = {
   'drillPanel.clock': '{name}：{phase}，{time}',
   'drillPanel.inProgress': '有一个演练正在进行：{drill}',
   'drillPanel.continue': '继续 {drill}',
+  'drillPanel.openDebrief': '查看复盘',
   'drillPanel.stale': '未连接：以下是此前的状态。',
   'drillPanel.cannotPass': '本次演练已无法通过。',
   'drillPanel.cannotPassHelp': '您可以继续练习，或放弃并查看复盘。',

@@ -1,4 +1,4 @@
-/** Banner for continuing or aborting a drill that was started from this console. */
+/** The banners for a drill that was started from this console: to continue or abort it, and to open its debrief. */
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
@@ -10,7 +10,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { phaseLabels } from './panel/phase-labels.ts';
-import { selectLaunchedRun } from './run-selectors.ts';
+import { reportRoute, selectEndedRun, selectLaunchedRun } from './run-selectors.ts';
 
 export function ActiveDrillBanner() {
   const t = useTranslate();
@@ -18,7 +18,7 @@ export function ActiveDrillBanner() {
   const { visitConsole } = useOperations();
   const run = useSelect(selectLaunchedRun);
   const { state, send } = useCommand('drill.abort');
-  if (run === null) return null;
+  if (run === null || run.checked !== undefined) return null;
   const isEnding = run.phase === 'debriefing';
   return (
     <Banner
@@ -41,6 +41,22 @@ export function ActiveDrillBanner() {
       {localText(run.title)} · {t(phaseLabels[run.phase])}{' '}
       {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
       {state.kind === 'failed' && <FailureText failure={state.failure} />}
+    </Banner>
+  );
+}
+
+/** For a page that was closed or disconnected when the drill ended. */
+export function EndedDrillBanner() {
+  const t = useTranslate();
+  const localText = useLocalText();
+  const { navigate } = useOperations();
+  const run = useSelect(selectEndedRun);
+  const shownRun = useSelect(({ route }) => (route.screen === 'drills' && 'run' in route ? route.run : null));
+  if (run === null || run.run === shownRun) return null;
+  const open = <Button onClick={() => navigate(reportRoute(run.run))}>{t('drillPanel.openDebrief')}</Button>;
+  return (
+    <Banner tone="info" action={open}>
+      <strong className="font-semibold">{t('drillOutcome.title')}</strong> {localText(run.title)}
     </Banner>
   );
 }

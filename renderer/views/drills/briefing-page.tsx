@@ -20,7 +20,7 @@ import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
 import { incidentName } from './catalogue-order.ts';
-import { useLessonTexts } from './course/use-lesson-texts.ts';
+import { useCourseTexts } from './course/use-course-texts.ts';
 import { LastPassed } from './drill-table.tsx';
 import { Level, Mode } from './drill-tags.tsx';
 import { PastRuns } from './past-runs.tsx';
@@ -119,7 +119,7 @@ function Briefing({
 function LessonFirst({ drill }: { readonly drill: string }) {
   const t = useCourseTranslate();
   const { finishedLessons } = useSelect(selectPreferences);
-  const texts = useLessonTexts();
+  const texts = useCourseTexts().lessons;
   const lesson = lessonOf(drill);
   if (lesson === undefined || finishedLessons.includes(lesson)) return null;
   return (

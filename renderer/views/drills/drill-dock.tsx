@@ -9,7 +9,7 @@ import { drillNameOfRun } from '../frame/use-local-instances.ts';
 import { ServerShellCommands } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
-import { selectOwnRun } from './run-selectors.ts';
+import { reportRoute, selectOwnRun } from './run-selectors.ts';
 
 const DrillPanel = lazy(async () => ({ default: (await import('./panel/drill-panel.tsx')).DrillPanel }));
 
@@ -20,18 +20,19 @@ export function DrillDock() {
 
 function Dock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { dispatch, home, goHome } = useOperations();
+  const { dispatch, home, goHome, navigate } = useOperations();
   const drillOpen = useSelect((state) => state.frame.drillOpen);
   const isZooKeeper = useSelect(selectEngine) === 'zookeeper';
   useShortcut('everywhere.drill', () =>
     dispatch({ kind: 'frame.changed', change: { drillOpen: !drillOpen } }),
   );
 
-  // This console stops with the drill ensemble, so open the report in the console that started the drill.
+  // This console stops with the drill ensemble, so the report opens in the console that started the drill, if any.
   const isOver = run.outcome !== null;
+  const hasDebrief = isOver || run.checked !== undefined;
   useEffect(() => {
-    if (isOver && home !== null) goHome({ screen: 'drills', drill: null, run: run.run });
-  }, [isOver, home, goHome, run.run]);
+    if (hasDebrief) (home === null ? navigate : goHome)(reportRoute(run.run));
+  }, [hasDebrief, home, navigate, goHome, run.run]);
 
   if (!drillOpen && !isOver) return null;
   const hide = () => dispatch({ kind: 'frame.changed', change: { drillOpen: false } });

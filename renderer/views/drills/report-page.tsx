@@ -2,7 +2,7 @@
 
 import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { Portal } from 'radix-ui';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
 import { currentFormula, engineOf } from '../../../cluster/api/drills/drill-report.ts';
 import { desktopBridge } from '../../bridge/desktop.ts';
@@ -30,6 +30,7 @@ import { DrillReplay } from './drill-replay.tsx';
 import { practiceModeLabel } from './practice-mode.tsx';
 import { ReportFrame } from './report-frame.tsx';
 import { operatorText } from './run-labels.ts';
+import { reportRoute } from './run-selectors.ts';
 import { useStartDrill } from './use-start-drill.ts';
 
 /** `at` is the replay position; null shows the report. */
@@ -43,9 +44,17 @@ export function ReportPage({
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const [comparedRun, setComparedRun] = useState<string | null>(null);
-  const { query } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
-  const failures = useQuery('explanation.list', { run }).query.last?.value ?? [];
+  const input = { run, beside: comparedRun, format: 'html', language, provisional: true } as const;
+  const { query, refetch } = useQuery('drill.document', input);
+  // The report changes with each verdict that is checked.
+  const progress = useSelect(({ drill }) => (drill?.run === run ? `${drill.phase} ${drill.checked}` : null));
+  useEffect(() => {
+    if (progress !== null) refetch();
+  }, [progress, refetch]);
   const document = query.last?.value ?? null;
+  const isEnabled = document !== null && !document.isProvisional;
+  const failures = useQuery('explanation.list', { run }, { isEnabled }).query.last?.value ?? [];
+  if (document?.isProvisional) return <ReportFrame page={document.text} />;
   return (
     <div className="flex min-h-full flex-col">
       <ActiveDrillBanner />
@@ -121,7 +130,7 @@ export function ReportPage({
 function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isReplay: boolean }) {
   const t = useTranslate();
   const { navigate } = useOperations();
-  const route = { screen: 'drills', drill: null, run } as const;
+  const route = reportRoute(run);
   return (
     <Segmented
       label={t('replay.view')}

@@ -12,5 +12,13 @@ export const selectLaunchedRun = (state: AppState): DrillRunView | null =>
     ? state.drill
     : null;
 
+/** The run that was started from this console and has ended, until its report has been shown. */
+export const selectEndedRun = ({ drill }: AppState): DrillRunView | null =>
+  drill !== null && drill.console !== null && (drill.checked !== undefined || drill.isReportUnread)
+    ? drill
+    : null;
+
+export const reportRoute = (run: string) => ({ screen: 'drills', drill: null, run }) as const;
+
 /** The command palette moves the focus to this form. */
 export const diagnosisFormId = 'drill-diagnosis';

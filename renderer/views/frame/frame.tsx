@@ -8,6 +8,7 @@ import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ErrorBoundary, SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { Message } from '../../ui/message.tsx';
+import { EndedDrillBanner } from '../drills/active-drill-banner.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
@@ -80,6 +81,7 @@ export function Frame() {
         <div className="flex min-w-0 grow flex-col">
           <ErrorBoundary className="shrink-0 border-b border-line">
             <ConnectionBanner />
+            <EndedDrillBanner />
             {session?.kind === 'connected' && session.isReadOnly && (
               <ReadOnlyServerBanner server={session.server} />
             )}

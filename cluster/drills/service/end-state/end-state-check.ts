@@ -6,6 +6,7 @@ import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts
 import type { FaultRecord } from '../../../api/faults/faults.ts';
 import type { Supervisor } from '../../../app/supervisor.ts';
 import { escapeControls } from '../../../base/command-text.ts';
+import { majorityOf } from '../../../base/majority.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import {
@@ -17,6 +18,7 @@ import type { RequestCounts } from '../../../features/shared/workload/messages.t
 import { bilingual } from '../../../i18n/chinese.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { endStateMessages as messages } from '../../../i18n/messages/end-state.en.ts';
+import { reportMessages } from '../../../i18n/messages/report.en.ts';
 import type { Drill } from '../../drill-file.ts';
 import type { Observation } from '../../observation.ts';
 import { findFailingRequests, nextCounts } from './failing-requests.ts';
@@ -137,16 +139,39 @@ export class EndStateCheck {
     if (!before.ok) return unknownBecause(messages.treeUnknown({ reason: before.error }));
     const after = await this.#withClient((client) => this.#readTree(client));
     if (!after.ok) return unknownBecause(messages.treeUnknown({ reason: after.error }));
-    const comparison = { ...run, before: before.value, after: after.value, drill: this.#drill };
+    const compare = (tree: TreeState) => ({ ...run, before: before.value, after: tree, drill: this.#drill });
+    const comparison = compare(after.value);
     const quotas = pathsWithQuota(after.value).filter((path) => !pathsWithQuota(before.value).includes(path));
     const needlessChanges = quotas.map((path) =>
       bilingual(messages.quotaSet({ path: escapeControls(path) })),
     );
     return mergeEndStates([
-      harmOf('znodes', ...findTreeHarm(comparison)),
+      await this.#attributeHarm(findTreeHarm(comparison), (tree) => findTreeHarm(compare(tree))),
       harmOf('cause', ...findActiveCauses(comparison, faults)),
       { needlessChanges, differences: listTreeChanges(comparison).map(bilingual), isTreeCompared: true },
     ]);
+  }
+
+  /** One member has shown this harm. The znodes are lost only if most members lack them. */
+  async #attributeHarm(
+    harm: readonly DisplayText[],
+    harmIn: (tree: TreeState) => readonly DisplayText[],
+  ): Promise<Findings> {
+    if (harm.length === 0) return {};
+    const { members } = this.#supervisor.view();
+    const intact: number[] = [];
+    const harmed: number[] = [];
+    for (const member of members.filter(({ process }) => process.kind === 'up')) {
+      const read = (client: ZkClient) => this.#readTree(client);
+      const tree = await withSessions({ servers: addressOf(member), sessions: 1 }, read, () => false);
+      if (tree.ok) (harmIn(tree.value).length === 0 ? intact : harmed).push(member.id);
+    }
+    return harmed.length > 0 && intact.length >= majorityOf(members.length)
+      ? harmOf(
+          'service',
+          reportMessages.membersDiverged({ members: harmed.join(', '), count: harmed.length }),
+        )
+      : harmOf('znodes', ...harm);
   }
 
   /** Call it while the workload runs, and before a healed fault restores any file. */

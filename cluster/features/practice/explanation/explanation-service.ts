@@ -109,12 +109,16 @@ export class ExplanationService {
   }
 
   readLanes(input: CommandInput<'lanes.read'>): Result<Lanes, ApiError> {
+    if (this.#visible === null) return this.readAllLanes(input);
+    if (input.failure !== null) return fail(accountErrors.withheld());
     const nowMs = this.#source.nowMs();
-    if (this.#visible !== null) {
-      const { lanes } = this.#visible;
-      if (input.failure !== null) return fail(accountErrors.withheld());
-      return ok(lanes.read(lanes.rangeOf(input, nowMs), nowMs, { marks: [] }));
-    }
+    const { lanes } = this.#visible;
+    return ok(lanes.read(lanes.rangeOf(input, nowMs), nowMs, { marks: [] }));
+  }
+
+  /** Withholds nothing, so a drill uses it only for its debrief. */
+  readAllLanes(input: CommandInput<'lanes.read'>): Result<Lanes, ApiError> {
+    const nowMs = this.#source.nowMs();
     const failure = this.#failures.find(({ id }) => id === input.failure);
     if (input.failure !== null && failure === undefined)
       return fail(accountErrors.unknownFailure({ id: input.failure }));

@@ -1,6 +1,7 @@
 /** The question that a guided drill asks instead of a diagnosis. */
 import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
+import { CodeText } from '../../code-text.tsx';
 import { CommandError } from '../../command-error.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useLocalText } from '../../use-local-text.ts';
@@ -18,6 +19,7 @@ export function DecisionSection({ run }: { readonly run: DrillRunView }) {
 }
 
 export function Decision({ run }: { readonly run: DrillRunView }) {
+  const t = useCourseTranslate();
   const localText = useLocalText();
   const { state, send } = useCommand('drill.decide');
   if (run.decision === undefined) return null;
@@ -39,6 +41,15 @@ export function Decision({ run }: { readonly run: DrillRunView }) {
         isDisabled={!isTimerRunning(run) || state.kind === 'running'}
         onChoose={(choice) => void send({ choice })}
       />
+      {made?.clue && (
+        <div className="mt-2 border-l-2 border-warn pl-2.5">
+          <strong className="font-semibold">{t('decision.clue')}</strong>{' '}
+          <CodeText text={localText(made.clue.text)} />
+          <samp className="block font-mono text-xs whitespace-pre-wrap wrap-anywhere">
+            {made.clue.excerpt}
+          </samp>
+        </div>
+      )}
       <CommandError state={state} />
     </>
   );

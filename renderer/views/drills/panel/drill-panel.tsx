@@ -10,15 +10,17 @@ import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { selectIsLive } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Banner } from '../../../ui/banner.tsx';
-import { IconButton } from '../../../ui/button.tsx';
+import { Button, IconButton } from '../../../ui/button.tsx';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 import { CodeText } from '../../code-text.tsx';
 import { drillNameOfRun } from '../../frame/use-local-instances.ts';
+import { useOperations } from '../../operations-context.tsx';
 import { ServerText } from '../../server-text.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { useLocalText } from '../../use-local-text.ts';
 import { DrillText } from '../drill-text.tsx';
 import { runModeLabel } from '../practice-mode.tsx';
+import { reportRoute } from '../run-selectors.ts';
 import { ActionsSection } from './actions-section.tsx';
 import { AvailabilityStrip } from './availability-strip.tsx';
 import { ConditionsSection } from './conditions-section.tsx';
@@ -61,7 +63,7 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
           <PanelLeftClose size="1rem" aria-hidden />
         </IconButton>
       </header>
-      {!live && run.outcome === null && <Banner tone="warn">{t('drillPanel.stale')}</Banner>}
+      {!live && run.outcome === null && <DisconnectedNotice run={run.run} />}
       <RunNotice run={run} />
       {isTimerRunning(run) && run.missingCopies?.length ? <CopyQuestion members={run.missingCopies} /> : null}
       <ScrollRegion
@@ -93,16 +95,36 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
   );
 }
 
+/** The drill's console closes when the drill has ended, and the console that started it keeps the report. */
+function DisconnectedNotice({ run }: { readonly run: string }) {
+  const t = useTranslate();
+  const { home, goHome } = useOperations();
+  return (
+    <Banner tone="warn">
+      <p>{t('drillPanel.stale')}</p>
+      {home !== null && (
+        <Button className="mt-1" onClick={() => goHome(reportRoute(run))}>
+          {t('drillPanel.openDebrief')}
+        </Button>
+      )}
+    </Banner>
+  );
+}
+
 function Sections({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
   const isManual = run.operator === 'person';
+  // The question and its choices must be visible without scrolling.
+  const isDeciding = Boolean(run.decision?.choices.length);
   // The Overview shows the workload's figures in its charts, unless the terminal is open.
   const showsCharts = useSelect(({ route, frame }) => route.screen === 'overview' && frame.terminal === null);
   return (
     <>
-      <TaskSection run={run} />
+      {!isDeciding && <TaskSection run={run} />}
       <IncidentSection run={run} />
+      {isManual && run.decision !== undefined && <Answer run={run} />}
+      {isDeciding && <TaskSection run={run} />}
       {run.handover !== null && (
         // The notes of a surprise are the same in every run, so they close when the alert arrives.
         <section aria-label={t('drillPanel.handover')}>
@@ -115,7 +137,7 @@ function Sections({ run }: { readonly run: DrillRunView }) {
         </section>
       )}
       <RoutineSection run={run} />
-      {isManual && <Answer run={run} />}
+      {isManual && run.decision === undefined && <Answer run={run} />}
       <ConditionsSection conditions={run.conditions} />
       {!showsCharts && <AvailabilityStrip />}
       <ActionsSection run={run} />
