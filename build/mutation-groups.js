@@ -43,6 +43,7 @@ export const groups = {
     folders: [`${outage}/diagnosis/situation`, `${outage}/diagnosis/servers`],
     tests: [`${outage}/incident/final-verdict.test.ts`],
   },
+  observation: { folders: ['cluster/engine/observation'], tests: [] },
   clients: { folders: ['cluster/features/practice/client-history'], tests: [] },
   faults: { folders: ['cluster/engine/fault-injection'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },

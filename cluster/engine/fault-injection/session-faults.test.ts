@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FaultySessions } from './session-faults.ts';
+import { FaultySessions, type ReplyGate } from './session-faults.ts';
 
 function connect(sessions: FaultySessions, sessionId: string | null, isApplication = true) {
   const state = { isDisconnected: false };
@@ -7,9 +7,7 @@ function connect(sessions: FaultySessions, sessionId: string | null, isApplicati
   const reader = {
     sessionId,
     isApplication,
-    isTraced: false,
-    losesReplyIn: null as string | null,
-    losesReplyTo: null as string | null,
+    gate: null as ReplyGate | null,
     fromClient: ignore,
     toClient: ({ length }: Uint8Array) => length,
     closed: ignore,
@@ -33,9 +31,17 @@ it('lets only the session of the fault lose a reply, and delivers everything unt
   const sessions = new FaultySessions();
   const clients = ['1', '2'].map((id) => connect(sessions, id));
   sessions.setFaults({ sessions: [{ session: '2', losesReplyIn: '/app' }], applications: null });
-  expect(clients.map(({ reader, received }) => [reader.losesReplyIn, received()])).toEqual([
-    [null, 2],
-    ['/app', 2],
+  const withheld = (path: string) =>
+    clients.map(({ reader }) =>
+      reader.gate?.withholds({ answeredKind: null, writtenPaths: ['/other', path] }),
+    );
+  expect(['/app/a', '/apple'].map(withheld)).toEqual([
+    [undefined, true],
+    [undefined, false],
+  ]);
+  expect(clients.map(({ reader, received }) => [reader.gate?.isTraced, received()])).toEqual([
+    [undefined, 2],
+    [false, 2],
   ]);
 });
 
@@ -49,12 +55,16 @@ it('holds back only the new sessions of applications, and closes their connectio
 });
 
 it.each([
-  [null, ['delete', 'delete', null]],
-  [['2'], [null, 'delete', null]],
-])('lets the applications with the sessions %j lose the reply to a kind of request', (targets, kinds) => {
+  [null, [true, true, undefined]],
+  [['2'], [false, true, undefined]],
+])('lets the applications with the sessions %j lose the reply to a kind of request', (targets, expected) => {
   const sessions = new FaultySessions();
   const clients = [connect(sessions, '1'), connect(sessions, '2'), connect(sessions, '3', false)];
   const lostReply = { kind: 'delete', sessions: targets };
   sessions.setFaults({ sessions: [], applications: { holdsNewSessions: false, lostReply } });
-  expect(clients.map(({ reader }) => reader.losesReplyTo)).toEqual(kinds);
+  const withheld = (answeredKind: string | null) =>
+    clients.map(({ reader }) => reader.gate?.withholds({ answeredKind, writtenPaths: ['/a'] }));
+  expect(withheld('delete')).toEqual(expected);
+  expect([...withheld('create'), ...withheld(null)]).not.toContain(true);
+  expect(clients.map(({ reader }) => reader.gate?.isTraced)).toEqual([true, true, undefined]);
 });

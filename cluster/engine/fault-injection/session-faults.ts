@@ -3,17 +3,24 @@
  * affected connection stays open and delivers nothing. It is closed when the fault ends, because it has lost bytes.
  */
 
+import { isWithin } from '../../base/path.ts';
 import type { MemberFaults } from './member-faults.ts';
 
 type Faults = Pick<MemberFaults, 'sessions' | 'applications'>;
+
+export interface ReplyGate {
+  readonly isTraced: boolean;
+  withholds(reply: {
+    readonly answeredKind: string | null;
+    readonly writtenPaths: readonly string[];
+  }): boolean;
+}
 
 /** The part of a `ConnectionObserver` that the faults need. */
 interface PacketReader {
   readonly sessionId: string | null;
   readonly isApplication: boolean;
-  isTraced: boolean;
-  losesReplyIn: string | null;
-  losesReplyTo: string | null;
+  gate: ReplyGate | null;
   fromClient(bytes: Uint8Array): void;
   toClient(bytes: Uint8Array): number;
   closed(): void;
@@ -83,11 +90,25 @@ export class SessionFilter {
     const faults = all.sessions.filter(({ session }) => session === reader.sessionId);
     const test = reader.isApplication ? all.applications : null;
     const isTarget = test?.lostReply?.sessions?.includes(reader.sessionId ?? '') ?? true;
-    reader.losesReplyIn = faults[0]?.losesReplyIn ?? null;
-    reader.isTraced = test !== null;
-    reader.losesReplyTo = isTarget ? (test?.lostReply?.kind ?? null) : null;
+    const subtree = faults[0]?.losesReplyIn ?? null;
+    const kind = isTarget ? (test?.lostReply?.kind ?? null) : null;
+    // A gate makes the reader decode every reply, so a connection has none unless it needs one.
+    reader.gate = test === null && subtree === null ? null : replyGate(test !== null, { subtree, kind });
     const isHeld = test?.holdsNewSessions === true && reader.sessionId === null;
     if (isHeld || faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
-    else if (this.isBlocked && faults.length === 0 && reader.losesReplyTo === null) this.#host.disconnect();
+    else if (this.isBlocked && faults.length === 0 && kind === null) this.#host.disconnect();
   }
+}
+
+/** Withholds the reply to the first successful write in `subtree`, or to the first answered request of `kind`. */
+function replyGate(
+  isTraced: boolean,
+  { subtree, kind }: { readonly subtree: string | null; readonly kind: string | null },
+): ReplyGate {
+  return {
+    isTraced,
+    withholds: ({ answeredKind, writtenPaths }) =>
+      (kind !== null && answeredKind === kind) ||
+      (subtree !== null && writtenPaths.some((path) => isWithin(path, subtree))),
+  };
 }

@@ -1,15 +1,10 @@
 /**
- * Follows the packets of one client connection, on the client's side of any injected fault. It changes nothing, but finds
- * the reply that a fault is to discard. It leaves a malformed packet to the server, which rejects it.
+ * Follows the packets of one client connection, on the client's side of any injected fault, so it reports what the
+ * client has received. It changes nothing, and leaves a malformed packet to the server, which rejects it.
  */
 
 import { int32At } from '../../base/frames.ts';
-import { contenderKind } from '../../base/lock-recipes.ts';
-import { isWithin, nameOf, parentPath } from '../../base/path.ts';
-import { decodeUtf8 } from '../../base/utf8.ts';
-import { permits } from '../store/acl.ts';
 import { zkErrorCodes } from '../store/errors.ts';
-import { permissions } from '../store/records.ts';
 import { decodeConnectRequest } from '../store/wire/connect.ts';
 import {
   type ClientRole,
@@ -22,7 +17,9 @@ import { opcodes, reservedXids } from '../store/wire/opcodes.ts';
 import { decodeFrame } from '../store/wire/packet.ts';
 import { decodeRequest } from '../store/wire/request.ts';
 import { readWatchEvent } from '../store/wire/watch-event.ts';
+import { ClientLabel } from './client-label.ts';
 import { FrameScanner } from './frame-scanner.ts';
+import { type PendingRequest, PendingRequests } from './pending-requests.ts';
 import { type TracedRequest, traceRequest } from './traced-requests.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
@@ -42,16 +39,54 @@ export interface ObserverHost {
   reportSoon(): void;
 }
 
-interface PendingRequest {
-  readonly arrival: WaitStart;
-  readonly bytes: Uint8Array;
-  readonly start: number;
-  readonly end: number;
-  next: PendingRequest | null;
+/** Lets a test or a fault see each reply before the client does. */
+interface ReplyGate {
+  /** The requests are classified, and reported one by one. */
+  readonly isTraced: boolean;
+  /** Whether the client receives neither this reply nor any later packet. `answeredKind` needs `isTraced`. */
+  withholds(reply: {
+    readonly answeredKind: string | null;
+    readonly writtenPaths: readonly string[];
+  }): boolean;
 }
 
-/** A client's name is looked for in this many of its ephemeral znodes. */
-const labelAttemptsMax = 8;
+interface Client {
+  readonly role: ClientRole;
+  /** The decimal id of the session that it has, or has asked to resume. */
+  readonly sessionId: string | null;
+}
+
+/** The field is the id as the server encodes it. */
+interface Session extends Client, Field {
+  readonly sessionId: string;
+  readonly password: Uint8Array;
+  readonly openedAtMs: number;
+  readonly timeoutMs: number;
+}
+
+/** A connection only moves down this list. Only an `open` or a `closed` one is reported. */
+type Phase =
+  /** No byte has arrived, and then no complete connect request. */
+  | { readonly kind: 'new' | 'framed'; readonly client: null }
+  | { readonly kind: 'connecting'; readonly client: Client }
+  /** The client may have given up a slow handshake, so that connection is `open` only once the client uses it. */
+  | { readonly kind: 'unconfirmed' | 'open'; readonly client: Session }
+  | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number }
+  /** A four-letter word, TLS, a refused or read-only session, or a connection that ended before it was `open`. */
+  | { readonly kind: 'ignored'; readonly client: Client | null };
+
+/** What the next report adds. Each item is reported exactly once. */
+interface Unreported {
+  hasChanged: boolean;
+  /** The acknowledged writes. Their records are in the host's recorder, which the same report empties. */
+  writes: number;
+  /** The records of the writes of a withheld reply, which do not count as acknowledged. */
+  lostReply: Uint8Array | null;
+  readonly requests: TracedRequest[];
+}
+
+const nothingUnreported = (): Unreported => ({ hasChanged: false, writes: 0, lostReply: null, requests: [] });
+
 /** A client waits for each server for an equal share of its session timeout, which can be 4 s for seven members. */
 const slowHandshakeMs = 500;
 const requestBytesMax = 16 * 1024 * 1024;
@@ -59,153 +94,135 @@ const replyBytesMax = 1024 * 1024;
 const tracedPerReportMax = 50_000;
 
 export class ConnectionObserver {
-  /** The decimal id of the session that the client has, or has asked to resume. */
-  sessionId: string | null = null;
-  /** The client does not receive the reply to its next successful write in this subtree, nor any later packet. */
-  losesReplyIn: string | null = null;
-  /** The requests of an application are reported one by one. */
-  isTraced = false;
-  /** Like `losesReplyIn`, for the next answered request of this kind. It needs `isTraced`. */
-  losesReplyTo: string | null = null;
+  gate: ReplyGate | null = null;
   readonly #host: ObserverHost;
   readonly #address: string;
   readonly #requests = new FrameScanner(requestBytesMax, (bytes, start, end) =>
     this.#request(bytes, start, end),
   );
   readonly #replies = new FrameScanner(replyBytesMax, (bytes, start, end) => this.#reply(bytes, start, end));
+  /** While it has a request, the host keeps this connection active, and so asks it for reports. */
+  readonly #pending = new PendingRequests();
   readonly #watches = new WatchedPaths();
-  #phase: 'fresh' | 'observed' | 'ignored' = 'fresh';
-  #role: ClientRole | null = null;
-  #session:
-    | (Field & {
-        readonly id: string;
-        readonly password: Uint8Array;
-        readonly openedAtMs: number;
-        readonly timeoutMs: number;
-      })
-    | null = null;
-  /** The requests without a response, as a linked list. Flow control limits their number. */
-  #oldest: PendingRequest | null = null;
-  #newest: PendingRequest | null = null;
+  readonly #label = new ClientLabel();
+  #phase: Phase = { kind: 'new', client: null };
+  #unreported = nothingUnreported();
+  /** When the last bytes of the client, or its close, arrived. */
   #arrival: WaitStart = { fromMs: 0, isUpperBound: false };
-  #waited: ConnectionReport['waited'] = null;
+  /** The `waiting` of the last report. */
   #reportedWaiting: WaitStart | null = null;
-  #lostReply: Uint8Array | null = null;
-  readonly #traced: TracedRequest[] = [];
-  /** The number of bytes of the current chunk that precede the discarded reply. */
-  #bytesBeforeLoss: number | null = null;
-  #label: string | null = null;
-  #labelAttempts = 0;
-  #writes = 0;
-  #closedAtMs: number | null = null;
+  /** The client has asked to end its session. It is never reset. */
   #isClosing = false;
-  /** The client may have given up a slow handshake, so that connection counts only once the client uses it. */
-  #isUnconfirmed = false;
-  #hasChanged = false;
+  /** Once a reply is withheld: how many bytes of its chunk precede it. Its request stays pending for good. */
+  #bytesBeforeWithheld: number | null = null;
 
   constructor(address: string, host: ObserverHost) {
     this.#address = address;
     this.#host = host;
   }
 
-  get hasPendingRequests(): boolean {
-    return this.#oldest !== null && this.#phase === 'observed';
+  get sessionId(): string | null {
+    return this.#phase.client?.sessionId ?? null;
   }
 
   /** False until the handshake has shown who the client is. */
   get isApplication(): boolean {
-    return this.#role === 'application';
+    return this.#phase.client?.role === 'application';
+  }
+
+  get hasPendingRequests(): boolean {
+    return this.#pending.oldest !== null && this.#isFollowed;
+  }
+
+  get #isFollowed(): boolean {
+    return this.#phase.kind !== 'ignored' && this.#phase.kind !== 'closed';
   }
 
   fromClient(bytes: Uint8Array): void {
     // A frame's length prefix starts with a zero byte; a four-letter word and a TLS handshake do not.
-    if (this.#phase === 'fresh') this.#phase = bytes[0] === 0 ? 'observed' : 'ignored';
-    if (this.#phase === 'ignored') return;
+    if (this.#phase.kind === 'new')
+      this.#phase = { kind: bytes[0] === 0 ? 'framed' : 'ignored', client: null };
+    if (!this.#isFollowed) return;
     this.#arrival = this.#host.arrival();
     this.#requests.push(bytes);
   }
 
-  /** Returns the number of bytes that the client receives. It is less than the chunk only because of a fault. */
+  /** Returns the number of bytes that the client receives. It is less than the chunk only because of the gate. */
   toClient(bytes: Uint8Array): number {
-    if (this.#bytesBeforeLoss !== null) return 0;
-    if (this.#phase === 'observed') this.#replies.push(bytes);
-    return this.#bytesBeforeLoss ?? bytes.length;
+    if (this.#bytesBeforeWithheld !== null) return 0;
+    if (this.#isFollowed) this.#replies.push(bytes);
+    return this.#bytesBeforeWithheld ?? bytes.length;
   }
 
   closed(): void {
-    this.#phase = 'ignored';
-    if (this.#session === null || this.#closedAtMs !== null) return;
-    this.#closedAtMs = this.#host.nowMs();
-    this.#arrival = this.#host.arrival();
-    this.#changed();
+    const phase = this.#phase;
+    if (phase.kind === 'open') {
+      this.#phase = { kind: 'closed', client: phase.client, atMs: this.#host.nowMs() };
+      this.#arrival = this.#host.arrival();
+      this.#changed();
+    } else if (phase.kind !== 'closed') this.#phase = { kind: 'ignored', client: phase.client };
   }
 
   /** Makes the next report include the deferred changes. */
   markChanged(): void {
     this.#host.activate(this);
-    this.#hasChanged = true;
+    this.#unreported.hasChanged = true;
   }
 
   /** Returns null if nothing has changed since the last report. */
   takeReport(nowMs: number): ConnectionReport | null {
-    const oldest = this.#oldest?.arrival ?? (this.#closedAtMs === null ? null : this.#arrival);
-    const isNotable =
-      oldest !== null && (this.#closedAtMs !== null || nowMs - oldest.fromMs >= notableWaitMs);
-    const waiting = isNotable ? oldest : null;
-    if (this.#session === null || (!this.#hasChanged && waiting === this.#reportedWaiting)) return null;
+    const phase = this.#phase;
+    if (phase.kind !== 'open' && phase.kind !== 'closed') return null;
+    const oldest = this.#pending.oldest?.arrival ?? null;
+    const overdue = oldest !== null && nowMs - oldest.fromMs >= notableWaitMs ? oldest : null;
+    const waiting = phase.kind === 'closed' ? (oldest ?? this.#arrival) : overdue;
+    const { hasChanged, writes, lostReply, requests } = this.#unreported;
+    if (!hasChanged && waiting === this.#reportedWaiting) return null;
+    this.#unreported = nothingUnreported();
+    this.#reportedWaiting = waiting;
+    const { sessionId, password, role, openedAtMs, timeoutMs } = phase.client;
     const watchChanges = this.#watches.takeChanges();
-    const report = {
-      session: this.#session.id,
-      password: this.#session.password,
+    return {
+      session: sessionId,
+      password,
       address: this.#address,
-      role: this.#role ?? 'application',
-      label: this.#label || null,
-      openedAtMs: this.#session.openedAtMs,
-      timeoutMs: this.#session.timeoutMs,
-      closedAtMs: this.#closedAtMs,
+      role,
+      label: this.#label.text,
+      openedAtMs,
+      timeoutMs,
+      closedAtMs: phase.kind === 'closed' ? phase.atMs : null,
       isClosing: this.#isClosing,
       waiting,
-      waited: this.#waited,
-      writes: this.#writes,
+      waited: this.#pending.takeWait(),
+      writes,
       watches: this.#watches.summary,
-      watchChanges: this.#role === 'application' ? watchChanges : [],
-      lostReply: this.#lostReply,
-      ...(this.#traced.length > 0 && { requests: this.#traced.splice(0) }),
+      watchChanges: role === 'application' ? watchChanges : [],
+      lostReply,
+      ...(requests.length > 0 && { requests }),
     };
-    this.#lostReply = null;
-    this.#reportedWaiting = waiting;
-    this.#waited = null;
-    this.#writes = 0;
-    this.#hasChanged = false;
-    return report;
   }
 
   #changed(): void {
-    if (this.#isUnconfirmed) return;
     this.markChanged();
     this.#host.reportSoon();
   }
 
   #request(bytes: Uint8Array, start: number, end: number): void {
-    if (this.#role === null) {
-      const hello = decodeConnectRequest(bytes.subarray(start, end));
-      this.#role = hello.ok ? roleOf(hello.value.password) : 'application';
-      if (hello.ok) this.sessionId = resumedSessionId(bytes.subarray(start, end));
+    const phase = this.#phase;
+    if (phase.kind === 'framed') {
+      this.#phase = { kind: 'connecting', client: clientOf(bytes.subarray(start, end)) };
       return;
     }
-    if (this.#isUnconfirmed) {
-      this.#isUnconfirmed = false;
+    if (phase.kind === 'unconfirmed') {
+      this.#phase = { kind: 'open', client: phase.client };
       this.#changed();
     }
     const opcode = int32At(bytes, start + 4);
     // The responses to these requests can overtake others. A client that only sends pings waits for nothing.
     if (opcode === opcodes.ping || opcode === opcodes.auth || opcode === opcodes.sasl) return;
     const request = { arrival: this.#arrival, bytes, start, end, next: null };
-    if (this.#newest === null) {
-      this.#oldest = request;
-      this.#host.activate(this);
-    } else this.#newest.next = request;
-    this.#newest = request;
+    if (this.#pending.oldest === null) this.#host.activate(this);
+    this.#pending.add(request);
     // Restored watches can fire before the response.
     if (opcode === opcodes.setWatches || opcode === opcodes.setWatches2) this.#changeWatches(request);
     if (opcode !== opcodes.closeSession) return;
@@ -214,115 +231,88 @@ export class ConnectionObserver {
   }
 
   #reply(bytes: Uint8Array, start: number, end: number): void {
-    if (this.#bytesBeforeLoss !== null) return;
+    const phase = this.#phase;
+    if (phase.kind === 'connecting') this.#open(bytes.subarray(start, end), phase.client);
+    if (phase.kind !== 'open' || this.#bytesBeforeWithheld !== null) return;
     const xid = int32At(bytes, start);
-    const request = this.#oldest;
-    if (this.#session === null) this.#open(bytes.subarray(start, end));
-    else if (request !== null && xid === int32At(request.bytes, request.start)) {
-      const error = int32At(bytes, start + replyHeaderBytes - 4);
+    const request = this.#pending.oldest;
+    if (request !== null && xid === int32At(request.bytes, request.start)) {
+      const { gate } = this;
       if (
-        this.losesReplyIn !== null &&
-        error === zkErrorCodes.ok &&
-        this.#loseReply(request, { bytes, at: start })
+        gate !== null &&
+        this.#isWithheld(gate, { request, reply: bytes.subarray(start, end) }, phase.client)
       )
         return;
-      if (this.isTraced && this.#trace(request, bytes.subarray(start, end))) return;
-      this.#oldest = request.next;
-      if (request.next === null) this.#newest = null;
-      // Of the requests that arrived together, the last one has waited longest.
-      if (request.next?.arrival !== request.arrival) this.#measure(request.arrival);
-      // A finished request in the old generation would otherwise keep all later ones alive until a full collection.
-      request.next = null;
-      if (error === zkErrorCodes.ok) this.#succeeded(request, bytes, start);
-      else if (
-        error === zkErrorCodes.noNode &&
-        int32At(request.bytes, request.start + 4) === opcodes.exists &&
-        setsWatch(request)
-      )
-        this.#changeWatches(request, true);
+      if (this.#pending.answer(request, this.#host)) this.#changed();
+      this.#answered(request, { bytes, at: start }, phase.client);
     } else if (xid === reservedXids.watchEvent) {
       const event = decodeFrame(bytes.subarray(start + replyHeaderBytes, end), readWatchEvent);
       if (event.ok) this.#watches.fired(event.value);
-      if (!this.#isUnconfirmed) this.#host.defer(this);
-    }
-  }
-
-  /** Returns whether the reply was discarded. */
-  #trace(pending: PendingRequest, reply: Uint8Array): boolean {
-    const traced = traceRequest(pending.bytes.subarray(pending.start, pending.end), reply);
-    if (traced === null) return false;
-    if (traced.kind !== this.losesReplyTo || traced.outcome !== 'answered') {
-      if (this.#traced.length < tracedPerReportMax) this.#traced.push(traced);
       this.#host.defer(this);
-      return false;
     }
-    this.#traced.push({ ...traced, outcome: 'lost' });
-    this.#discard(this.#writesOf(pending, { bytes: reply, at: 0 }));
-    return true;
   }
 
-  /** Returns whether the reply is the one to discard. */
-  #loseReply(pending: PendingRequest, reply: Field): boolean {
-    const records = this.#writesOf(pending, reply);
-    for (const write = new WriteCursor(records); write.next(); ) {
-      if (this.losesReplyIn === null || !isWithin(write.path, this.losesReplyIn)) continue;
-      this.#discard(records);
-      return true;
-    }
-    return false;
-  }
-
-  /** The request of a discarded reply stays outstanding. */
-  #discard(writes: Uint8Array): void {
-    this.#lostReply = writes;
-    this.#bytesBeforeLoss = Math.max(0, this.#replies.frameAt);
-    this.#changed();
-  }
-
-  #writesOf(pending: PendingRequest, reply: Field): Uint8Array {
-    if (this.#session === null) return new Uint8Array();
-    const recorder = new WriteRecorder();
-    recordWrite(recorder, {
-      request: { bytes: pending.bytes, at: pending.start },
-      reply,
-      session: this.#session,
-    });
-    return recorder.take();
-  }
-
-  #open(frame: Uint8Array): void {
+  #open(frame: Uint8Array, client: Client): void {
     const hello = decodeConnectResponse(frame);
     // A read-only connection neither opens nor renews a session of the ensemble.
     if (!hello.ok || hello.value.timeoutMs <= 0 || hello.value.readOnly) {
-      this.#phase = 'ignored';
+      this.#phase = { kind: 'ignored', client };
       return;
     }
-    const { session } = hello.value;
-    const id = String(exactSessionIdOf(session));
-    this.sessionId = id;
-    this.#session = {
-      id,
-      password: Uint8Array.from(session.password),
-      bytes: Uint8Array.from(session.id),
-      at: 0,
-      openedAtMs: this.#host.nowMs(),
-      timeoutMs: hello.value.timeoutMs,
+    const { session, timeoutMs } = hello.value;
+    const openedAtMs = this.#host.nowMs();
+    const isUnconfirmed =
+      this.#pending.oldest === null && openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
+    this.#phase = {
+      kind: isUnconfirmed ? 'unconfirmed' : 'open',
+      client: {
+        role: client.role,
+        sessionId: String(exactSessionIdOf(session)),
+        password: Uint8Array.from(session.password),
+        bytes: Uint8Array.from(session.id),
+        at: 0,
+        openedAtMs,
+        timeoutMs,
+      },
     };
-    this.#isUnconfirmed =
-      this.#oldest === null && this.#session.openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
-    this.#changed();
+    if (!isUnconfirmed) this.#changed();
   }
 
-  #measure(arrival: WaitStart): void {
-    const toMs = this.#host.nowMs();
-    const longestMs = this.#waited === null ? notableWaitMs : this.#waited.toMs - this.#waited.fromMs;
-    if (toMs - arrival.fromMs < longestMs) return;
-    this.#waited = { ...arrival, toMs };
+  #isWithheld(
+    gate: ReplyGate,
+    { request, reply }: { readonly request: PendingRequest; readonly reply: Uint8Array },
+    session: Session,
+  ): boolean {
+    const traced = gate.isTraced ? traceRequest(packetOf(request), reply) : null;
+    const recorder = new WriteRecorder();
+    if (errorOf({ bytes: reply, at: 0 }) === zkErrorCodes.ok)
+      recordWrite(recorder, { request: fieldOf(request), reply: { bytes: reply, at: 0 }, session });
+    const records = recorder.take();
+    const writtenPaths: string[] = [];
+    for (const write = new WriteCursor(records); write.next(); ) writtenPaths.push(write.path);
+    const answeredKind = traced?.outcome === 'answered' ? traced.kind : null;
+    const { requests } = this.#unreported;
+    if (!gate.withholds({ answeredKind, writtenPaths })) {
+      if (traced === null) return false;
+      if (requests.length < tracedPerReportMax) requests.push(traced);
+      this.#host.defer(this);
+      return false;
+    }
+    if (traced !== null) requests.push({ ...traced, outcome: 'lost' });
+    this.#unreported.lostReply = records;
+    this.#bytesBeforeWithheld = Math.max(0, this.#replies.frameAt);
     this.#changed();
+    return true;
   }
 
-  #succeeded(request: PendingRequest, bytes: Uint8Array, start: number): void {
+  #answered(request: PendingRequest, reply: Field, session: Session): void {
     const opcode = int32At(request.bytes, request.start + 4);
+    const error = errorOf(reply);
+    if (error !== zkErrorCodes.ok) {
+      if (error === zkErrorCodes.noNode && opcode === opcodes.exists && setsWatch(request))
+        this.#changeWatches(request, true);
+      return;
+    }
     switch (opcode) {
       case opcodes.exists:
       case opcodes.getData:
@@ -335,44 +325,33 @@ export class ConnectionObserver {
       case opcodes.removeWatches:
         this.#changeWatches(request);
         return;
-      default:
-        this.#recordWrite(request, { bytes, at: start });
+      default: {
+        const kind = recordWrite(this.#host.writes, { request: fieldOf(request), reply, session });
+        if (kind === null) return;
+        if (kind === writeKinds.createEphemeral) this.#label.inspect(packetOf(request));
+        this.#unreported.writes += 1;
+        this.#host.defer(this);
+      }
     }
   }
 
-  #recordWrite(pending: PendingRequest, reply: Field): void {
-    const session = this.#session;
-    const request = { bytes: pending.bytes, at: pending.start };
-    const kind = session && recordWrite(this.#host.writes, { request, reply, session });
-    if (kind === null) return;
-    if (
-      kind === writeKinds.createEphemeral &&
-      this.#label === null &&
-      this.#labelAttempts < labelAttemptsMax
-    ) {
-      this.#labelAttempts += 1;
-      this.#label = lockIdentifier(pending);
-    }
-    this.#writes += 1;
-    this.#host.defer(this);
-  }
-
-  #changeWatches({ bytes, start, end }: PendingRequest, isMissing = false): void {
-    const decoded = decodeRequest(bytes.subarray(start, end));
+  #changeWatches(request: PendingRequest, isMissing = false): void {
+    const decoded = decodeRequest(packetOf(request));
     if (decoded.ok) this.#watches.apply(decoded.value.request, isMissing);
     this.#host.defer(this);
   }
 }
 
+const packetOf = ({ bytes, start, end }: PendingRequest): Uint8Array => bytes.subarray(start, end);
+const fieldOf = ({ bytes, start }: PendingRequest): Field => ({ bytes, at: start });
+const errorOf = ({ bytes, at }: Field): number => int32At(bytes, at + replyHeaderBytes - 4);
+
 /** The watch flag is the last field of a read. */
 const setsWatch = ({ bytes, end }: PendingRequest): boolean => bytes[end - 1] !== 0;
 
-/** Null unless the request joins a lock or an election. The result is empty if its data is no short public text. */
-function lockIdentifier({ bytes, start, end }: PendingRequest): string | null {
-  const decoded = decodeRequest(bytes.subarray(start, end));
-  if (!decoded.ok || decoded.value.request.kind !== 'create') return null;
-  const { path, data, acl } = decoded.value.request;
-  if (contenderKind(parentPath(path), `${nameOf(path)}0000000000`) === null) return null;
-  const text = permits(acl, permissions.read, []) ? decodeUtf8(data) : '';
-  return /^[^\p{C}\ufffd]{1,80}$/u.test(text) ? text : '';
+function clientOf(frame: Uint8Array): Client {
+  const hello = decodeConnectRequest(frame);
+  return hello.ok
+    ? { role: roleOf(hello.value.password), sessionId: resumedSessionId(frame) }
+    : { role: 'application', sessionId: null };
 }

@@ -214,7 +214,10 @@ it('delivers the replies before a lost one, and never the whole of that one, in 
   const bytesOf = (count: number) => replies.slice(0, count).reduce((sum, { length }) => sum + length, 0);
   for (let chunkBytes = 1; chunkBytes <= stream.length; chunkBytes += 1) {
     const { connection, deliver, state } = connect({ chunkBytes });
-    connection.losesReplyIn = '/l';
+    connection.gate = {
+      isTraced: false,
+      withholds: ({ writtenPaths }) => writtenPaths.some((path) => path.startsWith('/l/')),
+    };
     const writer = new ByteWriter();
     for (const [i, [request]] of exchanges.entries()) appendRequest(writer, { xid: i + 1, request });
     deliver('fromClient', writer.finish());
@@ -229,8 +232,10 @@ it('delivers the replies before a lost one, and never the whole of that one, in 
 
 it('reports each request of a traced connection, and loses the reply to the first answered one of a kind', () => {
   const { connection, exchange, state } = connect();
-  connection.isTraced = true;
-  connection.losesReplyTo = 'create-ephemeral-sequential';
+  connection.gate = {
+    isTraced: true,
+    withholds: ({ answeredKind }) => answeredKind === 'create-ephemeral-sequential',
+  };
   exchange({ kind: 'exists', path: '/zookeeper/config', watch: true }, { kind: 'error', error: 'noNode' });
   exchange({ kind: 'exists', path: '/l', watch: true }, { kind: 'error', error: 'noNode' });
   exchange(lock, { kind: 'error', error: 'noNode' });
