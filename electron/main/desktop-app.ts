@@ -18,7 +18,7 @@ import type { EngineSwitch } from './engine-switch.ts';
 import type { Host } from './host.ts';
 import { showJava } from './java-choice.ts';
 import { type Messages, messagesFor } from './locale.ts';
-import { type MenuAction, menuTemplate } from './menu.ts';
+import { contextMenuTemplate, type MenuAction, menuTemplate } from './menu.ts';
 import { showNotification } from './notifications.ts';
 import { OutageNotices } from './outage-notices.ts';
 import { createQuit, finishHostChanges } from './quitting.ts';
@@ -186,6 +186,10 @@ export class DesktopApp {
     const { webContents } = this.#window;
     webContents.on('render-process-gone', (_event, { reason }) =>
       setImmediate(() => this.#reloadAfterCrash(reason)),
+    );
+    // The page prevents this event where it has a menu of its own, as in the znode tree.
+    webContents.on('context-menu', (_event, target) =>
+      Menu.buildFromTemplate(contextMenuTemplate(target, this.#messages)).popup({ window: this.#window }),
     );
     webContents.on('will-prevent-unload', () => void this.#show('warning', this.#messages.cannotLeave));
     webContents.on('did-fail-load', (_event, code, description, address, isMainFrame) => {

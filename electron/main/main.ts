@@ -1,4 +1,5 @@
 /** Entry point of the desktop app: opens the window, or runs a `muster` command. */
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,6 +18,7 @@ import {
 import { runtime } from '../../cluster/cli/shared/runtime.ts';
 import { stopSignals } from '../../cluster/cli/shared/stop-signals.ts';
 import { hostContext, stateFolder } from '../../cluster/control/console-server/state-folder.ts';
+import { childNodeOptions } from '../../cluster/control/supervisor/child-process-spawn.ts';
 import { makeFolder } from '../../cluster/control/supervisor/make-folder.ts';
 import { hideSecretEnvironment } from '../../cluster/control/supervisor/secret-environment.ts';
 import { installedCommand, packagedCommand } from './command-line.ts';
@@ -73,6 +75,19 @@ async function prepareEnvironment(): Promise<void> {
   if (app.isPackaged) process.env['MUSTER_COMMAND'] ??= installedCommand();
 }
 
+/** While a command runs, macOS takes it for the app, and only activates it when the user opens the app. */
+function openAnotherInstance(): void {
+  execFile('/usr/bin/open', ['-n', join(process.execPath, '../../..')], (failure) => {
+    if (failure !== null) process.stderr.write(`muster: the app could not be opened: ${failure.message}\n`);
+  });
+}
+
+/** A utility process takes its V8 options from this switch of the app. Its `execArgv` does not reach V8. */
+function passV8Options(): void {
+  const options = [...childNodeOptions, app.commandLine.getSwitchValue('js-flags')];
+  app.commandLine.appendSwitch('js-flags', options.join(' ').trim());
+}
+
 async function runCommand(args: readonly string[]): Promise<void> {
   selectProfile('cli');
   app.dock?.hide();
@@ -81,6 +96,7 @@ async function runCommand(args: readonly string[]): Promise<void> {
   // successful.
   app.on('before-quit', () => app.exit(130));
   await Promise.all([app.whenReady(), prepareEnvironment()]);
+  if (app.isPackaged) app.on('activate', openAnotherInstance);
   if (['drill', 'restart', 'recover'].includes(args[0] ?? ''))
     powerSaveBlocker.start('prevent-app-suspension');
   await runCli(args);
@@ -137,6 +153,7 @@ async function runWindow(options: UpOptions): Promise<void> {
 
 async function main(): Promise<void> {
   ignoreClosedOutput();
+  passV8Options();
   runtime.spawn = createUtilitySpawn(({ modulePath, args }) =>
     utilityProcess.fork(modulePath, [...args], {
       stdio: ['ignore', 'pipe', 'pipe'],

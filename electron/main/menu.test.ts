@@ -1,7 +1,7 @@
 import type { MenuItemConstructorOptions as Item } from 'electron';
 import { describe, expect, it } from 'vitest';
 import { messagesFor } from './locale.ts';
-import { menuTemplate } from './menu.ts';
+import { contextMenuTemplate, menuTemplate } from './menu.ts';
 
 describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform) => {
   function build(locale: string) {
@@ -53,4 +53,14 @@ describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform
     expect(items.find(({ id }) => id === 'znodes')?.accelerator).toBe('CmdOrCtrl+2');
     expect(items.find(({ id }) => id === 'drills')?.enabled).toBe(false);
   });
+});
+
+it.each([
+  ['a field with a selection', true, true, ['剪切', '复制', '粘贴', '全选']],
+  ['a field without one', true, false, ['粘贴', '全选']],
+  ['selected text', false, true, ['复制', '全选']],
+])('offers what applies to %s in the context menu', (_, isEditable, isSelected, labels) => {
+  const editFlags = { canCut: isSelected, canCopy: isSelected, canPaste: true, canSelectAll: true };
+  const items = contextMenuTemplate({ isEditable, editFlags }, messagesFor('zh-CN'));
+  expect(items.flatMap(({ label, enabled }) => (enabled ? label : []))).toEqual(labels);
 });

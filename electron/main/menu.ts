@@ -1,6 +1,6 @@
-/** The application menu. Every item has a label because Electron's default labels are English only. */
+/** The application menu and the context menu. Every item has a label because Electron's default labels are English only. */
 
-import type { MenuItemConstructorOptions as Item } from 'electron';
+import type { ContextMenuParams, MenuItemConstructorOptions as Item } from 'electron';
 import { type EngineName, engineNames, engineTitles } from '../../cluster/api/engine/engines.ts';
 import type { MenuCommand, PageState } from '../preload/contract.ts';
 import type { Messages } from './locale.ts';
@@ -107,4 +107,23 @@ export function menuTemplate(options: MenuOptions): Item[] {
       ],
     },
   ];
+}
+
+type EditFlags = Pick<ContextMenuParams['editFlags'], 'canCut' | 'canCopy' | 'canPaste' | 'canSelectAll'>;
+
+/** A field has all four items, and other text only those that read it. */
+export function contextMenuTemplate(
+  { isEditable, editFlags }: { readonly isEditable: boolean; readonly editFlags: EditFlags },
+  messages: Messages,
+): Item[] {
+  const item = (role: 'cut' | 'copy' | 'paste' | 'selectAll', enabled: boolean): Item => ({
+    role,
+    label: messages[role],
+    enabled,
+  });
+  const copy = item('copy', editFlags.canCopy);
+  const edits = isEditable
+    ? [item('cut', editFlags.canCut), copy, item('paste', editFlags.canPaste)]
+    : [copy];
+  return [...edits, separator, item('selectAll', editFlags.canSelectAll)];
 }
