@@ -15,10 +15,10 @@ import { preferredLanguage } from './i18n/language.ts';
 import { initialPreferences } from './store/preferences.ts';
 import { initialState } from './store/state.ts';
 import { createStore } from './store/store.ts';
-import { defaultHost, HostContext } from './views/host-context.tsx';
+import { defaultHost, HostContext } from './views/context/host-context.tsx';
 import './theme/theme.css';
 import { rememberTerminalTab } from './bridge/terminal-tab.ts';
-import { App } from './views/app.tsx';
+import { App } from './views/frame/app.tsx';
 
 storeAddressParameters();
 const isStart = isStartAddress();

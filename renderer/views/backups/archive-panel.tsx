@@ -4,10 +4,10 @@ import { toArchiveListing } from '../../../cluster/api/recovery/archive.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useQuery } from '../commands/use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function ArchivePanel() {
   const t = useTranslate();

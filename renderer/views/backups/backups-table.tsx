@@ -6,10 +6,10 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { triggerLabels } from './trigger-labels.ts';
 
 export function BackupsTable({

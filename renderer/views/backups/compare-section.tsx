@@ -4,9 +4,9 @@ import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select } from '../../ui/field.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useFormats } from '../use-formats.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { DifferenceView } from './difference-view.tsx';
 
 export function CompareSection(props: {

@@ -2,9 +2,9 @@
 import type { MouseEvent } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { findGaps, restorableRanges, type TimeInterval } from './restore-coverage.ts';
 import type { CoverageOptions } from './use-coverage.ts';
 

@@ -8,8 +8,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Tag, type Tone } from '../../ui/tag.tsx';
 import { TreeView } from '../../ui/tree-view.tsx';
-import { DifferenceWarnings } from '../tree-warnings.tsx';
-import { useFormats } from '../use-formats.ts';
+import { DifferenceWarnings } from '../text/tree-warnings.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { type DifferenceRow, differenceRows } from './difference-rows.ts';
 import { ZnodeDifference } from './znode-difference.tsx';
 

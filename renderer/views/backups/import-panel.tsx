@@ -3,9 +3,9 @@ import { useState } from 'react';
 import type { ServerImport } from '../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { PathField } from '../path-field.tsx';
-import { ServerText } from '../server-text.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { PathField } from '../commands/path-field.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 const absolute = /^(\/|[A-Za-z]:[\\/]|\\\\)/;
 

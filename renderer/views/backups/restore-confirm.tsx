@@ -11,9 +11,9 @@ import { selectEngine, selectEnsemble, selectIsLive } from '../../store/selector
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export function RestoreConfirm(props: {
   readonly plan: RestorePlan;

@@ -17,10 +17,10 @@ import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useFormats } from '../use-formats.ts';
-import { useFreshQuery } from '../use-fresh-query.ts';
+import { useFreshQuery } from '../commands/use-fresh-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { DifferenceCounts, DifferenceView } from './difference-view.tsx';
 import { RestoreConfirm } from './restore-confirm.tsx';
 

@@ -15,10 +15,10 @@ import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { usePastChanges } from './use-past-changes.ts';
 
 const styles = {

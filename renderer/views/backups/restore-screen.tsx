@@ -8,7 +8,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { RunningJobs } from '../running-jobs.tsx';
+import { RunningJobs } from '../commands/running-jobs.tsx';
 import { RestorePanel } from './restore-panel.tsx';
 import { RestorePointsPanel } from './restore-points-panel.tsx';
 

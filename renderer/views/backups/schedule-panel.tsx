@@ -6,8 +6,8 @@ import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { useFormats } from '../use-formats.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 const minuteMs = 60_000;
 const periods = [1, 5, 10, 30, 60, 360, 1_440].map((minutes) => minutes * minuteMs);

@@ -4,7 +4,7 @@ import type { MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { BackupList } from '../../../cluster/api/recovery/backups.ts';
 import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 import type { restorableRanges } from './restore-coverage.ts';
 
 export type CoverageOptions = Parameters<typeof restorableRanges>[0];

@@ -4,7 +4,7 @@ import type { PastOperation } from '../../../cluster/api/history/past-operations
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 export interface PastChangesResult {
   readonly changes: readonly PastOperation[];

@@ -7,9 +7,9 @@ import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { lineDiff } from '../../format/line-diff.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { DiffView } from '../../ui/diff-view.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function ZnodeDifference(props: {
   readonly path: string;

@@ -6,7 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { RemoteHealthLabel } from '../connections/remote-health-summary.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useMonitored } from './use-monitored.ts';
 
 const urgencyOf = ({ health: { level, unknownReason } }: MonitoredCluster) =>

@@ -9,14 +9,14 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
+import { useQuery } from '../commands/use-query.ts';
 import { EnvironmentTag } from '../connections/environment-tag.tsx';
 import type { SavedConnection } from '../connections/use-connections.ts';
 import { useConnections } from '../connections/use-connections.ts';
-import { FailureText } from '../failure-text.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { incidentRoute } from '../incident/use-incident.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
 import { ConnectionRow, LocalRow } from './cluster-rows.tsx';
 import { useMonitored } from './use-monitored.ts';
 

@@ -7,12 +7,12 @@ import { desktopBridge } from '../../bridge/desktop.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { entryRoutes } from '../../store/route.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
 import type { SavedConnection } from '../connections/use-connections.ts';
 import { useConnections } from '../connections/use-connections.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
 
 export function ConnectionActions({ connection }: { readonly connection: SavedConnection }) {
   const t = useIncidentTranslate();

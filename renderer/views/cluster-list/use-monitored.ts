@@ -4,7 +4,7 @@ import { healthAgeMsMax } from '../../../cluster/api/remote/connection-rules.ts'
 import type { MonitoredCluster } from '../../../cluster/api/remote/connections.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 /** An old response, as after system sleep or after Muster has stopped, makes the health unknown. */
 export function useMonitored(): readonly MonitoredCluster[] {

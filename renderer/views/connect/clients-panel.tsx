@@ -7,10 +7,10 @@ import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { CodeBlock } from '../../ui/code-block.tsx';
 import { Message } from '../../ui/message.tsx';
-import { CodeText } from '../code-text.tsx';
-import { useHost } from '../host-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useHost } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { CodeText } from '../text/code-text.tsx';
 import type { SnippetFile } from './snippet.ts';
 import { snippetsFor } from './snippets.ts';
 

@@ -15,10 +15,10 @@ import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { parseResponseTable, type ResponseRow } from './response-table.ts';
 
 const noServers: readonly RemoteServerStatus[] = [];

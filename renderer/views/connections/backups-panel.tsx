@@ -9,17 +9,17 @@ import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
 import { useOpenCopies } from '../copies/open-copies.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useSavedConnection } from '../incident/diagnose-outage.tsx';
 import type { Hosts } from '../incident/host-fields.tsx';
 import { HostsDialog } from '../incident/hosts-dialog.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useAge } from '../use-age.ts';
-import { useCommand } from '../use-command.ts';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 const shownMax = 3;
 

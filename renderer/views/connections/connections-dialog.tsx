@@ -3,7 +3,7 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { ConnectionsDialog as Shown } from '../../store/frame.ts';
 import { BlockedProvider } from '../../ui/blocked.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { ConnectionForm } from './connection-form.tsx';
 import { OpenConnection } from './open-connection.tsx';
 import { useConnections } from './use-connections.ts';

@@ -9,10 +9,10 @@ import { Field, TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
 import { WorkloadCharts } from '../overview/workload-charts.tsx';
 import { WorkloadForm } from '../overview/workload-form.tsx';
-import { useCommand } from '../use-command.ts';
 import { GameDayReportView } from './game-day-report.tsx';
 
 export function GameDayPanel() {

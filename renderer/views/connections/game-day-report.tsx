@@ -4,8 +4,8 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { linearizabilityLabels, VerdictSummary } from '../overview/workload-verdict.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function GameDayReportView({ report }: { readonly report: GameDayReport }) {
   const t = useIncidentTranslate();

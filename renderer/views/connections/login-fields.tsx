@@ -3,7 +3,7 @@
 import { needsPassword } from '../../../cluster/api/remote/connection-rules.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import { PathField } from '../path-field.tsx';
+import { PathField } from '../commands/path-field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 import { PasswordField, type PasswordState } from './password-field.tsx';
 

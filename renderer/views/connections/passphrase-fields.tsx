@@ -2,7 +2,7 @@
 import type { ConnectionTls, Passphrases } from '../../../cluster/api/remote/connections.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, TextInput } from '../../ui/field.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 export interface PassphraseProps {
   readonly passphrases: Passphrases;

@@ -10,9 +10,9 @@ import { classNames } from '../../ui/class-names.ts';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Menu, MenuHeading, MenuItem } from '../../ui/menu.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
 import { protectionLevels } from './connection-labels.ts';
 
 const activities = {

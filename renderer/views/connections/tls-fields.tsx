@@ -3,7 +3,7 @@ import type { ConnectionTls } from '../../../cluster/api/remote/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
-import { PathField } from '../path-field.tsx';
+import { PathField } from '../commands/path-field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 import { PassphraseFields, type PassphraseProps } from './passphrase-fields.tsx';
 

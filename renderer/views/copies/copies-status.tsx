@@ -7,7 +7,7 @@ import { entryRoutes } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 export function CopiesStatus() {
   const t = useIncidentTranslate();

@@ -16,7 +16,7 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 const columns = 'grid grid-cols-[minmax(0,1fr)] gap-x-4 px-3 @2xl:grid-cols-[17rem_minmax(0,1fr)]';
 const states = {

@@ -7,10 +7,10 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogBoundary, DialogButtons } from '../../ui/dialog.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { PathField } from '../path-field.tsx';
-import type { CommandState } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { PathField } from '../commands/path-field.tsx';
+import type { CommandState } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 interface Sources {
   /** The initial paths. */

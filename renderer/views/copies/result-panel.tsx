@@ -13,11 +13,11 @@ import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { CommandError } from '../command-error.tsx';
-import { PathField } from '../path-field.tsx';
-import { ServerText } from '../server-text.tsx';
-import { StepList } from '../step-list.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { PathField } from '../commands/path-field.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { StepList } from '../text/step-list.tsx';
 import { TransactionList } from './transaction-list.tsx';
 
 const formRow = 'grid max-w-2xl grid-cols-[minmax(0,1fr)_auto] items-end gap-2';

@@ -4,9 +4,9 @@ import type { LogEntryView } from '../../../cluster/api/history/log.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 export function StateBeforeButton({ entry: { index, path } }: { readonly entry: LogEntryView }) {
   const t = useIncidentTranslate();

@@ -18,9 +18,9 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Tag } from '../../ui/tag.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { entryIndexOf } from './merged-log.tsx';
 
 interface LogProps {

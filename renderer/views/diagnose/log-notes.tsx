@@ -5,9 +5,9 @@ import { suggestPages } from '../../../cluster/api/runbook/runbook-search.ts';
 import { unexplainedLines } from '../../../cluster/features/production/outage/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { Button } from '../../ui/button.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useRunbook } from '../runbook/use-runbook.ts';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { EvidenceLines } from './cause-panel.tsx';
 
 export function LogNotes({

@@ -11,7 +11,7 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Popover } from '../../ui/popover.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const formats = [
   { label: 'HTML', file: 'post-mortem.html', type: 'text/html', render: diagnosisHtml },

@@ -5,10 +5,10 @@ import { entryRoutes } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
-import { useLocalText } from '../use-local-text.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useLocalText } from '../text/use-local-text.ts';
 import { phaseLabels } from './panel/phase-labels.ts';
 import { reportRoute, selectEndedRun, selectLaunchedRun } from './run-selectors.ts';
 

@@ -6,9 +6,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useCommand } from '../use-command.ts';
-import { useLocalText } from '../use-local-text.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 import { EnginePicker } from './drill-engine.tsx';
 import { Level } from './drill-tags.tsx';
 

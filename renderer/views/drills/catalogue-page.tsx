@@ -11,9 +11,9 @@ import { Select, TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { CampaignsSection } from './campaigns-section.tsx';
 import {
   type CatalogueFilter,

@@ -5,7 +5,7 @@ import { currentFormula } from '../../../cluster/api/drills/drill-report.ts';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
 import { tracks } from '../../../cluster/drills/course/tracks.ts';
 import { noon } from '../../store/testing/samples.ts';
-import { HostContext } from '../host-context.tsx';
+import { HostContext } from '../context/host-context.tsx';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 import '../lab/lab-screen.tsx';

@@ -8,8 +8,8 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
-import { useOperations } from '../operations-context.tsx';
 import { phaseLabels } from './panel/phase-labels.ts';
 import { selectLaunchedRun, selectOwnRun } from './run-selectors.ts';
 

@@ -5,10 +5,10 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
+import { ServerShellCommands } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
-import { ServerShellCommands } from '../host-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useShortcut } from '../use-shortcut.ts';
+import { useShortcut } from '../shortcuts/use-shortcut.ts';
 import { reportRoute, selectOwnRun } from './run-selectors.ts';
 
 const DrillPanel = lazy(async () => ({ default: (await import('./panel/drill-panel.tsx')).DrillPanel }));

@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-model.ts';
 import { LaneChart } from '../../ui/lanes/lane-chart.tsx';
 import type { LaneData } from '../../ui/lanes/lane-model.ts';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { EnsembleDashboard } from '../overview/ensemble-dashboard.tsx';
 import { LazyWorkloadPanel } from '../overview/lazy-workload.tsx';
 import { MemberTable } from '../overview/member-table.tsx';
@@ -15,8 +15,8 @@ import { ReplayView } from '../replay/replay-view.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
-import { useFormats } from '../use-formats.ts';
-import { useLocalText } from '../use-local-text.ts';
+import { useFormats } from '../text/use-formats.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 
 /** Padding before the first and after the last report event. */
 const paddingMs = 5_000;

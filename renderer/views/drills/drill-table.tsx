@@ -8,7 +8,7 @@ import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Tag } from '../../ui/tag.tsx';
-import { useLocalText } from '../use-local-text.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 import { briefingRoute, incidentName, lastPassAge } from './catalogue-order.ts';
 import { engineLabels } from './drill-engine.tsx';
 import { Duration, Level } from './drill-tags.tsx';

@@ -4,8 +4,8 @@ import type { LocalText } from '../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
-import { CodeText } from '../code-text.tsx';
-import { useLocalText } from '../use-local-text.ts';
+import { CodeText } from '../text/code-text.tsx';
+import { useLocalText } from '../text/use-local-text.ts';
 
 /** The first match wins. */
 const commandScreens: readonly {

@@ -5,7 +5,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useLocalText } from '../use-local-text.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 import { BriefingPage } from './briefing-page.tsx';
 import { CataloguePage } from './catalogue-page.tsx';
 import { CoursePage } from './course/course-page.tsx';

@@ -1,9 +1,9 @@
 /** The heading of a running drill's Overview. It links to the other sources of evidence. */
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
-import { useOperations } from '../operations-context.tsx';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
-import { useUnavailableReason } from '../use-capability.ts';
 
 const linkStyle = 'rounded-md px-2 py-1 font-medium text-accent hover:bg-hover';
 

@@ -4,10 +4,10 @@ import { drillFileName } from '../../../cluster/api/drills/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useCommand } from '../use-command.ts';
-import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 
 function minimalDrill(id: string): string {
   return `id: ${id}

@@ -2,7 +2,7 @@
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { DrillProblem } from '../../../cluster/api/drills/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { useLocalText } from '../use-local-text.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 
 const suggestionsMax = 12;
 

@@ -3,7 +3,7 @@ import { Download, Play, Save, Trash2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 interface FileToolbarProps {
   readonly file: string;

@@ -3,7 +3,7 @@ import { Check, X } from 'lucide-react';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { CodeText } from '../code-text.tsx';
+import { CodeText } from '../text/code-text.tsx';
 
 export function Prediction(props: {
   readonly question: string;

@@ -12,8 +12,8 @@ import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useFormats } from '../use-formats.ts';
-import { useLocalText } from '../use-local-text.ts';
+import { useFormats } from '../text/use-formats.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 import { resultLabels, resultStyles } from './run-labels.ts';
 import { skillLabels } from './skill-labels.ts';
 

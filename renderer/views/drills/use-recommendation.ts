@@ -3,7 +3,7 @@
 import { nextDrill, progressBySkill, type Recommendation } from '../../../cluster/api/drills/skills.ts';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 export function useRecommendation(): Recommendation | null {
   const drills = useQuery('drill.list', {}).query.last?.value;

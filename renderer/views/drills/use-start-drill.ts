@@ -2,8 +2,8 @@
 import type { CommandInput } from '../../../cluster/api/commands.ts';
 import { entryRoutes } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { selectLaunchedRun } from './run-selectors.ts';
 
 /** Without a drill, the server picks a surprise. */

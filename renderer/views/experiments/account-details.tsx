@@ -8,9 +8,9 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, type Route, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { CommandText } from '../host-context.tsx';
-import { hasLostData } from '../use-failures.ts';
-import { useFormats } from '../use-formats.ts';
+import { hasLostData } from '../commands/use-failures.ts';
+import { CommandText } from '../context/host-context.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function AccountDetails(props: {
   readonly failure: FailureExplanation;

@@ -6,7 +6,7 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 const verdictStyles = {
   ok: { icon: CircleCheck, color: 'text-ok' },

@@ -5,7 +5,7 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Message } from '../../ui/message.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 const columns = ['account.client', 'table.member', 'account.withoutService', 'account.outcome'] as const;
 

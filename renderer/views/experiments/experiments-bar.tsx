@@ -8,10 +8,10 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { DialogBoundary } from '../../ui/dialog.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
 import { ModeSwitch } from '../frame/mode-switch.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
-import { useCommand } from '../use-command.ts';
 import { TrafficChoice } from './traffic-choice.tsx';
 import { useRunExperiment } from './use-run-experiment.ts';
 

@@ -5,9 +5,9 @@ import type { FailureExplanation } from '../../../cluster/api/history/explanatio
 import { clockTime } from '../../../cluster/base/timestamp.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { hasLostData } from '../use-failures.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { hasLostData } from '../commands/use-failures.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 interface Props {
   readonly failures: readonly FailureExplanation[];

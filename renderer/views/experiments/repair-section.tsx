@@ -7,7 +7,7 @@ import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
-import { CommandButton } from '../command-button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { NextStepView } from '../next-step/next-step-view.tsx';
 import { StartAgain } from '../next-step/start-again.tsx';

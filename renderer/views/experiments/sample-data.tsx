@@ -9,9 +9,9 @@ import { encodeBytes } from '../../format/bytes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Menu, MenuItem } from '../../ui/menu.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
-import type { CommandState } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import type { CommandState } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 const root = '/muster-sample';
 

@@ -8,11 +8,11 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { useFreshQuery } from '../commands/use-fresh-query.ts';
 import { describeRow, SequenceDiagram } from '../lab/sequence-diagram.tsx';
 import { useLabText } from '../lab/use-lab-text.ts';
-import { useFormats } from '../use-formats.ts';
-import { useFreshQuery } from '../use-fresh-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function StepThroughDialog(props: {
   readonly run: string | null;

@@ -7,11 +7,11 @@ import { selectTraffic } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Select } from '../../ui/field.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import type { CommandState } from '../commands/use-command.ts';
+import { useLightTraffic } from '../commands/use-light-traffic.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { JarDownload, profiles } from '../overview/workload-form.tsx';
-import type { CommandState } from '../use-command.ts';
-import { useLightTraffic } from '../use-light-traffic.ts';
 
 export function TrafficChoice({ isBusy }: { readonly isBusy: boolean }) {
   const t = useTranslate();

@@ -3,9 +3,9 @@ import { Square } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
 import { VerdictSummary } from '../overview/workload-verdict.tsx';
-import { useCommand } from '../use-command.ts';
 
 /** Give it the key of the latest failure, so that a verdict does not stay under a later one. */
 export function TrafficStep() {

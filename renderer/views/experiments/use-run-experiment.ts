@@ -3,8 +3,8 @@
 import { experimentObstacle, experiments, experimentTargets } from '../../store/experiments.ts';
 import type { ExperimentName, ExperimentRun } from '../../store/frame.ts';
 import { useStore } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useLightTraffic } from '../use-light-traffic.ts';
+import { useLightTraffic } from '../commands/use-light-traffic.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
   const store = useStore();

@@ -1,7 +1,7 @@
 /** Chooses the failure that the Overview's account and timeline show. */
 import { useState } from 'react';
 import { useSelect } from '../../store/store-context.tsx';
-import { selectFailures } from '../use-failures.ts';
+import { selectFailures } from '../commands/use-failures.ts';
 
 export type ShownFailure = ReturnType<typeof useShownFailure>;
 

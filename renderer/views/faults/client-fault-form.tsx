@@ -6,8 +6,8 @@ import { type FaultOf, isClientTarget } from '../../../cluster/api/faults/faults
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
 import { ClientTestPanel } from './client-test-panel.tsx';
 import { clientEffects } from './fault-description.ts';
 

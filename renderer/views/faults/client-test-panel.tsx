@@ -7,10 +7,10 @@ import { isClientTarget } from '../../../cluster/api/faults/faults.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { CommandError } from '../command-error.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { ServerText } from '../text/server-text.tsx';
 
 const pollMs = 1_000;
 const statuses = {

@@ -2,8 +2,8 @@
 import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { describeFaultEffect } from './fault-description.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {

@@ -9,7 +9,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
 import { withManualFaults } from './manual-faults.ts';

@@ -4,10 +4,10 @@ import type { FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { describeFaultDuration, describeFaultEffect } from './fault-description.ts';
 
 /** Polled because role-based targets change with the leader. */

@@ -5,8 +5,8 @@ import type { DirectedLink } from '../../../cluster/api/faults/fault-plans.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionLabels, conditionOf } from '../member-state.ts';
-import { useFormats } from '../use-formats.ts';
+import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { type Cuts, linkName } from './link-cuts.ts';
 
 /** A link without traffic for this long is shown as a warning. */

@@ -9,9 +9,9 @@ import { cutLinks, selectEnsemble, selectIsLive, selectNow } from '../../store/s
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { livenessReferenceTime } from '../member-state.ts';
-import { useCommand } from '../use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { livenessReferenceTime } from '../members/member-state.ts';
+import { FailureText } from '../text/failure-text.tsx';
 import {
   type Cuts,
   cutsBetween,

@@ -11,11 +11,11 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { faultNames } from './fault-groups.ts';
 
 export interface ScheduleDraft {

@@ -3,7 +3,7 @@ import type { FaultField } from '../../../cluster/api/faults/fault-fields.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import {
   choiceLabels,
   fieldLabel,

@@ -7,7 +7,7 @@ import { selectIsPractice } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogBoundary } from '../../ui/dialog.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const ClientFaultForm = lazy(async () => ({
   default: (await import('./client-fault-form.tsx')).ClientFaultForm,

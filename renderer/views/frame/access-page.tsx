@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { TextInput } from '../../ui/field.tsx';
-import { CodeText } from '../code-text.tsx';
+import { CodeText } from '../text/code-text.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 
 /** Navigates to a pasted URL, or applies a bare token to the current page. */

@@ -6,7 +6,7 @@ import type { ThemeChoice } from '../../store/preference-values.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuSeparator } from '../../ui/menu.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 /** Language names are deliberately not translated. */
 export const languageChoices: readonly { readonly value: Language; readonly label: string }[] = [

@@ -8,9 +8,9 @@ import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
 import { Popover } from '../../ui/popover.tsx';
-import { CodeText } from '../code-text.tsx';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { CodeText } from '../text/code-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { useInstanceTitle, useLocalInstances } from './use-local-instances.ts';
 
 const shownMax = 3;

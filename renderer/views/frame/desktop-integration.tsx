@@ -7,9 +7,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { resultLabels } from '../drills/run-labels.ts';
 import { selectOwnRun } from '../drills/run-selectors.ts';
-import { useOperations } from '../operations-context.tsx';
 import { formatRemoteHealth, formatShortHealth } from './health-headline.ts';
 import { useSidebarEntries } from './use-navigation.ts';
 

@@ -6,7 +6,7 @@ import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const colors: Readonly<Record<Impact, string>> = {
   service: 'bg-bad',

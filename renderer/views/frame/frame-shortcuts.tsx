@@ -1,9 +1,9 @@
 /** Registers the global and navigation shortcuts. */
 
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { useShortcut } from '../shortcuts/use-shortcut.ts';
 import { useTimelineDisplay } from '../timeline/use-timeline-display.ts';
-import { useShortcut } from '../use-shortcut.ts';
 import { type Destination, useDestinations } from './use-navigation.ts';
 
 export function FrameShortcuts() {

@@ -3,7 +3,7 @@ import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { HealReport } from '../../../cluster/api/faults/faults.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export function HealResult({ report }: { readonly report: HealReport }) {
   const t = useTranslate();

@@ -20,12 +20,12 @@ import {
   selectNow,
 } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { FindingActionButton } from '../finding-action-button.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { FindingActionButton } from '../findings/finding-action-button.tsx';
 import { NextStepView } from '../next-step/next-step-view.tsx';
 import { useNextStep } from '../next-step/use-next-step.ts';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFindingTitle } from '../use-engine-text.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFindingTitle } from '../text/use-engine-text.ts';
 import { FindingItem } from './finding-item.tsx';
 
 export function HealthReasons() {

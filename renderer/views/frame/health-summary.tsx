@@ -16,9 +16,9 @@ import {
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Popover } from '../../ui/popover.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useAge } from '../use-age.ts';
-import { useShortcut } from '../use-shortcut.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { useShortcut } from '../shortcuts/use-shortcut.ts';
+import { useAge } from '../text/use-age.ts';
 import { ClusterName } from './cluster-name.tsx';
 import { formatHealthSummary, formatShortHealth } from './health-headline.ts';
 import { healthStyles } from './health-styles.ts';

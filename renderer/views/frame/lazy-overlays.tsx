@@ -2,7 +2,7 @@
 import { type ComponentType, lazy, useEffect, useState } from 'react';
 import { useSelect } from '../../store/store-context.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const ShortcutsSheet = lazy(async () => ({
   default: (await import('./shortcuts-sheet.tsx')).ShortcutsSheet,

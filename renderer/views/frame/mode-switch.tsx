@@ -3,7 +3,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsAutopilotOn } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import type { CommandHandle } from '../use-command.ts';
+import type { CommandHandle } from '../commands/use-command.ts';
 
 /** The caller shows the error of `setting`. */
 export function ModeSwitch({ setting }: { readonly setting: CommandHandle<'autopilot.set'> }) {

@@ -5,10 +5,10 @@ import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Notice, Outcome } from '../../store/notices.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { TreeWarnings } from '../tree-warnings.tsx';
-import { formatOperationTitle } from './operation-titles.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { formatOperationTitle } from '../members/operation-titles.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { TreeWarnings } from '../text/tree-warnings.tsx';
 
 const WatchNotice = lazy(async () => ({
   default: (await import('../znodes/changes/watch-notice.tsx')).WatchNotice,

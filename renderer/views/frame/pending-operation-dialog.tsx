@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { LazyChangeDialog, LazyConfirmOperation } from '../overview/lazy-dialogs.tsx';
 
 export function PendingOperationDialog() {

@@ -7,8 +7,8 @@ import { parentOf, type SidebarGroup } from '../../store/screens.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
+import { useCan } from '../capabilities/use-can.ts';
 import { useLastTerminalTab, useOpenTerminal } from '../terminal/use-open-terminal.ts';
-import { useCan } from '../use-can.ts';
 import { screenViews } from './screen-views.ts';
 import { type SidebarEntry, useSidebarEntries } from './use-navigation.ts';
 

@@ -5,13 +5,13 @@ import { pageNames } from '../../../cluster/api/runbook/runbook.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { PageTitle } from '../runbook/page-title.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useAge } from '../use-age.ts';
-import { useCommand } from '../use-command.ts';
-import { useFindingTitle } from '../use-engine-text.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useAge } from '../text/use-age.ts';
+import { useFindingTitle } from '../text/use-engine-text.ts';
 
 import { ModeSwitch } from './mode-switch.tsx';
 

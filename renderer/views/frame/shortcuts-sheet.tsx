@@ -8,7 +8,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { KeyCaps } from '../../ui/key-caps.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { fixedKeys, groupLabel, shortcutGroups } from './shortcut-groups.ts';
 
 export function ShortcutsSheet() {

@@ -7,7 +7,7 @@ import { selectPreferences } from '../../store/selectors.ts';
 import { shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const steps = [
   { target: 'health', title: 'tour.health.title', text: 'tour.health.text' },

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { FaultRecord } from '../../../cluster/api/faults/faults.ts';
 import { cutPairs, selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 /** Timeline events trigger a refresh. Polling catches faults that end without an event. */
 const everyMs = 10_000;

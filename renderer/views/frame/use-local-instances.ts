@@ -6,8 +6,8 @@ import { availableScreens } from '../../store/abilities.ts';
 import { routeForOtherEnsemble } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 const pollIntervalMs = 5_000;
 

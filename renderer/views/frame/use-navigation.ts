@@ -6,7 +6,7 @@ import { entryRoutes, type Route, type Screen } from '../../store/route.ts';
 import { parentOf, type SidebarGroup, screenNames, screens, sidebarGroups } from '../../store/screens.ts';
 import { selectPath } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useLocalInstances } from './use-local-instances.ts';
 
 export interface Destination {

@@ -9,8 +9,8 @@ import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { Field, Select } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { Texts } from './parts.tsx';
 import { type IncidentProps, incidentRoute, useDecision } from './use-incident.ts';
 

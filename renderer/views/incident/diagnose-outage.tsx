@@ -6,11 +6,11 @@ import type { RemoteEnsembleView } from '../../../cluster/api/remote/connections
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { HostsDialog } from './hosts-dialog.tsx';
 import { incidentRoute, useMayReachHosts } from './use-incident.ts';
 

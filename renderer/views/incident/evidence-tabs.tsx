@@ -11,7 +11,7 @@ import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { CommandError } from '../command-error.tsx';
+import { CommandError } from '../commands/command-error.tsx';
 import { HistoriesPanel } from '../copies/copies-screen.tsx';
 import { HistoryChart } from '../copies/history-chart.tsx';
 import { useOpenCopies } from '../copies/open-copies.tsx';

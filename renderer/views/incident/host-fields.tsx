@@ -7,9 +7,9 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, TextArea } from '../../ui/field.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { CommandError } from '../command-error.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { ServerText } from '../text/server-text.tsx';
 
 export type Hosts = Pick<IncidentView, 'sources' | 'sudo'>;
 

@@ -5,8 +5,8 @@ import type { MissingEvidence } from '../../../cluster/api/outage/outage-diagnos
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { useConnections } from '../connections/use-connections.ts';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { HostsDialog } from './hosts-dialog.tsx';
 import { type IncidentProps, incidentRoute } from './use-incident.ts';
 

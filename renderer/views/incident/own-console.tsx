@@ -8,8 +8,8 @@ import { Panel } from '../../ui/panel.tsx';
 import { EnvironmentTag } from '../connections/environment-tag.tsx';
 import { OpenConnection } from '../connections/open-connection.tsx';
 import { useConnections } from '../connections/use-connections.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
-import { useOperations } from '../operations-context.tsx';
 import type { IncidentProps } from './use-incident.ts';
 import { incidentRoute } from './use-incident.ts';
 

@@ -6,8 +6,8 @@ import type { QueryState } from '../../store/queries.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export const twoColumns = 'grid grid-cols-1 items-start gap-3 @3xl:grid-cols-[minmax(0,1fr)_minmax(0,20rem)]';
 

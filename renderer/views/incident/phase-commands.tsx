@@ -10,10 +10,10 @@ import { stepOutcome } from '../../../cluster/features/production/outage/diagnos
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { CommandError } from '../command-error.tsx';
-import { useHost } from '../host-context.tsx';
-import { StepList } from '../step-list.tsx';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useHost } from '../context/host-context.tsx';
+import { StepList } from '../text/step-list.tsx';
 import { filledCommand, placeholderLabels, placeholdersOf } from './placeholders.ts';
 import { scriptExcerpt } from './script-excerpt.ts';
 import type { IncidentProps } from './use-incident.ts';

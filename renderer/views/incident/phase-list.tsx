@@ -8,7 +8,7 @@ import { Checklist } from '../../ui/checklist.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 const states = {
   pending: ['later', 'incident.pending'],

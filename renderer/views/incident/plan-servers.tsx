@@ -12,7 +12,7 @@ import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { serverTone, useFormatShortState } from '../connections/server-state.tsx';
 import { HistoryChart } from '../copies/history-chart.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { Pending } from './parts.tsx';
 import type { IncidentProps } from './use-incident.ts';
 import { useComparison, useOwnCluster } from './use-incident.ts';

@@ -5,8 +5,8 @@ import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CommandError } from '../command-error.tsx';
-import { ServerText } from '../server-text.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { Texts } from './parts.tsx';
 import { type IncidentProps, isWorking, useIncidentCommand } from './use-incident.ts';
 

@@ -8,10 +8,10 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { type EvidenceItem, transferredItems, withItems } from '../diagnose/evidence-files.ts';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useFormats } from '../use-formats.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 export function useUpload(target: UploadTarget, onStart?: () => void) {
   const { addEvidence, cancelUpload, dispatch } = useOperations();

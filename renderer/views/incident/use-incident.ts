@@ -5,9 +5,9 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import type { IncidentTab } from '../../store/route.ts';
 import { selectIsLive, selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { type CommandHandle, useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { type CommandHandle, useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 export interface IncidentProps {
   readonly incident: IncidentView;

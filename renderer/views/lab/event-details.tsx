@@ -5,7 +5,7 @@ import { labText } from '../../i18n/messages/lab.en.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { MessageFields } from './message-fields.tsx';
 import { useLabText } from './use-lab-text.ts';
 

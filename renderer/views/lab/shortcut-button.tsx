@@ -5,7 +5,7 @@ import { type ShortcutName, shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { KeyCaps } from '../../ui/key-caps.tsx';
-import { useShortcut } from '../use-shortcut.ts';
+import { useShortcut } from '../shortcuts/use-shortcut.ts';
 
 export function ShortcutButton(props: {
   readonly shortcut: ShortcutName;

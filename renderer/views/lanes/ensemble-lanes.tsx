@@ -5,8 +5,8 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { LaneChart, type LaneCursor, zoomFactor } from '../../ui/lanes/lane-chart.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { describeLanes } from './describe-lanes.ts';
 import type { LanesHandle } from './use-lanes.ts';
 

@@ -6,8 +6,8 @@ import { selectIsPractice } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect, useStore } from '../../store/store-context.tsx';
 import { within, zoomed } from '../../ui/lanes/lane-layout.ts';
-import { useLastKnown } from '../use-last-known.ts';
-import { useQuery } from '../use-query.ts';
+import { useLastKnown } from '../commands/use-last-known.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 const pollMs = { failure: 500, busy: 2_000, idle: 10_000 } as const;
 /** The wheel changes the range in every frame, so the server is asked only once it rests. */

@@ -9,13 +9,13 @@ import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
-import { lagWarningThreshold } from '../lag-figure.tsx';
+import { selectFailures } from '../commands/use-failures.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { useIsReplay } from '../context/replay-context.tsx';
 import { termColour } from '../log/term-tag.tsx';
 import { useFormatIndex } from '../log/use-log-format.ts';
-import { conditionOf, isCurrent } from '../member-state.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useIsReplay } from '../replay-context.tsx';
-import { selectFailures } from '../use-failures.ts';
+import { lagWarningThreshold } from '../members/lag-figure.tsx';
+import { conditionOf, isCurrent } from '../members/member-state.ts';
 import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
 
 /** In rem. The name and the note of a strip take `margins`. */

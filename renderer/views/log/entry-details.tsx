@@ -8,8 +8,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { emptyLogCriteria } from '../../store/log-criteria.ts';
 import { routeHash } from '../../store/route.ts';
-import { useCan } from '../use-can.ts';
-import { useFormats } from '../use-formats.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
 

@@ -5,7 +5,7 @@ import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogState } from '../../store/log.ts';
 import type { LogColumn } from '../../store/log-columns.ts';
-import { CodeText } from '../code-text.tsx';
+import { CodeText } from '../text/code-text.tsx';
 import { LogMarkDot } from './log-mark.tsx';
 import { cellOf, identityOf, isColumnCurrent, type LogCell, locationText } from './log-rows.ts';
 import { TermTag } from './term-tag.tsx';

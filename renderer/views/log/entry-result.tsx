@@ -6,7 +6,7 @@ import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { capitalize } from '../../../cluster/i18n/template.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 const refusals: Readonly<Record<string, LabelKey>> = {
   noNode: 'log.refusal.noNode',

@@ -11,7 +11,7 @@ import { chunkSize } from '../../store/log.ts';
 import { selectLogColumns } from '../../store/log-columns.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { LogHeader } from './log-header.tsx';
 import { LogRow } from './log-row.tsx';
 import type { LogRange } from './log-rows.ts';

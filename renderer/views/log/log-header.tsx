@@ -12,9 +12,9 @@ import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectMembers, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionLabels, conditionOf, isCurrent } from '../member-state.ts';
-import { useAge } from '../use-age.ts';
-import { useFormats } from '../use-formats.ts';
+import { conditionLabels, conditionOf, isCurrent } from '../members/member-state.ts';
+import { useAge } from '../text/use-age.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { useLogFormat } from './use-log-format.ts';
 
 /** Smaller lags are normal, because some entries are always in flight. */

@@ -13,7 +13,7 @@ import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { errorName } from './entry-result.tsx';
 import { IndexMarker, markersAt } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';

@@ -5,7 +5,7 @@ import { type LogOperation, logOperation } from '../../../cluster/api/history/lo
 import { hex } from '../../../cluster/base/ids.ts';
 import { selectEngine, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import type { Marker } from './index-markers.tsx';
 import type { LogMark } from './log-rows.ts';
 

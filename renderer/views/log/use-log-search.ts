@@ -7,7 +7,7 @@ import type { Failure } from '../../store/failure.ts';
 import { type LogCriteria, toLogFilter } from '../../store/log-criteria.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 /** Number of matches to find before pausing. */
 const pageSize = 200;

@@ -1,7 +1,7 @@
 /** Converts timeline events into intervals and instants that annotate the charts. */
 import { classifyEvent } from '../../../cluster/api/history/events.ts';
 import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
-import type { SummarizeEvent } from '../use-engine-text.ts';
+import type { SummarizeEvent } from '../text/use-engine-text.ts';
 
 export interface Annotation {
   readonly key: string;

@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-model.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import type { Annotation } from './annotations.ts';
 import { assignLanes } from './event-lanes.ts';
 

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { selectEngine, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
 import { chartsOf, type MetricChart } from './chart-definitions.ts';
 
 const packets: MetricChart = {

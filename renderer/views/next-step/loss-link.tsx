@@ -1,7 +1,7 @@
 /** Healthy members do not mean that nothing was lost, so the top bar links to a loss until it is dismissed. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
-import { hasLostData, useFailures } from '../use-failures.ts';
+import { hasLostData, useFailures } from '../commands/use-failures.ts';
 
 export function LossLink() {
   const t = useTranslate();

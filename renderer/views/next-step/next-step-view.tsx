@@ -4,8 +4,8 @@ import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { Spinner, StepButton, StepCommands, useTakeStep } from './step-button.tsx';
 
 export function NextStepView({ step: offered }: { readonly step: NextStep }) {

@@ -8,11 +8,11 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { CommandError } from '../command-error.tsx';
-import { CommandText } from '../host-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import type { CommandState } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import type { CommandState } from '../commands/use-command.ts';
+import { CommandText } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 /** The step that is being confirmed or taken stays on the button, even if the server's answer changes meanwhile. */
 export function useTakeStep() {

@@ -4,7 +4,7 @@ import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import { selectQuery } from '../../store/queries.ts';
 import { selectEnsemble, selectIsUnassisted } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 const pollMs = 500;
 

@@ -12,9 +12,9 @@ import { asTitle, termText } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 function toneOf(state: ApplicationProcessState): Tone {
   if (isReadyState(state)) return 'ok';

@@ -7,10 +7,10 @@ import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 import { changeTitles, stepDetail, stepLabels } from './change-labels.ts';
 
 export type RequestedChange =

@@ -8,8 +8,8 @@ import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useIsReplay } from '../replay-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { useIsReplay } from '../context/replay-context.tsx';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 
 const LogStrips = lazy(async () => ({ default: (await import('../log-strips/log-strips.tsx')).LogStrips }));

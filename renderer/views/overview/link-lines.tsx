@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import type { Link, LinkState } from './links.ts';
 import {
   degreesOf,

@@ -7,11 +7,11 @@ import { selectEnsemble, selectIsLive, selectIsPractice } from '../../store/sele
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
 import { ClientTable } from '../experiments/client-table.tsx';
 import { SampleData } from '../experiments/sample-data.tsx';
 import { ReplayState } from '../replay/replay-view.tsx';
 import type { Replay } from '../replay/use-replay.ts';
-import { useUnavailableReason } from '../use-capability.ts';
 import { ConnectString } from './ensemble-dashboard.tsx';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LazyWorkload } from './lazy-workload.tsx';
@@ -19,7 +19,7 @@ import { MemberTable } from './member-table.tsx';
 import { type OverviewTab, OverviewTabs } from './overview-tabs.tsx';
 
 const ApplicationSummary = lazy(async () => ({
-  default: (await import('../application-summary.tsx')).ApplicationSummary,
+  default: (await import('../applications/application-summary.tsx')).ApplicationSummary,
 }));
 
 /** The experiment on locks has two clients, and the workload has one lane. */

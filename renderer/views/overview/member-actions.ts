@@ -18,7 +18,7 @@ import type { ActionPlan, ChangePlan } from '../../../cluster/api/ensemble/chang
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
-import { conditionLabels, conditionOf } from '../member-state.ts';
+import { conditionLabels, conditionOf } from '../members/member-state.ts';
 
 /** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';

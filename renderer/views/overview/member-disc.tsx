@@ -18,7 +18,7 @@ import {
   Wrench,
   X,
 } from 'lucide-react';
-import type { MemberCondition } from '../member-state.ts';
+import type { MemberCondition } from '../members/member-state.ts';
 import type { MemberProblemKind } from './member-problems.ts';
 import type { Point } from './ring-geometry.ts';
 

@@ -8,12 +8,12 @@ import { selectQuery } from '../../store/queries.ts';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
-import { useCanPause } from '../host-context.tsx';
-import { adminPortOf } from '../member-state.ts';
-import { isSupported } from '../operation-capabilities.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useUnavailableReason } from '../use-capability.ts';
-import { useQuery } from '../use-query.ts';
+import { isSupported } from '../capabilities/operation-capabilities.ts';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useCanPause } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { adminPortOf } from '../members/member-state.ts';
 import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
 import { LazyChangeDialog, LazyConfirmOperation } from './lazy-dialogs.tsx';
 import {

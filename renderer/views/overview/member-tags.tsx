@@ -17,7 +17,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { conditionLabels, type MemberCondition } from '../member-state.ts';
+import { conditionLabels, type MemberCondition } from '../members/member-state.ts';
 import { memberProblems } from './member-problems.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {

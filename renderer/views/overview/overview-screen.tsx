@@ -11,8 +11,8 @@ import {
 } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { useShownFailure } from '../experiments/use-shown-failure.ts';
-import { useOperations } from '../operations-context.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
 import { type Replay, useReplay } from '../replay/use-replay.ts';

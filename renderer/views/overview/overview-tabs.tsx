@@ -11,8 +11,8 @@ import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
 import { useLanes } from '../lanes/use-lanes.ts';
 import { PlaybackControls } from '../replay/playback-controls.tsx';
 import type { Replay } from '../replay/use-replay.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { EventsTab } from '../timeline/timeline.tsx';
-import { useFormats } from '../use-formats.ts';
 
 /** A position this close to the present returns to the live view. */
 const liveThresholdMs = 300;

@@ -7,8 +7,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useIsReplay } from '../replay-context.tsx';
-import { useOperate } from '../use-operate.ts';
+import { useOperate } from '../commands/use-operate.ts';
+import { useIsReplay } from '../context/replay-context.tsx';
 
 export function StartButton({
   member: { id, process, standing },

@@ -4,7 +4,7 @@ import type { WorkloadSecond } from '../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '../../ui/chart-model.ts';
 import { TimeChart } from '../../ui/time-chart.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 export function SuccessChart(props: {
   readonly seconds: readonly WorkloadSecond[];

@@ -6,7 +6,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { Message } from '../../ui/message.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { countUnsuccessful, outageBands, SuccessChart } from './success-chart.tsx';
 
 const shownSeconds = 120;

@@ -9,8 +9,8 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 const maxListedLostWrites = 100;
 

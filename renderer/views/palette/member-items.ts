@@ -6,12 +6,12 @@ import type { MemberOperation } from '../../store/operation.ts';
 import { cutPairs, selectEngine, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
-import { memberOperationKeys } from '../frame/operation-titles.ts';
-import { useCanPause } from '../host-context.tsx';
-import { conditionLabels, conditionOf } from '../member-state.ts';
-import { isSupported } from '../operation-capabilities.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useOperate } from '../use-operate.ts';
+import { isSupported } from '../capabilities/operation-capabilities.ts';
+import { useOperate } from '../commands/use-operate.ts';
+import { useCanPause } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
+import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { memberOperationKeys } from '../members/operation-titles.ts';
 import type { PaletteItem } from './palette-item.ts';
 
 type ProcessKind = MemberView['process']['kind'];

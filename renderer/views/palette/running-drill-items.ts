@@ -4,9 +4,9 @@ import { Flag } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { isTimerRunning } from '../drills/panel/is-timer-running.ts';
 import { diagnosisFormId, selectOwnRun } from '../drills/run-selectors.ts';
-import { useOperations } from '../operations-context.tsx';
 import type { PaletteItem } from './palette-item.ts';
 
 export function useRunningDrillItems(): readonly PaletteItem[] {

@@ -18,14 +18,14 @@ import { screens } from '../../store/screens.ts';
 import { selectContrast, selectPreferences, selectTheme } from '../../store/selectors.ts';
 import { groupOf, shortcuts } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { screenViews } from '../frame/screen-views.ts';
 import { useDestinations } from '../frame/use-navigation.ts';
-import { useOperations } from '../operations-context.tsx';
 import { useRunbook } from '../runbook/use-runbook.ts';
 import { settingRows } from '../settings/setting-fields.ts';
 import { settingsSections } from '../settings/settings-sections.ts';
-import { useUnavailableReason } from '../use-capability.ts';
-import { useQuery } from '../use-query.ts';
 import type { PaletteItem } from './palette-item.ts';
 
 export function useScreenItems(): readonly PaletteItem[] {

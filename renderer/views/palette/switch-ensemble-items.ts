@@ -2,8 +2,8 @@
 import { Boxes, Plus, Server } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { useInstanceTitle, useLocalInstances } from '../frame/use-local-instances.ts';
-import { useOperations } from '../operations-context.tsx';
 import type { PaletteItem } from './palette-item.ts';
 
 export function useSwitchEnsembleItems(): readonly PaletteItem[] {

@@ -9,8 +9,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
 import { withSidePane } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import type { PaletteItem } from './palette-item.ts';
 
 const shownMax = 30;

@@ -7,7 +7,7 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Select } from '../../ui/field.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { defaultLogView, LogControls } from './log-controls.tsx';
 import { LogPane } from './log-pane.tsx';
 

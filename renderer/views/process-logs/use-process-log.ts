@@ -8,7 +8,7 @@ import {
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { withoutProbes } from './probe-entries.ts';
 
 const pageEntries = 200;

@@ -3,9 +3,9 @@
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { routeHash } from '../../store/route.ts';
-import { CommandButton } from '../command-button.tsx';
-import { useAge } from '../use-age.ts';
-import { useQuery } from '../use-query.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useQuery } from '../commands/use-query.ts';
+import { useAge } from '../text/use-age.ts';
 import type { MethodStep } from './step.ts';
 
 export function useBackupStep({ health }: EnsembleView): MethodStep {

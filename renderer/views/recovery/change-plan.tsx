@@ -3,10 +3,10 @@
 import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
-import { CommandButton } from '../command-button.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useQuery } from '../commands/use-query.ts';
 import { changeTitles } from '../overview/change-labels.ts';
-import { useQuery } from '../use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
 import { stepLabels } from './change-steps.tsx';
 import { ServerRejectionNote } from './rejection-note.tsx';
 

@@ -6,10 +6,10 @@ import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { CommandButton } from '../command-button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
 import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-labels.ts';
-import { ServerText } from '../server-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 const removalSteps = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
 const joinSteps = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;

@@ -7,7 +7,7 @@ import type { LabelKey } from '../../i18n/translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Field, Select } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CommandButton } from '../command-button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
 
 type Action = DirectoryAction['act'];
 

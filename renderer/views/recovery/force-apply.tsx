@@ -5,9 +5,9 @@ import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
 
 export function ForceApply(props: {
   readonly plan: RecoveryPlan;

@@ -4,7 +4,7 @@ import type { SurveyedMember } from '../../../cluster/api/recovery/recovery.ts';
 import { type RecoveryLabelKey, useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
-import { useAge } from '../use-age.ts';
+import { useAge } from '../text/use-age.ts';
 import { type Confirmations, permanentLossKey } from './use-confirmations.ts';
 
 const findings = {

@@ -1,6 +1,6 @@
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery/recovery.ts';
-import { FindingActionButton } from '../finding-action-button.tsx';
+import { FindingActionButton } from '../findings/finding-action-button.tsx';
 import { FenceFacts } from './fence-facts.tsx';
 import { LossConfirmation } from './loss-confirmation.tsx';
 import type { MethodStep } from './step.ts';

@@ -8,7 +8,7 @@ import { routeHash } from '../../store/route.ts';
 import { FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { operationLabels } from '../log/operation-labels.ts';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly survey: RecoverySurvey }) {
   const t = useRecoveryTranslate();

@@ -4,7 +4,7 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ens
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
-import { CommandButton } from '../command-button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
 import { RecoveryCheckList } from './recovery-check-list.tsx';
 import { allChecksPassed } from './recovery-checks.ts';

@@ -11,10 +11,10 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { FindingActionButton } from '../finding-action-button.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useFindingTitle } from '../use-engine-text.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FindingActionButton } from '../findings/finding-action-button.tsx';
+import { ServerText } from '../text/server-text.tsx';
+import { useFindingTitle } from '../text/use-engine-text.ts';
 
 interface ProblemsProps {
   readonly ensemble: EnsembleView;

@@ -6,11 +6,11 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCommand } from '../use-command.ts';
-import { useFormats } from '../use-formats.ts';
-import { useFreshQuery } from '../use-fresh-query.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useFreshQuery } from '../commands/use-fresh-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 
 const phrase = 'rebuild';
 

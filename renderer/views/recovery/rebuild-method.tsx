@@ -8,7 +8,7 @@ import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
 import { unreadableMembers } from './loss-confirmation.tsx';
 import { confirmLossStep, fenceStep } from './loss-steps.tsx';
 import { MethodLink, permittedMethod } from './method-link.tsx';

@@ -4,8 +4,8 @@ import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Field, Select } from '../../ui/field.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { useAge } from '../use-age.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useAge } from '../text/use-age.ts';
 
 export function RebuildSource(props: {
   readonly backups: readonly BackupView[];

@@ -6,9 +6,9 @@ import { fail, ok, type Result } from '../../../cluster/base/result.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { Failure } from '../../store/failure.ts';
 import { Button } from '../../ui/button.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import type { CheckStatus, RecoveryChecks } from './recovery-checks.ts';
 
 export function RecoveryCheckList({ checks }: { readonly checks: RecoveryChecks }) {

@@ -4,7 +4,7 @@ import { ShieldAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ApiError } from '../../../cluster/api/errors.ts';
 import { joinText } from '../../../cluster/i18n/message.ts';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export function RejectionNote(props: {
   readonly reason: ReactNode;

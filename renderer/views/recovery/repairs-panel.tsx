@@ -5,9 +5,9 @@ import { loadClientPattern, type SiteRepair, siteRepair } from '../../../cluster
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Select, TextInput } from '../../ui/field.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { FindingActionButton, repairLabels } from '../finding-action-button.tsx';
-import { useUnavailableReason } from '../use-capability.ts';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { FindingActionButton, repairLabels } from '../findings/finding-action-button.tsx';
 
 export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();

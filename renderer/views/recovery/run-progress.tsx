@@ -2,7 +2,7 @@
 
 import { Check, CircleDashed, LoaderCircle } from 'lucide-react';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import type { RecoveryRun } from './recovery-run.ts';
 
 const stages = [

@@ -2,8 +2,8 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useAge } from '../use-age.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useAge } from '../text/use-age.ts';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
 import type { SurveyState } from './use-survey.ts';
 

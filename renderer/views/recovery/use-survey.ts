@@ -8,7 +8,7 @@ import { type QueryState, selectQuery } from '../../store/queries.ts';
 import { selectIsLive, selectMembers } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 export interface SurveyState {
   readonly reading: QueryState<RecoverySurvey>;

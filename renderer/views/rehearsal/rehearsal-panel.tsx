@@ -13,14 +13,14 @@ import { Checkbox } from '../../ui/checkbox.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { CommandButton } from '../command-button.tsx';
-import { CommandError } from '../command-error.tsx';
-import { ConfirmButton } from '../confirm-button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { CommandError } from '../commands/command-error.tsx';
+import { ConfirmButton } from '../commands/confirm-button.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { Section } from '../drills/panel/section.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-query.ts';
+import { ServerText } from '../text/server-text.tsx';
 
 export function RehearsalPanel() {
   const t = useTranslate();

@@ -2,7 +2,7 @@
 
 import type { Translate } from '../../i18n/translate.ts';
 import type { Step } from '../../store/recording/steps.ts';
-import type { SummarizeEvent } from '../use-engine-text.ts';
+import type { SummarizeEvent } from '../text/use-engine-text.ts';
 
 export function formatStep(t: Translate, step: Step, summarize: SummarizeEvent): string {
   switch (step.kind) {

@@ -5,7 +5,7 @@ import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Select } from '../../ui/field.tsx';
-import { useShortcut } from '../use-shortcut.ts';
+import { useShortcut } from '../shortcuts/use-shortcut.ts';
 import { speeds } from './use-position.ts';
 import type { Replay } from './use-replay.ts';
 

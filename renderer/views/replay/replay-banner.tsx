@@ -7,9 +7,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Route } from '../../store/route.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { formatHealthSummary } from '../frame/health-headline.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import type { Replay } from './use-replay.ts';
 
 const tones: Readonly<Record<Health['level'], Tone>> = {

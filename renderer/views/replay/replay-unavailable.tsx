@@ -3,8 +3,8 @@ import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/h
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useFormats } from '../use-formats.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import type { Replay } from './use-replay.ts';
 
 const startReasonLabels = {

@@ -7,7 +7,7 @@ import { selectEngine } from '../../store/selectors.ts';
 import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
 import { Message } from '../../ui/message.tsx';
-import { ReplayModeProvider } from '../replay-context.tsx';
+import { ReplayModeProvider } from '../context/replay-context.tsx';
 import { isReplayUnavailable, ReplayUnavailable } from './replay-unavailable.tsx';
 import type { Replay } from './use-replay.ts';
 

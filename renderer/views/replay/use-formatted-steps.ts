@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import { useEngineTranslate } from '../../i18n/language-context.tsx';
-import { useEventSummary } from '../use-engine-text.ts';
-import { useLocalText } from '../use-local-text.ts';
+import { useEventSummary } from '../text/use-engine-text.ts';
+import { useLocalText } from '../text/use-local-text.ts';
 import { formatStep } from './format-step.ts';
 import type { FormattedStep } from './steps-panel.tsx';
 import type { Replay } from './use-replay.ts';

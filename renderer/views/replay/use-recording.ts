@@ -4,8 +4,8 @@ import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/h
 import type { Failure } from '../../store/failure.ts';
 import { type DecodedPart, decodePart } from '../../store/recording/decoded-part.ts';
 import { nextPartToLoad } from '../../store/recording/part-loading.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-query.ts';
+import { useQuery } from '../commands/use-query.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 /** Cache limit. Each part takes several megabytes. */
 const partsMax = 10;

@@ -6,7 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectEngine } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
 
 const groupLabels: Readonly<Record<PageGroup, LabelKey>> = {
   quorum: 'runbook.group.quorum',

@@ -2,8 +2,8 @@
 import { isPageName, type PageName } from '../../../cluster/api/runbook/runbook.ts';
 import { codeParts } from '../../format/markdown.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { CommandText } from '../host-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { CommandText } from '../context/host-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { PageTitle } from './page-title.tsx';
 
 /** Without `onOpen`, a link opens the runbook panel. */

@@ -7,7 +7,7 @@ import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { useRateColumn } from './session-table.tsx';
 
 interface Host {

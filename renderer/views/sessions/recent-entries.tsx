@@ -4,10 +4,10 @@ import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { emptyLogCriteria, toLogFilter } from '../../store/log-criteria.ts';
 import { routeHash } from '../../store/route.ts';
+import { useQuery } from '../commands/use-query.ts';
 import { ResultText } from '../log/entry-result.tsx';
 import { operationLabels } from '../log/operation-labels.ts';
-import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-query.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 const entriesMax = 12;
 

@@ -5,9 +5,9 @@ import { type SessionView, sessionsListedMax } from '../../../cluster/api/tree/s
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
-import { useCan } from '../use-can.ts';
-import { useLastKnown } from '../use-last-known.ts';
-import { useQuery } from '../use-query.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useLastKnown } from '../commands/use-last-known.ts';
+import { useQuery } from '../commands/use-query.ts';
 
 const refreshMs = 15_000;
 

@@ -5,7 +5,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 /** `atMs` is the time at which the session was sampled. */
 export function SessionState({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {

@@ -6,7 +6,7 @@ import { hexId } from '../../../cluster/base/ids.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { SessionState } from './session-state.tsx';
 
 export function SessionTable(props: {

@@ -5,7 +5,7 @@ import type { SessionList } from '../../../cluster/api/tree/sessions.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 const pageSize = 1_000;
 const pollIntervalMs = 2_000;

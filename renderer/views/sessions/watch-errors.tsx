@@ -4,7 +4,7 @@ import type { ApiError } from '../../../cluster/api/errors.ts';
 import { joinText, uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
-import { ServerText } from '../server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export function WatchErrors({ errors = [] }: { readonly errors: readonly ApiError[] | undefined }) {
   const t = useTranslate();

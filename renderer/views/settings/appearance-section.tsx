@@ -8,8 +8,8 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { languageChoices } from '../frame/appearance-menu.tsx';
-import { useOperations } from '../operations-context.tsx';
 
 export function AppearanceSection() {
   const t = useTranslate();

@@ -12,10 +12,10 @@ import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { CommandError } from '../command-error.tsx';
-import { ServerText } from '../server-text.tsx';
-import { useAge } from '../use-age.ts';
-import { useCommand } from '../use-command.ts';
+import { CommandError } from '../commands/command-error.tsx';
+import { useCommand } from '../commands/use-command.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useAge } from '../text/use-age.ts';
 import { policyHelp } from './policy-help.ts';
 
 export function AutopilotSection() {

@@ -8,7 +8,7 @@ import { selectEngine } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { CodeText } from '../code-text.tsx';
+import { CodeText } from '../text/code-text.tsx';
 
 export function EnginePanel() {
   const t = useTranslate();

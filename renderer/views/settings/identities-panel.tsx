@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { RedactedSettings } from '../../../cluster/api/ensemble/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CommandText } from '../host-context.tsx';
+import { CommandText } from '../context/host-context.tsx';
 
 const command = 'muster settings --sasl-users FILE --super-digest DIGEST';
 

@@ -7,10 +7,10 @@ import { IconButton } from '../../ui/button.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { CodeText } from '../code-text.tsx';
-import { adminPortOf } from '../member-state.ts';
-import { useOperations } from '../operations-context.tsx';
-import { useFormats } from '../use-formats.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { adminPortOf } from '../members/member-state.ts';
+import { CodeText } from '../text/code-text.tsx';
+import { useFormats } from '../text/use-formats.ts';
 import { EnginePanel } from './engine-panel.tsx';
 
 export function InstanceSection() {

@@ -16,8 +16,8 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { KeyCaps } from '../../ui/key-caps.tsx';
 import { Panel } from '../../ui/panel.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { groupLabel, shortcutGroups } from '../frame/shortcut-groups.ts';
-import { useOperations } from '../operations-context.tsx';
 
 export function ShortcutsSection() {
   const t = useTranslate();

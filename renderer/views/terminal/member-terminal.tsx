@@ -1,6 +1,5 @@
 /** The shell of one member. */
 
-import type { Terminal } from '@xterm/xterm';
 import { useCallback, useEffect, useState } from 'react';
 import { connectTerminal } from '../../bridge/terminal-connection.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -12,10 +11,12 @@ import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { type ConnectTerminal, TerminalView } from '../../ui/terminal-view.tsx';
-import { FailureText } from '../failure-text.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { ServerShell } from '../recovery/servers/server-shell.tsx';
-import { useUnavailableReason } from '../use-capability.ts';
+import { FailureText } from '../text/failure-text.tsx';
+
+type Terminal = Parameters<ConnectTerminal>[0];
 
 /** The shell is attached again whenever the console reconnects. */
 export function MemberTerminal({ member }: { readonly member: number }) {

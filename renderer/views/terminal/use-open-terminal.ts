@@ -3,8 +3,8 @@
 import { readTerminalKey } from '../../bridge/console-navigation.ts';
 import type { TerminalTab } from '../../store/frame.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useOperations } from '../context/operations-context.tsx';
 
 /** Null hides the terminal. */
 export function useOpenTerminal(): (tab: TerminalTab | null) => void {

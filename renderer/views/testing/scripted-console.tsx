@@ -12,7 +12,7 @@ import { initialPreferences } from '../../store/preferences.ts';
 import { initialState } from '../../store/state.ts';
 import { createStore } from '../../store/store.ts';
 import { noon } from '../../store/testing/samples.ts';
-import { App } from '../app.tsx';
+import { App } from '../frame/app.tsx';
 import { stubCanvas } from './blank-canvas.ts';
 import '../backups/backups-screen.tsx';
 import '../cluster-list/cluster-alerts.tsx';

@@ -5,10 +5,10 @@ import { Fragment, type ReactNode } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
-import { ServerText } from '../server-text.tsx';
-import { useCan } from '../use-can.ts';
-import { useEventSummary } from '../use-engine-text.ts';
-import { useFormats } from '../use-formats.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { ServerText } from '../text/server-text.tsx';
+import { useEventSummary } from '../text/use-engine-text.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { formatEventDetails } from './event-details.ts';
 import { eventRoute } from './event-route.ts';
 

@@ -6,7 +6,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import type { Level } from '../../store/timeline-filter.ts';
 import { Select, TextInput } from '../../ui/field.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 export function TimelineFilterBar(props: { readonly shown: number; readonly total: number }) {
   const t = useTranslate();

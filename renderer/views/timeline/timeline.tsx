@@ -10,7 +10,7 @@ import { defaultTimelineFilter } from '../../store/timeline-filter.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { EventLine } from './event-line.tsx';
 import { EventList } from './event-list.tsx';
 import { timelineLineRem } from './line-height.ts';

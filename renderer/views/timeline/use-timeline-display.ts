@@ -1,7 +1,7 @@
 /** Decides whether the current screen shows the list of events below it, and toggles it. */
 import { screens, type TimelineDisplay } from '../../store/screens.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 
 export function useTimelineDisplay(): { readonly display: TimelineDisplay; readonly toggle: () => void } {
   const { dispatch } = useOperations();

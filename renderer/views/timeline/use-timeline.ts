@@ -7,8 +7,8 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { matchesTimelineFilter } from '../../store/timeline-filter.ts';
 import { type TimelineRow, timelineRows } from '../../store/timeline-rows.ts';
-import { type SummarizeEvent, useEventSummary } from '../use-engine-text.ts';
-import { useFormats } from '../use-formats.ts';
+import { type SummarizeEvent, useEventSummary } from '../text/use-engine-text.ts';
+import { useFormats } from '../text/use-formats.ts';
 import { formatEventDetails } from './event-details.ts';
 
 export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; readonly shown: number } {

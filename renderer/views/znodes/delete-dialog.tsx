@@ -4,10 +4,10 @@ import type { ZnodeValue } from '../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { TreeWarnings } from '../tree-warnings.tsx';
-import { useCan } from '../use-can.ts';
-import { useCommand } from '../use-command.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useCommand } from '../commands/use-command.ts';
+import { useOperations } from '../context/operations-context.tsx';
+import { TreeWarnings } from '../text/tree-warnings.tsx';
 import { DeleteSubtrees } from './bulk/delete-subtrees.tsx';
 import { useIsRemote } from './remote/use-is-remote.ts';
 

@@ -14,7 +14,7 @@ import { isPendingTarget } from '../../store/tree-jobs.ts';
 import { Button } from '../../ui/button.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
 import { useTreeTasks } from './bulk/tree-tasks.tsx';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';

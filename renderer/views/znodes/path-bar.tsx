@@ -10,7 +10,7 @@ import { selectPath } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { isChanged } from '../../store/znode-edit.ts';
 import { IconButton } from '../../ui/button.tsx';
-import { useOperations } from '../operations-context.tsx';
+import { useOperations } from '../context/operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
 import { FavouriteButton, FavouritesMenu } from './path/favourites.tsx';
 import { PathInput } from './path/path-input.tsx';

@@ -7,14 +7,14 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { useUnavailableReason } from '../capabilities/use-capability.ts';
+import { useQuery } from '../commands/use-query.ts';
 import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
 import { WatchErrors } from '../sessions/watch-errors.tsx';
 import { watchKindLabels } from '../sessions/watch-kinds.ts';
 import { ZnodeLink } from '../sessions/znode-link.tsx';
-import { useAge } from '../use-age.ts';
-import { useUnavailableReason } from '../use-capability.ts';
-import { useQuery } from '../use-query.ts';
+import { FailureText } from '../text/failure-text.tsx';
+import { useAge } from '../text/use-age.ts';
 
 type Watcher = WatchedPath['watchers'][number] & { readonly path: string };
 

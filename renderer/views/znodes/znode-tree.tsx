@@ -9,8 +9,8 @@ import { layoutTree, positionOf, rowAt, type TreeLayout } from '../../store/tree
 import { Banner } from '../../ui/banner.tsx';
 import type { TreeChoice } from '../../ui/tree-item.ts';
 import { TreeView } from '../../ui/tree-view.tsx';
-import { useOperations } from '../operations-context.tsx';
-import { useCan } from '../use-can.ts';
+import { useCan } from '../capabilities/use-can.ts';
+import { useOperations } from '../context/operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
 import { SelectionBar } from './tree/selection-bar.tsx';
 import { TreeFooter } from './tree/tree-footer.tsx';

@@ -8,7 +8,7 @@ import { routeHash } from '../../../store/route.ts';
 import { classNames } from '../../../ui/class-names.ts';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { Tag } from '../../../ui/tag.tsx';
-import { useLocalText } from '../../use-local-text.ts';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { DrillListPage } from '../drill-list-page.tsx';
 import { Duration } from '../drill-tags.tsx';
 import { NextDrill, NextStepCard } from '../next-drill.tsx';

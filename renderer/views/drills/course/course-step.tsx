@@ -4,8 +4,8 @@ import type { CourseStep } from '../../../../cluster/drills/course/tracks.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import type { Route } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useLocalText } from '../../use-local-text.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { useCourseTexts } from './use-course-texts.ts';
 
 /** The final surprise has a page among the lessons. */

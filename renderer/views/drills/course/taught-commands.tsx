@@ -10,9 +10,9 @@ import {
 } from '../../../../cluster/drills/course/taught-commands.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Banner } from '../../../ui/banner.tsx';
-import { CodeText } from '../../code-text.tsx';
-import { useHost } from '../../host-context.tsx';
+import { useHost } from '../../context/host-context.tsx';
 import { RunbookText } from '../../runbook/runbook-text.tsx';
+import { CodeText } from '../../text/code-text.tsx';
 import { ShellCommand } from './shell-command.tsx';
 import { useCourseTexts } from './use-course-texts.ts';
 

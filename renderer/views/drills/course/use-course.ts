@@ -3,7 +3,7 @@
 import { type Course, courseOf } from '../../../../cluster/drills/course/tracks.ts';
 import { selectPreferences } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import { useQuery } from '../../use-query.ts';
+import { useQuery } from '../../commands/use-query.ts';
 
 export function useCourse(): Course | null {
   const drills = useQuery('drill.list', {}).query.last?.value;

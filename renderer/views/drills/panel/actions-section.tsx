@@ -3,9 +3,9 @@ import { type DrillRunView, textIn } from '../../../../cluster/api/drills/drills
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Tag } from '../../../ui/tag.tsx';
-import { CodeText } from '../../code-text.tsx';
-import { ServerText } from '../../server-text.tsx';
-import { useLocalText } from '../../use-local-text.ts';
+import { CodeText } from '../../text/code-text.tsx';
+import { ServerText } from '../../text/server-text.tsx';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { Section } from './section.tsx';
 
 export function ActionsSection({ run }: { readonly run: DrillRunView }) {

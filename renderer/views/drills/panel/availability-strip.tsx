@@ -2,7 +2,7 @@
 import type { WorkloadSecond } from '../../../../cluster/api/workload/workload.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useSelect } from '../../../store/store-context.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { Section } from './section.tsx';
 
 /** The number of bars that fit the panel width. */

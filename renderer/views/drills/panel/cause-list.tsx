@@ -12,7 +12,7 @@ import { searchCauses } from '../../../../cluster/drills/answers/search-causes.t
 import { capitalize } from '../../../../cluster/i18n/template.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { TextInput } from '../../../ui/field.tsx';
-import { useLocalText } from '../../use-local-text.ts';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { skillLabels } from '../skill-labels.ts';
 
 export function CauseList(props: {

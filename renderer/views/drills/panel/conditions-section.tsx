@@ -2,7 +2,7 @@
 import { Check, X } from 'lucide-react';
 import type { SuccessCondition } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { ServerText } from '../../server-text.tsx';
+import { ServerText } from '../../text/server-text.tsx';
 import { Section } from './section.tsx';
 
 interface ConditionsProps {

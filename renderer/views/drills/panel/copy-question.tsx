@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { TextInput } from '../../../ui/field.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
 
 export function CopyQuestion({ members }: { readonly members: readonly number[] }) {
   const t = useCourseTranslate();

@@ -1,10 +1,10 @@
 /** The question that a guided drill asks instead of a diagnosis. */
 import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
-import { CodeText } from '../../code-text.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useLocalText } from '../../use-local-text.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { CodeText } from '../../text/code-text.tsx';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { Prediction } from '../prediction.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 import { Section } from './section.tsx';

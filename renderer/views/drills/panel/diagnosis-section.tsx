@@ -7,7 +7,7 @@ import { capitalize } from '../../../../cluster/i18n/template.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { classNames } from '../../../ui/class-names.ts';
-import { useLocalText } from '../../use-local-text.ts';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { DiagnosisForm } from './diagnosis-form.tsx';
 import { Section } from './section.tsx';
 

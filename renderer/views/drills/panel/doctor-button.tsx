@@ -7,10 +7,10 @@ import { reasonKey, remedyFor } from '../../../../cluster/api/findings/findings.
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { ServerText } from '../../server-text.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useFindingTitle } from '../../use-engine-text.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { ServerText } from '../../text/server-text.tsx';
+import { useFindingTitle } from '../../text/use-engine-text.ts';
 import { ConditionList } from './conditions-section.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
 
 const endings = {
   'drill.finish': { title: 'giveUp.start', prompt: 'giveUp.prompt', confirm: 'giveUp.confirm' },

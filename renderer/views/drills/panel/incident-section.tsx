@@ -8,10 +8,10 @@ import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Tag } from '../../../ui/tag.tsx';
-import { CodeText } from '../../code-text.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useLocalText } from '../../use-local-text.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { CodeText } from '../../text/code-text.tsx';
+import { useLocalText } from '../../text/use-local-text.ts';
 import { isTimerRunning } from './is-timer-running.ts';
 import { Section } from './section.tsx';
 

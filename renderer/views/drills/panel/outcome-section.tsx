@@ -3,8 +3,8 @@
 import { headlineOf } from '../../../../cluster/api/drills/drill-report.ts';
 import type { DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { CommandText } from '../../host-context.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { CommandText } from '../../context/host-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 const scoredLabels = {
   passed: 'drillOutcome.passed',

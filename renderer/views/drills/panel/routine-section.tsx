@@ -5,7 +5,7 @@ import { hasPosixShell } from '../../../../cluster/drills/course/taught-commands
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { selectEngine } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import { useHost } from '../../host-context.tsx';
+import { useHost } from '../../context/host-context.tsx';
 import { NoShellNotice, Routine, TaughtCommands } from '../course/taught-commands.tsx';
 import { Section } from './section.tsx';
 

@@ -6,10 +6,10 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
-import { CommandError } from '../../command-error.tsx';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
 import { HistoryChart } from '../../copies/history-chart.tsx';
 import { TransactionList } from '../../copies/transaction-list.tsx';
-import { useCommand } from '../../use-command.ts';
 
 export function CompareButton() {
   const t = useTranslate();

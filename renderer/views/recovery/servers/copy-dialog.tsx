@@ -7,8 +7,8 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { Field, Select } from '../../../ui/field.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
 
 export function CopyDialog(props: {
   readonly member: number;

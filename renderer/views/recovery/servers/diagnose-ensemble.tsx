@@ -4,10 +4,10 @@ import { Stethoscope } from 'lucide-react';
 import { useIncidentTranslate } from '../../../i18n/use-incident-translate.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { CommandError } from '../../command-error.tsx';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useOperations } from '../../context/operations-context.tsx';
 import { incidentRoute } from '../../incident/use-incident.ts';
-import { useOperations } from '../../operations-context.tsx';
-import { useCommand } from '../../use-command.ts';
 
 /** `isCompact` leaves out the frame and the explanation. */
 export function DiagnoseEnsemble({

@@ -8,11 +8,11 @@ import { Button } from '../../../ui/button.tsx';
 import { CodeEditor } from '../../../ui/code-editor.tsx';
 import { DiffView } from '../../../ui/diff-view.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useQuery } from '../../use-query.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useQuery } from '../../commands/use-query.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { FailureText } from '../../text/failure-text.tsx';
 import { useEditorPhrases } from '../../znodes/value/use-editor-phrases.ts';
 import type { ListedFile } from './file-list.tsx';
 

@@ -7,10 +7,10 @@ import { Button, IconButton } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useAge } from '../../use-age.ts';
-import { useCommand } from '../../use-command.ts';
-import { useFormats } from '../../use-formats.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useAge } from '../../text/use-age.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { CopyDialog } from './copy-dialog.tsx';
 
 export type ListedFile = Omit<ServerFile, 'kind'> & { readonly kind: ServerFile['kind'] | 'missing' };

@@ -6,11 +6,11 @@ import { desktopBridge } from '../../../bridge/desktop.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { CodeBlock } from '../../../ui/code-block.tsx';
-import { CodeText } from '../../code-text.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useQuery } from '../../commands/use-query.ts';
+import { useOperations } from '../../context/operations-context.tsx';
 import { useOpenTerminal } from '../../terminal/use-open-terminal.ts';
-import { useQuery } from '../../use-query.ts';
+import { CodeText } from '../../text/code-text.tsx';
+import { FailureText } from '../../text/failure-text.tsx';
 
 export function ServerShell({
   member,

@@ -3,7 +3,7 @@
 import type { Permission } from '../../../../cluster/api/tree/acl.ts';
 import { grantedTo } from '../../../format/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { useQuery } from '../../use-query.ts';
+import { useQuery } from '../../commands/use-query.ts';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextInput } from '../../../ui/field.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCan } from '../../use-can.ts';
-import { useCommand } from '../../use-command.ts';
-import { useQuery } from '../../use-query.ts';
+import { useCan } from '../../capabilities/use-can.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useQuery } from '../../commands/use-query.ts';
 
 export function IdentityPanel(props: {
   /** Called after a login or logout. */

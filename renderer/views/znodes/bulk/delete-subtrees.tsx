@@ -13,12 +13,12 @@ import { Checkbox } from '../../../ui/checkbox.tsx';
 import { ConfirmPhrase } from '../../../ui/confirm-phrase.tsx';
 import { type Fact, FactList } from '../../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
-import { CommandResultView } from '../../command-result-view.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { TreeWarnings } from '../../tree-warnings.tsx';
-import { useCan } from '../../use-can.ts';
-import { useCommand } from '../../use-command.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useCan } from '../../capabilities/use-can.ts';
+import { CommandResultView } from '../../commands/command-result-view.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { TreeWarnings } from '../../text/tree-warnings.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 import { useUndoChoice } from './write-summary.tsx';
 

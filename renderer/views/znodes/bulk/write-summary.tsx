@@ -5,7 +5,7 @@ import { lossText, sourceText } from '../../../../cluster/api/tree/write-preview
 import { bulkWriteMessages } from '../../../../cluster/i18n/messages/bulk-write.en.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
-import { ServerText } from '../../server-text.tsx';
+import { ServerText } from '../../text/server-text.tsx';
 
 type Impact = { readonly impact: WriteImpact | undefined };
 

@@ -18,9 +18,9 @@ import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { FailureText } from '../../text/failure-text.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { ContentDiff } from '../value/content-diff.tsx';
 
 const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;

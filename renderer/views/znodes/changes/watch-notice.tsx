@@ -4,7 +4,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { unseenChanges } from '../../../store/change-watch.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 export function WatchNotice() {
   const t = useTranslate();

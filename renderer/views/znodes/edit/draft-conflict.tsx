@@ -10,7 +10,7 @@ import type { DecodedValue } from '../../../store/decoded-value.ts';
 import type { Draft } from '../../../store/draft.ts';
 import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { MergeHunks } from './merge-hunks.tsx';
 

@@ -10,11 +10,11 @@ import type { DecodedValue } from '../../../store/decoded-value.ts';
 import { Button } from '../../../ui/button.tsx';
 import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useAge } from '../../use-age.ts';
-import { useFailures } from '../../use-failures.ts';
-import { useFormats } from '../../use-formats.ts';
-import { useQuery } from '../../use-query.ts';
+import { useFailures } from '../../commands/use-failures.ts';
+import { useQuery } from '../../commands/use-query.ts';
+import { FailureText } from '../../text/failure-text.tsx';
+import { useAge } from '../../text/use-age.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { SessionLink } from '../stat/session-link.tsx';
 import { VersionDiff } from './version-diff.tsx';
 

@@ -15,9 +15,9 @@ import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/field.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useQuery } from '../../use-query.ts';
+import { useQuery } from '../../commands/use-query.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { FailureText } from '../../text/failure-text.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 
 const reading = { kind: 'reading' } as const;

@@ -9,7 +9,7 @@ import { pathOf } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { IconButton } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 import { usePanes } from './use-panes.ts';
 
 export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly number[] }) {

@@ -12,7 +12,7 @@ import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/field.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { useDecodedValue } from '../value/use-decoded-value.ts';
 

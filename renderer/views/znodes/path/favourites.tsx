@@ -11,7 +11,7 @@ import { Button, IconButton } from '../../../ui/button.tsx';
 import { Field, TextInput } from '../../../ui/field.tsx';
 import { Menu, MenuHeading, MenuItem } from '../../../ui/menu.tsx';
 import { Popover } from '../../../ui/popover.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 export function FavouritesMenu() {
   const t = useTranslate();

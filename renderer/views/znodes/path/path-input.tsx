@@ -9,8 +9,8 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { TextInput } from '../../../ui/field.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 
 const completionDebounceMs = 60;
 

@@ -5,9 +5,9 @@ import { requestRate } from '../../../../cluster/base/limits.ts';
 import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { Select } from '../../../ui/field.tsx';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useFormats } from '../../use-formats.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useFormats } from '../../text/use-formats.ts';
 
 const rates = [500, 2_000, 10_000, requestRate.default];
 

@@ -8,7 +8,7 @@ import type { TreeReadRequest } from '../../../../cluster/api/tree/tree-remote-c
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import { bridgeMessages } from '../../../../cluster/i18n/messages/bridge.en.ts';
 import type { Failure } from '../../../store/failure.ts';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 const pollIntervalMs = 200;
 

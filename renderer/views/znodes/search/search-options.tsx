@@ -6,9 +6,9 @@ import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
-import { useCan } from '../../use-can.ts';
-import { useFormats } from '../../use-formats.ts';
-import { useQuery } from '../../use-query.ts';
+import { useCan } from '../../capabilities/use-can.ts';
+import { useQuery } from '../../commands/use-query.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { EncodingSelect } from '../value/value-encoding.tsx';
 

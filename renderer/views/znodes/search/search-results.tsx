@@ -18,11 +18,11 @@ import { classNames } from '../../../ui/class-names.ts';
 import { Message } from '../../../ui/message.tsx';
 import { useRowCursor } from '../../../ui/use-row-cursor.ts';
 import { useRowHeight } from '../../../ui/use-row-height.ts';
-import { FailureText } from '../../failure-text.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { TreeWarnings } from '../../tree-warnings.tsx';
-import { useCan } from '../../use-can.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useCan } from '../../capabilities/use-can.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { FailureText } from '../../text/failure-text.tsx';
+import { TreeWarnings } from '../../text/tree-warnings.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { usePanes } from '../panes/use-panes.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 

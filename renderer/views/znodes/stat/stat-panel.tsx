@@ -7,11 +7,11 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { selectNow } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { useAge } from '../../use-age.ts';
-import { useCan } from '../../use-can.ts';
-import { useCommand } from '../../use-command.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useCan } from '../../capabilities/use-can.ts';
+import { useCommand } from '../../commands/use-command.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { useAge } from '../../text/use-age.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { SessionLink } from './session-link.tsx';
 
 export function StatPanel(props: {

@@ -2,7 +2,7 @@
 import type { NewAclRule, RestorePlan } from '../../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
-import type { CommandState } from '../../use-command.ts';
+import type { CommandState } from '../../commands/use-command.ts';
 
 export function NewAclField(props: {
   readonly state: CommandState<RestorePlan>;

@@ -9,9 +9,9 @@ import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { DataTable } from '../../../ui/data-table.tsx';
 import { DiffView } from '../../../ui/diff-view.tsx';
 import { Tag, type Tone } from '../../../ui/tag.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { DifferenceWarnings } from '../../tree-warnings.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { DifferenceWarnings } from '../../text/tree-warnings.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 
 type PlannedChange = TreeDifference['listed'][number];

@@ -4,9 +4,9 @@ import type { BackupView } from '../../../../cluster/api/recovery/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Field, Select } from '../../../ui/field.tsx';
-import { FailureText } from '../../failure-text.tsx';
-import { useFormats } from '../../use-formats.ts';
-import { useQuery } from '../../use-query.ts';
+import { useQuery } from '../../commands/use-query.ts';
+import { FailureText } from '../../text/failure-text.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ImportPreview, type NamedFile, UploadField } from './import-dialog.tsx';
 

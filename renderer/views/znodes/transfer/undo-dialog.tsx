@@ -13,12 +13,12 @@ import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
-import { CommandError } from '../../command-error.tsx';
-import { CommandResultView } from '../../command-result-view.tsx';
-import { useOperations } from '../../operations-context.tsx';
-import { ServerText } from '../../server-text.tsx';
-import { useCommand } from '../../use-command.ts';
-import { useFormats } from '../../use-formats.ts';
+import { CommandError } from '../../commands/command-error.tsx';
+import { CommandResultView } from '../../commands/command-result-view.tsx';
+import { useCommand } from '../../commands/use-command.ts';
+import { useOperations } from '../../context/operations-context.tsx';
+import { ServerText } from '../../text/server-text.tsx';
+import { useFormats } from '../../text/use-formats.ts';
 import { PlanForm } from './plan-form.tsx';
 
 /** Older writes are found with the filter. */

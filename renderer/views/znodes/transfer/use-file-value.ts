@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import type { RestorePlan } from '../../../../cluster/api/recovery/backups.ts';
 import { absolutePath, isWithin, relativePath } from '../../../../cluster/base/path.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 /** The function resolves to null if the value is missing or is not text. */
 export function useFileValue(

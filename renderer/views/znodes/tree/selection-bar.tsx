@@ -4,7 +4,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { panesMax } from '../../../store/route.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 

@@ -3,7 +3,7 @@ import { escapeControls } from '../../../../cluster/base/command-text.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { filterText, type TreeState } from '../../../store/tree.ts';
 import { type Directory, loadedChildren } from '../../../store/tree-pages.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 
 export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   const t = useTranslate();

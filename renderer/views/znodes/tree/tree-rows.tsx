@@ -14,7 +14,7 @@ import type { TreeState } from '../../../store/tree.ts';
 import { rowAt, type TreeLayout, type TreeRow } from '../../../store/tree-layout.ts';
 import { needsPage, pageSize } from '../../../store/tree-pages.ts';
 import type { TreeItem } from '../../../ui/tree-item.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 
 export interface PageRef {
   readonly path: string;

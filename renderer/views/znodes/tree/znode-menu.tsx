@@ -24,7 +24,7 @@ import { useTreeTranslate } from '../../../i18n/use-tree-translate.ts';
 import { setFavourite } from '../../../store/places.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { MenuAt, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';

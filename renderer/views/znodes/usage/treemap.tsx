@@ -8,7 +8,7 @@ import { isWithin, parentPath } from '../../../../cluster/base/path.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { classNames } from '../../../ui/class-names.ts';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 import { layOutTreemap, type Rectangle } from './treemap-layout.ts';
 
 /** The layout has the usual proportions of the element, and is scaled to its actual size. */

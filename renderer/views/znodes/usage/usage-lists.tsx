@@ -9,7 +9,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { Tag } from '../../../ui/tag.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 
 const rowsMax = 20;
 const lists = ['subtrees', 'values', 'childLists', 'sessions'] as const;

@@ -3,7 +3,7 @@ import type { Compression } from '../../../../cluster/base/magic-bytes.ts';
 import { encodingNames } from '../../../../cluster/base/text-encodings.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { useFormats } from '../../use-formats.ts';
+import { useFormats } from '../../text/use-formats.ts';
 
 export function ContentSummary(props: {
   readonly content: Content;

@@ -9,7 +9,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { DecodedValue } from '../../../store/decoded-value.ts';
 import { IconButton } from '../../../ui/button.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
-import { useOperations } from '../../operations-context.tsx';
+import { useOperations } from '../../context/operations-context.tsx';
 
 export function CopyMenu(props: { readonly opened: DecodedValue; readonly content: Content }) {
   const t = useTranslate();

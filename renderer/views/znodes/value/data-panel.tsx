@@ -2,7 +2,7 @@
 import type { ZnodeValue } from '../../../../cluster/api/tree/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { ApplicationSummary } from '../../application-summary.tsx';
+import { ApplicationSummary } from '../../applications/application-summary.tsx';
 import { ChildrenTable } from './child-table.tsx';
 import { useDecodedValue } from './use-decoded-value.ts';
 import { ValueViewer } from './value-viewer.tsx';

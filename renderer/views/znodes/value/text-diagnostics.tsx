@@ -5,7 +5,7 @@ import { checkedCharactersMax, type SyntaxProblem, syntaxProblem } from '../../.
 import type { ValueLanguage } from '../../../format/value-language.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { EditorPosition } from '../../../ui/code-editor.tsx';
-import { ServerText } from '../../server-text.tsx';
+import { ServerText } from '../../text/server-text.tsx';
 
 export const languageNames = { json: 'JSON', yaml: 'YAML', xml: 'XML', text: '' } as const;
 

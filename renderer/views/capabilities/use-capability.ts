@@ -1,0 +1,28 @@
+/** Why the ensemble's engine lacks a feature. Pass the result to a control's `unavailable` property. */
+import type { CommandName } from '../../../cluster/api/commands.ts';
+import {
+  type Capability,
+  commandUnavailableReason,
+  unavailableReason,
+} from '../../../cluster/api/engine/engine-capabilities.ts';
+import type { DisplayText } from '../../../cluster/i18n/message.ts';
+import { useLocalize } from '../../i18n/language-context.tsx';
+import { selectEngine } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+
+/** Null if the engine has the capability. */
+export function useUnavailableReason(capability: Capability): string | null {
+  const engine = useSelect(selectEngine);
+  return usePlainReason(unavailableReason(engine, capability));
+}
+
+/** Null if the engine supports the command. */
+export function useCommandUnavailableReason(command: CommandName): string | null {
+  return usePlainReason(commandUnavailableReason(useSelect(selectEngine), command));
+}
+
+/** Translates a reason and removes its code markup, which tooltips cannot show. */
+export function usePlainReason(reason: DisplayText | null): string | null {
+  const localize = useLocalize();
+  return reason === null ? null : localize(reason).replaceAll('`', '');
+}

@@ -1,0 +1,41 @@
+/** The explained failures of this ensemble, oldest first. */
+
+import { useEffect } from 'react';
+import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
+import { selectQuery } from '../../store/queries.ts';
+import { selectIsPractice } from '../../store/selectors.ts';
+import type { AppState } from '../../store/state.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useQuery } from './use-query.ts';
+
+const input = { run: null };
+const pollMs = 500;
+
+/** A failure begins with a timeline event, so the list is polled only while an account is changing. */
+export function useFailures(): readonly FailureExplanation[] {
+  const isEnabled = useSelect(selectIsPractice);
+  const isOpen = useSelect(
+    ({ queries }) =>
+      selectQuery(queries, 'explanation.list', input).last?.value.some(
+        ({ isOver, account }) => account?.isChanging ?? !isOver,
+      ) === true,
+  );
+  const { query, refetch } = useQuery('explanation.list', input, {
+    everyMs: isOpen ? pollMs : null,
+    isEnabled,
+  });
+  const lastEvent = useSelect(({ timeline }) => (isOpen || !isEnabled ? 0 : timeline.last));
+  useEffect(() => {
+    if (lastEvent > 0) refetch();
+  }, [lastEvent, refetch]);
+  return query.last?.value ?? [];
+}
+
+const none: readonly FailureExplanation[] = [];
+
+/** The latest response to `useFailures`. A component that selects it renders only when an account changes. */
+export const selectFailures = ({ queries }: AppState) =>
+  selectQuery(queries, 'explanation.list', input).last?.value ?? none;
+
+export const hasLostData = ({ account }: FailureExplanation) =>
+  account?.data.some(({ kind }) => kind !== 'discarded') === true;

@@ -1,0 +1,56 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { MetricBlock } from '../../../cluster/api/history/metrics.ts';
+import { noon, sampleEvent } from '../../store/testing/samples.ts';
+import { ScriptedConsole } from '../testing/scripted-console.tsx';
+
+let scripted: ScriptedConsole;
+
+/** One minute of samples. Member 2 stops after 30 s. */
+const minute: MetricBlock = {
+  stepMs: 1_000,
+  timesMs: Array.from({ length: 60 }, (_, second) => noon + second * 1_000),
+  columns: [1, 2].map((member) => ({
+    member,
+    metric: 'sessions',
+    values: Array.from({ length: 60 }, (_, second) => (member === 2 && second >= 30 ? null : 10 * member)),
+  })),
+};
+
+beforeEach(async () => {
+  scripted = new ScriptedConsole();
+  const killed = sampleEvent(1, { kind: 'memberKilled', member: 2, atMs: noon + 30_000 });
+  scripted.server.metrics = { blocks: [minute], events: [killed] };
+  render(scripted.open('#/metrics'));
+  await scripted.advance(100);
+});
+afterEach(() => {
+  cleanup();
+  scripted.close();
+});
+
+const legendOf = (title: string) =>
+  screen
+    .getByRole('img', { name: new RegExp(`^${title} over time`) })
+    .closest('figure')
+    ?.querySelector('figcaption')?.textContent;
+
+it('shows six charts, with the latest values and a dash for a stopped member', () => {
+  expect(screen.getAllByRole('img', { name: /over time/ })).toHaveLength(6);
+  expect(legendOf('Sessions')).toBe('SessionsMember 110Member 2–');
+});
+
+it('aggregates members, hides charts and saves the grouping', async () => {
+  fireEvent.click(screen.getByRole('radio', { name: 'Ensemble' }));
+  expect(legendOf('Sessions')).toBe('SessionsMaximum across members10');
+  fireEvent.click(screen.getByRole('button', { name: /^Charts:/ }));
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Sessions' }));
+  expect(screen.queryByRole('img', { name: /^Sessions over time/ })).toBeNull();
+  expect(scripted.preferences.stored.settings).toMatchObject({ metrics: { grouping: 'together' } });
+});
+
+it('zooms to an event and back', async () => {
+  fireEvent.click(screen.getByRole('button', { name: 'Member 2 was killed' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Back' }));
+  expect(screen.queryByRole('button', { name: 'Back' })).toBeNull();
+});

@@ -1,0 +1,34 @@
+/** Renders paragraphs with backtick-delimited inline code. */
+
+import { Fragment } from 'react';
+import { escapeControls } from '../../../cluster/base/command-text.ts';
+import { CommandText } from '../context/host-context.tsx';
+
+export function CodeText({ text }: { readonly text: string }) {
+  return escapeControls(paragraphs(text))
+    .split(/`([^`]+)`/)
+    .map((part, at) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: fragments are identified only by position.
+      <Fragment key={at}>
+        {at % 2 === 1 ? (
+          <code className="font-mono text-[0.92em]">
+            <CommandText text={part} />
+          </code>
+        ) : (
+          part
+        )}
+      </Fragment>
+    ));
+}
+
+/**
+ * Unwraps hard-wrapped text, such as that in drill files. Blank lines separate paragraphs. Line breaks in
+ * Chinese text are removed without a space.
+ */
+function paragraphs(text: string): string {
+  return text
+    .trim()
+    .split(/\n\s*\n/)
+    .map((part) => part.replaceAll(/(\p{Script=Han}|[，。；：、？！）])\n/gu, '$1').replaceAll('\n', ' '))
+    .join('\n\n');
+}
