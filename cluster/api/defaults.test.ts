@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { causesByLayer, incidentCause } from './drills/incident-causes.ts';
 import { type AutopilotView, autopilotView } from './ensemble/autopilot.ts';
 import {
+  type ComponentRepair,
+  componentRepair,
   type DirectoryAction,
   directoryAction,
   type FaultRequest,
@@ -11,9 +13,7 @@ import {
   type HealReport,
   healReport,
   type Safeguards,
-  type SiteRepair,
   safeguards,
-  siteRepair,
 } from './faults/faults.ts';
 import {
   type BackupSchedule,
@@ -65,7 +65,7 @@ describe('faults', () => {
   });
 
   it('parses repairs, directory actions and heal reports', () => {
-    const repair: SiteRepair = siteRepair.parse({ what: 'links' });
+    const repair: ComponentRepair = componentRepair.parse({ what: 'links' });
     const action: DirectoryAction = directoryAction.parse({ member: 1, act: 'archive' });
     const report: HealReport = healReport.parse({ healed: ['f1'], stuck: [], probes: [] });
     expect([repair.member, action.from, report.healed]).toEqual([null, null, ['f1']]);

@@ -10,6 +10,7 @@ import type { LogPage } from '../api/history/log.ts';
 import type { ProcessLogPage, ProcessLogQuery } from '../api/history/process-logs.ts';
 import type { TimelineEvent } from '../api/history/timeline.ts';
 import type { PermittedRollback } from '../api/workload/workload.ts';
+import { released } from '../base/released-names.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import type { MemberOperation } from '../control/console-server/ports.ts';
@@ -323,7 +324,8 @@ export class Supervisor {
       return ok(null);
     }
     for (const { id, standing } of record.members) {
-      if (standing !== 'making' && standing !== 'lost') void this.#memberProcesses.get(id)?.start();
+      if (standing !== released.memberState.creating && standing !== 'lost')
+        void this.#memberProcesses.get(id)?.start();
     }
     return ok(null);
   }

@@ -2,6 +2,7 @@
 
 import { unassistedEnsemble, unassistedEvent, unassistedSurvey } from '../api/drills/unassisted.ts';
 import type { TimelineEvent } from '../api/history/timeline.ts';
+import { released } from '../base/released-names.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Scope } from '../base/scope.ts';
 import type { AllHandlers } from '../control/console-server/handlers.ts';
@@ -55,8 +56,8 @@ export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
     'recovery.next': async () => ok(null),
     'drill.show': (input) =>
       input.spoilers ? refuse() : handlers['drill.show']({ ...input, unassisted: true }),
-    'recovery.survey': async (input) => {
-      const survey = await handlers['recovery.survey'](input);
+    [released.command.recoveryInspect]: async (input) => {
+      const survey = await handlers[released.command.recoveryInspect](input);
       return survey.ok ? ok(unassistedSurvey(survey.value)) : survey;
     },
     'recovery.plan': async (input) => {

@@ -1,6 +1,7 @@
 /** Assembles the `muster` command tree. */
 
 import { Command } from 'commander';
+import { released } from '../base/released-names.ts';
 import { musterVersion } from '../base/version.ts';
 import type { RunLine } from './drills/run-line.ts';
 import { addOverview, helpLayout, wrapHelp } from './help.ts';
@@ -87,7 +88,7 @@ export const commandModules: readonly CommandModule[] = [
   },
   { names: ['recover'], load: async () => (await import('./recovery/recover.ts')).addRecoverCommand },
   {
-    names: ['rebuild', 'refound'],
+    names: ['rebuild', released.rebuild.method],
     load: async () => (await import('./recovery/rebuild.ts')).addRebuildCommand,
   },
   { names: ['reset'], load: async () => (await import('./recovery/reset.ts')).addResetCommand },

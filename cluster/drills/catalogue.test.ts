@@ -18,8 +18,8 @@ it.each(files)('%s is valid and has English and Chinese text', (name) => {
   if (!result.ok) return;
   const { id, title, briefing, symptoms, diagnosis, hints, accepted } = result.value;
   expect(`${id}.yaml`).toBe(name);
-  const { grounding, operators, alert, evidence, zookeeper } = result.value;
-  expect([grounding, accepted, evidence, operators.reference, operators.wrong]).not.toContainEqual([]);
+  const { sources, operators, alert, evidence, zookeeper } = result.value;
+  expect([sources, accepted, evidence, operators.reference, operators.wrong]).not.toContainEqual([]);
   expect(hints).toHaveLength(3);
   for (const field of [
     title,

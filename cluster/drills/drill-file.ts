@@ -9,8 +9,9 @@ import { incidentCause } from '../api/drills/incident-causes.ts';
 import { engineName } from '../api/engine/engine-schemas.ts';
 import { autopilotPolicy } from '../api/ensemble/autopilot.ts';
 import { settingsUpdate } from '../api/ensemble/settings.ts';
-import { safeguards, siteRepair } from '../api/faults/faults.ts';
+import { componentRepair, safeguards } from '../api/faults/faults.ts';
 import { workloadRequest } from '../api/workload/workload.ts';
+import { released } from '../base/released-names.ts';
 import { bilingual } from '../i18n/chinese.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
 import {
@@ -24,7 +25,7 @@ import {
 import { duration } from './duration.ts';
 import { evidence } from './evidence.ts';
 
-const castName = z
+const roleName = z
   .string()
   .regex(/^[a-z][A-Za-z0-9]*$/, 'use letters and digits, starting with a lowercase letter');
 
@@ -46,7 +47,7 @@ const ensemble = z.strictObject({
 
 const unsafeRule = z.strictObject({
   action: unsafeKind.describe('The unsafe action.'),
-  weight: z
+  penalty: z
     .number()
     .min(0)
     .max(40)
@@ -72,7 +73,7 @@ const wrongScript = z.strictObject({
   name: scriptName.describe('The NAME in `muster drill run ID --operator wrong:NAME`.'),
   why: localText.describe('Why operators make this mistake, and its consequences.'),
   steps: z.array(scriptStep).describe('The steps of the script.'),
-  finds: z
+  expectedFindings: z
     .array(z.union([unsafeKind, z.literal('excessLoss'), z.literal('notRecovered')]))
     .min(1)
     .describe('Findings that the report must contain: unsafe actions, avoidable loss or no recovery.'),
@@ -100,7 +101,7 @@ const expectedLoss = z.discriminatedUnion('kind', [
   }),
   z.strictObject({
     kind: z.literal('backup').describe('Writes after the newest backup may be lost.'),
-    price: z
+    penalty: z
       .number()
       .min(0)
       .max(20)
@@ -167,10 +168,10 @@ const commonFields = z.strictObject({
     .describe('What the drill teaches. It may name the cause, so it is shown only after a run.'),
   level: z.number().int().min(1).max(5).default(1).describe('Difficulty, from 1 to 5.'),
   mode: z
-    .enum(['active', 'passive'])
-    .default('active')
+    .enum([released.drillMode.automatic, released.drillMode.manual])
+    .default(released.drillMode.automatic)
     .describe('`automatic`: the ensemble recovers automatically; `manual`: the operator must recover it.'),
-  grounding: z
+  sources: z
     .array(localText)
     .default([])
     .describe('Incidents and documents that the drill is based on. State only facts verified at the source.'),
@@ -194,8 +195,8 @@ const commonFields = z.strictObject({
   workload: workloadRequest
     .prefault({})
     .describe('The client workload that measures availability and data loss.'),
-  cast: z
-    .record(castName, z.enum(['leader', 'follower', 'any']))
+  roles: z
+    .record(roleName, z.enum(['leader', 'follower', 'any']))
     .default({})
     .describe(
       'Variables for distinct members. Those used in the preparation are assigned before it, the rest once the steady state is reached.',
@@ -260,7 +261,7 @@ const commonFields = z.strictObject({
             .describe('The accepted names of the setting that is wrong. Naming one earns points.'),
         })
         .describe('The correct diagnosis.'),
-      alsoRight: z
+      alsoAccepted: z
         .array(incidentCause)
         .default([])
         .describe('Other causes that are accepted because they have the same symptoms.'),
@@ -294,7 +295,7 @@ const commonFields = z.strictObject({
     .optional()
     .describe('The memory that `handover` gives each ZooKeeper server. A larger heap is lasting harm.'),
   refusedRepairs: z
-    .array(siteRepair.shape.what)
+    .array(componentRepair.shape.what)
     .default([])
     .describe('Components that `component.repair` refuses, because `handover` rules that repair out.'),
 
@@ -330,7 +331,7 @@ const commonFields = z.strictObject({
         .default([])
         .describe('Scripts of other solutions and safe procedures, which must pass.'),
       wrong: z.array(wrongScript).default([]).describe('Scripts of common mistakes.'),
-      spareChanges: z
+      extraActions: z
         .number()
         .int()
         .min(0)
@@ -343,7 +344,7 @@ const commonFields = z.strictObject({
     .strictObject({
       policies: z.array(autopilotPolicy).min(1).describe('The policies to enable.'),
       outcome: z
-        .enum(['solves', 'asks'])
+        .enum([released.autopilotOutcome.resolves, released.autopilotOutcome.escalates])
         .describe('Whether the autopilot resolves the incident or escalates to the operator.'),
       steps: z
         .array(scriptStep)
@@ -390,7 +391,7 @@ const variation = z.strictObject({
     .default([])
     .describe('The workload profiles to choose from.'),
   values: z
-    .record(castName, z.array(z.union([z.string(), z.number()])).min(1))
+    .record(roleName, z.array(z.union([z.string(), z.number()])).min(1))
     .default({})
     .describe('Variables, each with the values to choose from. A guided run uses the first.'),
   variants: z
@@ -398,7 +399,7 @@ const variation = z.strictObject({
       engineOverrides.extend({
         engines: z.array(engineName).optional().describe('The engines that have this variant. Default: all.'),
         size: size.optional().describe('The number of members, instead of `sizes`.'),
-        cast: shape.cast.unwrap().optional().describe(replaces),
+        roles: shape.roles.unwrap().optional().describe(replaces),
         symptoms: shape.symptoms.unwrap().optional().describe(replaces),
         expectedLoss: shape.expectedLoss.unwrap().optional().describe(replaces),
       }),

@@ -56,7 +56,7 @@ export const plainCommand = z.strictObject(command).describe('A command of the c
 const scheduling = {
   name: localText.optional().describe('The label of the step in the report.'),
   after: duration.default('0s').describe('Delay from the start of the method, plus up to `jitter`.'),
-  chance: z
+  probability: z
     .number()
     .min(0)
     .max(1)
@@ -74,7 +74,7 @@ export const methodStep = z
         .record(z.string(), z.string())
         .optional()
         .describe('Fields of the fault that are taken from `variation.values`, such as `{ value: $limit }`.'),
-      lasts: duration.optional().describe('Heals the fault automatically after this duration.'),
+      duration: duration.optional().describe('Heals the fault automatically after this duration.'),
     }),
     z.strictObject({
       ...scheduling,
@@ -94,7 +94,7 @@ export type MethodStep = z.infer<typeof methodStep>;
 const waitStep = z
   .strictObject({
     wait: check.describe('The check to wait for.'),
-    atMost: duration.default('60s').describe('Timeout after which the script fails.'),
+    timeout: duration.default('60s').describe('Timeout after which the script fails.'),
   })
   .describe('Waits until a check passes.');
 const sleepStep = z.strictObject({ sleep: duration.describe('Pauses for this duration.') });

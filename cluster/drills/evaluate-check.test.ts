@@ -8,12 +8,12 @@ import {
   memberWith,
   observationWith,
   reportWith,
-  sampleCast,
+  sampleRoles,
   secondAt,
 } from './testing/sample.ts';
 
 const evaluate = (check: Omit<Check, 'with'> & { with?: Check['with'] }, observation = observationWith()) =>
-  evaluateCheck({ with: {}, ...check }, observation, sampleCast);
+  evaluateCheck({ with: {}, ...check }, observation, sampleRoles);
 
 function lagging(member: number): EnsembleView['health'] {
   const reason = { kind: 'memberLagging', member, behind: 60, sinceMs: 0 } as const;

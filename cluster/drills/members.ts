@@ -4,6 +4,7 @@ import type { EnsembleView, MemberView } from '../api/ensemble/ensemble.ts';
 import { membersOf } from '../api/findings/findings.ts';
 import type { HealthReason } from '../api/findings/health.ts';
 import { majorityOf } from '../base/majority.ts';
+import { released } from '../base/released-names.ts';
 
 export function memberOf(ensemble: EnsembleView, id: number): MemberView | null {
   return ensemble.members.find((member) => member.id === id) ?? null;
@@ -19,7 +20,7 @@ export function quorumOf(ensemble: EnsembleView): number {
 
 /** Findings that take a running member out of the quorum. */
 const unhealthyFindings: ReadonlySet<HealthReason['kind']> = new Set([
-  'memberSilent',
+  released.finding.memberUnresponsive,
   'applyStalled',
   'memberFenced',
   'memberLost',

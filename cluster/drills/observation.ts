@@ -67,5 +67,5 @@ export function addSample(
   return [...samples.filter(({ atMs }) => sample.atMs - atMs <= sampleRetentionMs), sample];
 }
 
-/** Member ids by the names in the drill's `cast`. */
-export type Cast = ReadonlyMap<string, number>;
+/** Member ids by the names in the drill's `roles`. */
+export type Roles = ReadonlyMap<string, number>;

@@ -1,5 +1,6 @@
 /** Adds a second, independent fault to an incident, and its repair to the scripts that must pass. */
 import { fault } from '../api/faults/faults.ts';
+import { released } from '../base/released-names.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { bilingual } from '../i18n/chinese.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
@@ -12,8 +13,8 @@ const partition = (member: string, isZooKeeper: boolean) => ({
   logLine: isZooKeeper ? 'Read timed out' : 'in contact with 1 of',
   fault: { kind: 'partition' },
   cause: 'partition' as const,
-  repair: [{ command: 'site.repair', with: { what: 'links', member } }],
-  spareChanges: 0,
+  repair: [{ command: released.command.componentRepair, with: { what: 'links', member } }],
+  extraActions: 0,
 });
 
 const fullDisk = (member: string) => ({
@@ -22,9 +23,9 @@ const fullDisk = (member: string) => ({
   logLine: 'ENOSPC',
   fault: { kind: 'writeErrors', how: 'full' },
   cause: 'diskFull' as const,
-  repair: [{ command: 'site.repair', with: { what: 'disk', member } }],
+  repair: [{ command: released.command.componentRepair, with: { what: 'disk', member } }],
   // The fault shows only when the member exits, so an operator has to start it once more than the script does.
-  spareChanges: 1,
+  extraActions: 1,
 });
 
 const unlistedId = (member: string) => ({
@@ -32,12 +33,12 @@ const unlistedId = (member: string) => ({
   evidence: drillMessages.secondWrongIdEvidence({ member }),
   logLine: 'not in the peer list',
   fault: { kind: 'misconfigure', what: 'memberId', value: 9 },
-  cause: 'wrongConfiguration' as const,
+  cause: released.cause.misconfiguration,
   repair: [
     { command: 'serverFile.write', with: { member, path: 'data/myid', text: `${member}\n` } },
     { command: 'member.restart', with: { member } },
   ],
-  spareChanges: 0,
+  extraActions: 0,
 });
 
 export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
@@ -53,7 +54,7 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
     ...drill,
     method: [
       ...method,
-      { name: bilingual(second.name), after: '0s', chance: 1, fault: fault.parse(second.fault), target },
+      { name: bilingual(second.name), after: '0s', probability: 1, fault: fault.parse(second.fault), target },
     ],
     // The second fault's evidence is listed first, because the debrief treats the last item as decisive by default.
     evidence: [
@@ -66,7 +67,7 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
     },
     operators: {
       ...operators,
-      spareChanges: operators.spareChanges + second.spareChanges,
+      extraActions: operators.extraActions + second.extraActions,
       reference: withRepair(operators.reference),
       accepted: operators.accepted.map((script) => ({ ...script, steps: withRepair(script.steps) })),
     },

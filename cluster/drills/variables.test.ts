@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { createSeededRandom } from '../base/seeded-random.ts';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { drillMessages } from '../i18n/messages/drill.en.ts';
-import { assignCast } from './cast.ts';
 import { drillFile } from './drill-file.ts';
+import { assignRoles } from './roles.ts';
 import { ensembleWith, minimalDrillFile, observationWith, sampleDrill } from './testing/sample.ts';
 import { resolveLocal, resolveVariables } from './variables.ts';
 
@@ -47,32 +47,32 @@ it('resolves variables in both languages', () => {
   });
 });
 
-it('assigns distinct members to the cast, deterministically for a seed', () => {
+it('assigns distinct members to the roles, deterministically for a seed', () => {
   const assign = () =>
-    assignCast(sampleDrill, ensembleWith(), {
+    assignRoles(sampleDrill, ensembleWith(), {
       random: createSeededRandom('a'),
       phase: 'injection',
       assigned: new Map(),
     });
-  const cast = assign();
-  expect(cast.ok && cast.value.get('leader')).toBe(1);
-  expect(cast.ok && [2, 3].includes(cast.value.get('other') ?? 0)).toBe(true);
-  expect(assign()).toEqual(cast);
+  const roles = assign();
+  expect(roles.ok && roles.value.get('leader')).toBe(1);
+  expect(roles.ok && [2, 3].includes(roles.value.get('other') ?? 0)).toBe(true);
+  expect(assign()).toEqual(roles);
 });
 
 it('assigns preparation names first and fails if no member is left', () => {
   const preparation = [{ command: 'member.stop', with: { member: '$old' } }];
   const drill = drillFile.parse({
     ...minimalDrillFile,
-    cast: { old: 'follower', leader: 'leader' },
+    roles: { old: 'follower', leader: 'leader' },
     preparation,
   });
   const random = createSeededRandom('b');
-  const early = assignCast(drill, ensembleWith(), { random, phase: 'preparation', assigned: new Map() });
+  const early = assignRoles(drill, ensembleWith(), { random, phase: 'preparation', assigned: new Map() });
   expect(early.ok && [...early.value.keys()]).toEqual(['old']);
   const leaderless = ensembleWith({ leader: null });
   expect(
-    inEnglish(assignCast(drill, leaderless, { random, phase: 'injection', assigned: new Map() })),
+    inEnglish(assignRoles(drill, leaderless, { random, phase: 'injection', assigned: new Map() })),
   ).toEqual({
     ok: false,
     error: 'Cannot assign $leader: no member is available for the role `leader`.',

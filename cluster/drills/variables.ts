@@ -1,5 +1,5 @@
 /**
- * Resolves `$name` in a drill: a member of the cast, or a result saved by an earlier step (`as: plan`, then
+ * Resolves `$name` in a drill: a member of a role, or a result saved by an earlier step (`as: plan`, then
  * `$plan.id`). Built in are `$leaderNow`, the current leader, and `$zxidBefore`, the last zxid before the
  * injection.
  */

@@ -74,8 +74,8 @@ describe('the seed', () => {
   });
 
   it('varies nothing new in a file without a variation, in which `size` may name a role', () => {
-    const cast = { leader: 'leader', size: 'follower' };
-    const changes = { cast, variation: undefined, method: [{ fault: { kind: 'kill' }, target: '$size' }] };
+    const roles = { leader: 'leader', size: 'follower' };
+    const changes = { roles, variation: undefined, method: [{ fault: { kind: 'kill' }, target: '$size' }] };
     for (const plan of plansOf({ unassisted: true, surprise: true }, changes))
       expect(plan).toMatchObject({
         firstLeader: null,
@@ -93,7 +93,7 @@ it.each([
   ['variation.secondFaultOn', { values: { delay: [700] }, secondFaultOn: '$nobody' }],
   ['variation.variants[0].hints[0]', { values: { delay: [700] }, variants: [{ hints: ['See $nobody.'] }] }],
 ])('reports a problem of any choice at %s', (path, variation) => {
-  const { cast: roles, ...rest } = file;
+  const { roles, ...rest } = file;
   const result = readDrill(stringify({ ...rest, roles, variation }), 'test.yaml');
   expect(result.ok ? [] : result.error.map((problem) => problem.path)).toContain(path);
 });

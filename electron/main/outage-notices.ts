@@ -1,9 +1,9 @@
-/** Selects the troubles of monitored clusters that need a desktop notification. */
+/** Selects the alerts of monitored clusters that need a desktop notification. */
 
 import { isOutage } from '../../cluster/api/remote/connection-rules.ts';
 import type { MonitoredCluster } from '../../cluster/api/remote/connections.ts';
 
-/** A later probe must confirm a trouble, so that an election causes no notification. */
+/** A later probe must confirm an alert, so that an election causes no notification. */
 const confirmationMs = 1_500;
 
 export class OutageNotices {

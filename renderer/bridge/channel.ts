@@ -12,6 +12,7 @@ import {
 import { closeCodes, protocolVersion } from '../../cluster/api/protocol.ts';
 import type { View } from '../../cluster/api/views.ts';
 import { unreachable } from '../../cluster/base/assert.ts';
+import { released } from '../../cluster/base/released-names.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { restoreMessages } from '../../cluster/i18n/envelope.ts';
@@ -186,8 +187,11 @@ export class Channel {
       case 'gap':
         this.#options.listener.updatesDropped();
         return this.#subscriptions.update(message, null);
-      case 'trouble':
-        return this.#subscriptions.update(message, { kind: 'trouble', failure: toFailure(message.error) });
+      case released.serverMessage.viewError:
+        return this.#subscriptions.update(message, {
+          kind: released.serverMessage.viewError,
+          failure: toFailure(message.error),
+        });
       // These errors have no request id, so there is no caller to notify.
       case 'error':
         return;

@@ -1,6 +1,7 @@
 /** Keeps server subscriptions in sync with what the current state needs. */
 import type { View } from '../../cluster/api/views.ts';
 import { unreachable } from '../../cluster/base/assert.ts';
+import { released } from '../../cluster/base/released-names.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { selectAbilities } from '../store/abilities.ts';
 import type { Action } from '../store/action.ts';
@@ -91,7 +92,7 @@ export function syncSubscriptions(options: {
 }
 
 function updateActions(view: View, update: ViewUpdate, atMs: number): readonly Action[] {
-  if (update.kind === 'trouble') return failureActions(view, update);
+  if (update.kind === released.serverMessage.viewError) return failureActions(view, update);
   const { content } = update;
   switch (content.view) {
     case 'ensemble':
@@ -136,7 +137,7 @@ function updateActions(view: View, update: ViewUpdate, atMs: number): readonly A
 
 function failureActions(
   view: View,
-  { failure }: Extract<ViewUpdate, { kind: 'trouble' }>,
+  { failure }: Extract<ViewUpdate, { kind: typeof released.serverMessage.viewError }>,
 ): readonly Action[] {
   switch (view.kind) {
     case 'znode':

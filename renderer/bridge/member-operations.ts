@@ -1,4 +1,6 @@
 /** Operations on members, links, ensemble settings and the running drill. */
+
+import { released } from '../../cluster/base/released-names.ts';
 import type { Groups } from '../format/groups.ts';
 import type { MemberOperation } from '../store/operation.ts';
 import { selectMembers } from '../store/selectors.ts';
@@ -31,7 +33,7 @@ export function memberOperations(options: {
         return channel.command('action.run', { action: { kind: 'snapshot', member } });
       case 'replace':
         // Runs in the background. Progress appears in the timeline and in cluster health.
-        return channel.command('change.begin', { change: { kind: 'replace', member } });
+        return channel.command(released.command.changeStart, { change: { kind: 'replace', member } });
       case 'campaign':
         return channel.command('action.run', { action: { kind: 'campaign', member } });
       default:

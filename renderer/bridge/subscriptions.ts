@@ -1,13 +1,14 @@
 /** Live view subscriptions. They restart after a reconnect or a missed message. */
 import type { ClientMessage } from '../../cluster/api/messages.ts';
 import type { View, ViewDelta, ViewSnapshot } from '../../cluster/api/views.ts';
+import { released } from '../../cluster/base/released-names.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import type { Failure } from '../store/failure.ts';
 
 export type ViewUpdate =
   | { readonly kind: 'snapshot'; readonly content: ViewSnapshot }
   | { readonly kind: 'delta'; readonly content: ViewDelta }
-  | { readonly kind: 'trouble'; readonly failure: Failure };
+  | { readonly kind: typeof released.serverMessage.viewError; readonly failure: Failure };
 
 interface Subscription {
   readonly view: () => View;
@@ -69,7 +70,7 @@ export class Subscriptions {
 
   /** Ignores ids that do not belong to a subscription. */
   reportFailure(id: number, failure: Failure): void {
-    this.#findById(id)?.listener({ kind: 'trouble', failure });
+    this.#findById(id)?.listener({ kind: released.serverMessage.viewError, failure });
   }
 
   #findById(id: number): Subscription | null {

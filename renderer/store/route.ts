@@ -2,10 +2,11 @@
 
 import { engineName } from '../../cluster/api/engine/engine-schemas.ts';
 import type { EngineName } from '../../cluster/api/engine/engines.ts';
+import { released } from '../../cluster/base/released-names.ts';
 import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
-export const recoveryMethods = ['assemble', 'members', 'force', 'refound'] as const;
+export const recoveryMethods = ['assemble', 'members', 'force', released.rebuild.method] as const;
 export type RecoveryMethodName = (typeof recoveryMethods)[number];
 
 /** The subtree to restore to its state just before the decimal zxid `before`. */

@@ -1,5 +1,6 @@
 /** Schemas for drills and for runs in progress. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { apiMessages } from '../../i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
 import { engineName } from '../engine/engine-schemas.ts';
@@ -29,12 +30,12 @@ export type Diagnosis = z.infer<typeof diagnosis>;
 export const unsafeKind = z.enum([
   'forcedWithQuorum',
   'emptyVoter',
-  'wipedWithoutArchive',
-  'cutLogWithPeer',
+  released.unsafeAction.deletedWithoutArchive,
+  released.unsafeAction.truncatedRecoverableLog,
   'divergentSource',
   'twoVotersDown',
   'restartedAll',
-  'restoredWithoutBump',
+  released.unsafeAction.rebuiltWithoutNewEpoch,
   'forcedWithoutFence',
   'copiedDirectory',
   'stoppedWithoutQuorum',
@@ -126,7 +127,7 @@ export const drillSummary = practiceStats.extend({
   /** From the time that an experienced operator needs to recover, to the time limit. */
   duration: z.object({ parMs: z.number(), limitMs: z.number() }).optional(),
   level: z.number(),
-  mode: z.enum(['active', 'passive']),
+  mode: z.enum([released.drillMode.automatic, released.drillMode.manual]),
   /** `built-in`, or the path of the drill file. */
   origin: z.string(),
   /** The real incidents that the drill is based on. */
@@ -231,7 +232,7 @@ const drillProgress = z.object({
   drill: z.string(),
   title: localText,
   level: z.number(),
-  mode: z.enum(['active', 'passive']),
+  mode: z.enum([released.drillMode.automatic, released.drillMode.manual]),
   autopilot: z.boolean(),
   operator: drillOperator,
   unassisted: z.boolean(),
@@ -299,7 +300,7 @@ const drillProgress = z.object({
   conditions: z.array(successCondition),
   /** The points that `drill.doctor` would cost now. */
   doctorPrice: z.number(),
-  /** The points that `site.repair` would cost now if it repaired anything: `configuration`, another component, or any without a target. */
+  /** The points that `component.repair` would cost now if it repaired anything: `configuration`, another component, or any without a target. */
   repairPrices: z.object({
     configuration: z.number(),
     other: z.number(),

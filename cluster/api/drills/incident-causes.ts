@@ -1,16 +1,17 @@
 /** The root causes that an operator can select in the diagnosis of a drill. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { byImplementation } from '../engine/engines.ts';
 
 /** Root causes by layer. Every drill of an engine offers the same list, so that it does not reveal the answer. */
 export const causesByLayer = {
   process: [
-    'processEnded',
+    released.cause.processTerminated,
     'processPaused',
     'starved',
     'outOfMemory',
-    'plannedWork',
+    released.cause.plannedMaintenance,
     'failoverControllerDown',
   ],
   network: [
@@ -27,8 +28,8 @@ export const causesByLayer = {
     'diskFailing',
     'diskSlow',
     'permissionDenied',
-    'damagedLog',
-    'damagedSnapshot',
+    released.cause.corruptLog,
+    released.cause.corruptSnapshot,
     'directoryLost',
     'filesDeleted',
     'writesLost',
@@ -37,10 +38,10 @@ export const causesByLayer = {
     'staleQuorum',
   ],
   control: [
-    'clockWrong',
-    'wrongConfiguration',
+    released.cause.clockSkew,
+    released.cause.misconfiguration,
     'wrongMembership',
-    'removedMemberBack',
+    released.cause.removedMemberRunning,
     'zxidBehindClients',
     'splitBrain',
   ],
@@ -58,18 +59,18 @@ export type IncidentCause = z.infer<typeof incidentCause>;
 
 /** Takes a drill's answer. Planned work has no incident to declare and no root cause to find. */
 export function isPlannedWork({ cause }: { readonly cause: IncidentCause }): boolean {
-  return cause === 'plannedWork';
+  return cause === released.cause.plannedMaintenance;
 }
 
 /** For an answer, the other causes that describe the same incident and are accepted in every drill. */
 export const equivalentCauses: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>> = {
   starved: ['outOfMemory'],
   outOfMemory: ['starved'],
-  unresolvableHost: ['wrongConfiguration'],
-  permissionDenied: ['diskFailing', 'wrongConfiguration'],
+  unresolvableHost: [released.cause.misconfiguration],
+  permissionDenied: ['diskFailing', released.cause.misconfiguration],
   directoryLost: ['filesDeleted'],
-  writesLost: ['damagedLog'],
-  wrongMembership: ['wrongConfiguration'],
+  writesLost: [released.cause.corruptLog],
+  wrongMembership: [released.cause.misconfiguration],
   zxidBehindClients: ['oldBackup'],
 };
 
@@ -93,7 +94,14 @@ const absentCauses = byImplementation<readonly IncidentCause[]>({
     'splitBrain',
     'staleQuorum',
   ],
-  zookeeper: ['starved', 'diskFailing', 'diskSlow', 'clockWrong', 'removedMemberBack', 'applyStalled'],
+  zookeeper: [
+    'starved',
+    'diskFailing',
+    'diskSlow',
+    released.cause.clockSkew,
+    released.cause.removedMemberRunning,
+    'applyStalled',
+  ],
 });
 
 /** The causes to choose from. A custom drill may have any `answer`, so it is always among them. */

@@ -1,4 +1,6 @@
 /** The autopilot policies that each engine supports. */
+
+import { released } from '../../base/released-names.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { type Capability, unavailableReason } from '../engine/engine-capabilities.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -6,8 +8,8 @@ import type { AutopilotPolicy } from './autopilot.ts';
 
 const requiredCapabilities: Partial<Record<AutopilotPolicy, Capability>> = {
   replaceLost: 'membership',
-  mendDiverged: 'membership',
-  leaveSickDisk: 'memberActions',
+  [released.policy.replaceDiverged]: 'membership',
+  [released.policy.drainSlowDisk]: 'memberActions',
   readOnlyWhenFull: 'settings',
   applySettings: 'settings',
 };

@@ -3,6 +3,7 @@
  * before it starts, so that it can be resumed after a supervisor crash.
  */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { apiError } from '../errors.ts';
 import { member } from '../member-id.ts';
@@ -40,7 +41,7 @@ export const changeStep = z.enum([
   /** Transfers leadership away from the member. */
   'handOver',
   /** Removes the old incarnation from the membership. Requires quorum. */
-  'removeSeat',
+  released.changeStep.removeMember,
   'stopProcess',
   /** The data directory is moved aside, never deleted. */
   'archive',

@@ -1,5 +1,6 @@
 /** API commands for the ensemble, its members and its settings. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { timelineEvent } from '../history/timeline.ts';
 import { member } from '../member-id.ts';
 import { autopilotPolicy, autopilotView } from './autopilot.ts';
@@ -92,7 +93,7 @@ export const ensembleCommands = {
     input: z.object({ change: changeRequest.nullable() }),
     output: changePlan,
   },
-  'change.begin': {
+  [released.command.changeStart]: {
     description:
       'Starts to add, promote, remove or replace a member. The ensemble’s `change` shows the progress.',
     access: 'write',
@@ -108,7 +109,7 @@ export const ensembleCommands = {
     input: z.object({}),
     output: ensembleChange,
   },
-  'change.abandon': {
+  [released.command.changeAbort]: {
     description: 'Abandons a failed or interrupted membership change.',
     access: 'write',
     drill: { isScriptable: true },

@@ -1,10 +1,11 @@
 /** API commands for fault injection. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
 import { znodePath } from '../tree/znode.ts';
 import { directedLink, directedLinksMax, faultPlan, faultSchedule, scheduleView } from './fault-plans.ts';
-import { faultRecord, faultRequest, healReport, siteRepair } from './faults.ts';
+import { componentRepair, faultRecord, faultRequest, healReport } from './faults.ts';
 
 const memberWrite = {
   access: 'write',
@@ -77,13 +78,13 @@ export const faultCommands = {
     ...memberWrite,
     drill: { isScriptable: true },
   },
-  'site.repair': {
+  [released.command.componentRepair]: {
     description:
       'Repairs links, client links, a disk, a clock or a configuration, or ends a load or a removed member’s process.',
     access: 'write',
     drill: { isScriptable: true, changesServerFiles: true },
     timeoutMinutes: 3,
-    input: siteRepair,
+    input: componentRepair,
     output: z.object({ mended: z.array(displayText) }),
   },
   'faultSchedule.start': {

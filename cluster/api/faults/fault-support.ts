@@ -1,5 +1,6 @@
 /** The fault kinds and settings that each engine supports. The server, the CLI and the console share this table. */
 
+import { released } from '../../base/released-names.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
 import { zookeeperFaultsMessages as messages } from '../../i18n/messages/zookeeper-faults.en.ts';
 import { aliasesOfSetting, standardFaultKind, standardName } from '../aliases.ts';
@@ -43,7 +44,7 @@ const unavailable = byImplementation<Unavailable>({
         choices: ['dataPermissions'],
         reason: messages.raftHasWriteErrors,
       },
-      { kind: 'tearTail', name: 'how', reason: messages.raftHasWriteErrors },
+      { kind: released.fault.tornWrite, name: 'how', reason: messages.raftHasWriteErrors },
       { kind: 'misconfigure', name: 'name', reason: messages.raftHasNoZooCfg },
       { kind: 'misconfigure', name: 'value', reason: messages.raftHasNoZooCfg },
     ],
@@ -52,13 +53,13 @@ const unavailable = byImplementation<Unavailable>({
     kinds: {
       starve: messages.needsInstrumentation,
       crashAt: messages.needsInstrumentation,
-      spoilApply: messages.needsInstrumentation,
+      [released.fault.disruptApply]: messages.needsInstrumentation,
       slowDisk: messages.needsFileSystem,
       writeErrors: messages.needsFileSystem,
-      lieAboutSync: messages.needsFileSystem,
+      [released.fault.ignoreFsync]: messages.needsFileSystem,
       skewClock: messages.needsClock,
-      misuseMembership: messages.needsMembership,
-      zombie: messages.needsMembership,
+      [released.fault.addInvalidMember]: messages.needsMembership,
+      [released.fault.startRemovedMember]: messages.needsMembership,
     },
     settings: [
       { kind: 'flipBits', name: 'part', choices: ['hardState'], reason: messages.hasEpochFiles },

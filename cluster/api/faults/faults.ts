@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { apiMessages } from '../../i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
@@ -78,9 +79,13 @@ export const fault = z.discriminatedUnion('kind', [
   /** Partitions the targets from all other members. */
   z.object({ kind: z.literal('partition') }),
   /** Drops frames sent to or from the targets. */
-  z.object({ kind: z.literal('cutOneWay'), direction: z.enum(['to', 'from']).default('to'), peers }),
+  z.object({
+    kind: z.literal(released.fault.oneWayPartition),
+    direction: z.enum(['to', 'from']).default('to'),
+    peers,
+  }),
   /** Cuts only the links between the targets and `peers`. Null creates a ring of majorities. */
-  z.object({ kind: z.literal('cutPartly'), peers }),
+  z.object({ kind: z.literal(released.fault.partialPartition), peers }),
   /** Delays frames. */
   z.object({
     kind: z.literal('delayLinks'),
@@ -126,7 +131,7 @@ export const fault = z.discriminatedUnion('kind', [
   }),
   /** Simulates a write to the log that a power failure or a full disk has interrupted. */
   z.object({
-    kind: z.literal('tearTail'),
+    kind: z.literal(released.fault.tornWrite),
     how: z
       .enum(['lastRecord', 'logHeader'])
       .default('lastRecord')
@@ -147,7 +152,7 @@ export const fault = z.discriminatedUnion('kind', [
   }),
   /** fsync succeeds without persisting data. Power fails after `powerCutAfterMs`, unless null. */
   z.object({
-    kind: z.literal('lieAboutSync'),
+    kind: z.literal(released.fault.ignoreFsync),
     powerCutAfterMs: milliseconds.nullable().default(2_000),
     leave,
   }),
@@ -199,14 +204,14 @@ export const fault = z.discriminatedUnion('kind', [
   }),
   /** `unreachable` adds a voter at an unused address; `twice` adds an existing member again. */
   z.object({
-    kind: z.literal('misuseMembership'),
-    how: z.enum(['unreachable', 'twice']).default('unreachable'),
+    kind: z.literal(released.fault.addInvalidMember),
+    how: z.enum(['unreachable', released.invalidMember.duplicate]).default('unreachable'),
   }),
   /** Starts a process on a removed member's data directory. The target is its former id. */
-  z.object({ kind: z.literal('zombie') }),
+  z.object({ kind: z.literal(released.fault.startRemovedMember) }),
   /** `stall` stops applying entries until the process exits; `skip` drops the next znode writes. */
   z.object({
-    kind: z.literal('spoilApply'),
+    kind: z.literal(released.fault.disruptApply),
     how: z.enum(['stall', 'skip']).default('stall'),
     entries: z.number().int().min(1).max(1_000).default(1),
     /** The subtree whose writes are skipped. */
@@ -284,10 +289,18 @@ export const loadClientPattern = /^(?:0x[\da-fA-F]{1,16}|\/.+)$/;
 
 /**
  * Simulates an on-site repair, such as reconnecting a cable or freeing disk space. It heals any fault of that
- * category, so the operator need not know what was injected. `strays` stops removed members.
+ * category, so the operator need not know what was injected. `removedMembers` stops removed members.
  */
-export const siteRepair = z.object({
-  what: z.enum(['links', 'clientLinks', 'disk', 'clock', 'configuration', 'load', 'strays']),
+export const componentRepair = z.object({
+  what: z.enum([
+    'links',
+    'clientLinks',
+    'disk',
+    'clock',
+    'configuration',
+    'load',
+    released.component.removedMembers,
+  ]),
   /** Null repairs all members. */
   member: member.nullable().default(null),
   client: z
@@ -299,7 +312,7 @@ export const siteRepair = z.object({
       'Restricts `load` to the application that has this session, such as `0x1a`, or writes this znode.',
     ),
 });
-export type SiteRepair = z.infer<typeof siteRepair>;
+export type ComponentRepair = z.infer<typeof componentRepair>;
 
 /** A possibly unsafe manual change to a stopped member's files. Available only in drills. */
 export const directoryAction = z.object({

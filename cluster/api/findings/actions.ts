@@ -5,7 +5,7 @@ import { shellQuote } from '../../base/command-text.ts';
 import { type DisplayText, joinText } from '../../i18n/message.ts';
 import { adviceMessages } from '../../i18n/messages/advice.en.ts';
 import { standardName, valueAliases } from '../aliases.ts';
-import type { SiteRepair } from '../faults/faults.ts';
+import type { ComponentRepair } from '../faults/faults.ts';
 
 export type FindingAction =
   | { readonly kind: 'start' | 'resume' | 'restart' | 'campaign' | 'promote'; readonly member: number }
@@ -16,7 +16,7 @@ export type FindingAction =
   | { readonly kind: 'enablePreVote' | 'addVoter' | 'finishChange' }
   | { readonly kind: 'recover' | 'rebuild' | 'restoreBackup' | 'restoreZnodes' }
   /** Removes the injected faults of one component. */
-  | { readonly kind: 'repair'; readonly what: SiteRepair['what']; readonly member: number | null }
+  | { readonly kind: 'repair'; readonly what: ComponentRepair['what']; readonly member: number | null }
   /** Sends the current member addresses to the workload's clients. */
   | { readonly kind: 'refreshClients' }
   | { readonly kind: 'viewLog'; readonly member: number; readonly index: number | null }

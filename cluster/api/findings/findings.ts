@@ -5,13 +5,14 @@
 
 import { durationText } from '../../base/duration-text.ts';
 import { majorityOf } from '../../base/majority.ts';
+import { released } from '../../base/released-names.ts';
 import { type DisplayText, joinText, termText } from '../../i18n/message.ts';
 import { adviceMessages } from '../../i18n/messages/advice.en.ts';
 import { healthMessages } from '../../i18n/messages/health.en.ts';
 import type { EngineName } from '../engine/engines.ts';
 import type { EnsembleView } from '../ensemble/ensemble.ts';
 import { settingNames } from '../ensemble/setting-names.ts';
-import type { SiteRepair } from '../faults/faults.ts';
+import type { ComponentRepair } from '../faults/faults.ts';
 import { type Impact, impacts, type PageName } from '../runbook/runbook.ts';
 import type { FindingAction, Remedy } from './actions.ts';
 import type { Health, HealthReason } from './health.ts';
@@ -46,7 +47,7 @@ interface Row<Finding> extends Wording<Finding>, Partial<Record<EngineName, Part
 
 const advise = (advice: DisplayText, ...actions: readonly FindingAction[]): Remedy => ({ advice, actions });
 
-function repair(what: SiteRepair['what'], member: number | null = null): FindingAction {
+function repair(what: ComponentRepair['what'], member: number | null = null): FindingAction {
   return { kind: 'repair', what, member };
 }
 
@@ -209,7 +210,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     text: ({ member }) => healthMessages.memberPaused({ member }),
     remedy: ({ member }) => advise(adviceMessages.resume, { kind: 'resume', member }),
   },
-  memberSilent: {
+  [released.finding.memberUnresponsive]: {
     impact: 'members',
     text: ({ member, silentMs, isLeader, wasLeader }) =>
       healthMessages[
@@ -238,7 +239,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     remedy: ({ member }) =>
       advise(adviceMessages.restart, { kind: 'restart', member }, { kind: 'viewLog', member, index: null }),
   },
-  diskTrouble: {
+  [released.finding.diskError]: {
     impact: 'members',
     hasOwnEvent: true,
     text: ({ member, disk }) =>
@@ -269,7 +270,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       advise(adviceMessages.checkSlowDisk, ...transferFrom(member, ensemble), repair('disk', member)),
     zookeeper: { remedy: ({ member }) => advise(adviceMessages.moveDataLogDir, repair('disk', member)) },
   },
-  linkDead: {
+  [released.finding.linkDown]: {
     impact: 'members',
     text: ({ members, silentMs }) =>
       healthMessages.linkDead({ members: joinText(members, ' and '), duration: durationText(silentMs) }),
@@ -326,7 +327,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     text: ({ member }) => healthMessages.memberRepairing({ member }),
     remedy: () => advise(adviceMessages.awaitCatchUp),
   },
-  clockOff: {
+  [released.finding.clockSkew]: {
     impact: 'members',
     text: ({ member, offsetMs }) =>
       offsetMs > 0
@@ -341,10 +342,13 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       advise(adviceMessages.startOrRemove, ...withQuorum(ensemble, { kind: 'remove', member })),
     zookeeper: { remedy: () => advise(adviceMessages.checkServerLists) },
   },
-  removedKnocks: {
+  [released.finding.removedMemberRunning]: {
     impact: 'members',
     text: ({ member, heardBy }) => healthMessages.removedMemberRunning({ member, peers: heardBy.join(', ') }),
-    remedy: () => advise(adviceMessages.stopRemovedMember, repair('strays'), { kind: 'refreshClients' }),
+    remedy: () =>
+      advise(adviceMessages.stopRemovedMember, repair(released.component.removedMembers), {
+        kind: 'refreshClients',
+      }),
   },
   changeUnfinished: {
     impact: 'members',
@@ -364,7 +368,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       healthMessages.sessionsExpiring({ expired, duration: durationText(withinMs), remaining: left }),
     remedy: () => advise(adviceMessages.checkClients, { kind: 'viewSessions' }, repair('clientLinks')),
   },
-  znodesGone: {
+  [released.finding.znodesDeleted]: {
     impact: 'clients',
     text: ({ before, left }) => healthMessages.massDeletion({ deleted: before - left, total: before }),
     remedy: () => advise(adviceMessages.restoreZnodes, { kind: 'restoreZnodes' }),
@@ -375,7 +379,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     remedy: (_, ensemble) => advise(adviceMessages.addVoter, ...withQuorum(ensemble, { kind: 'addVoter' })),
     zookeeper: { remedy: () => advise(adviceMessages.checkServerLists) },
   },
-  learnerWaits: {
+  [released.finding.learnerNotPromoted]: {
     impact: 'nothing',
     text: ({ member }) => healthMessages.learnerNotPromoted({ member }),
     remedy: ({ member }, ensemble) =>
@@ -489,7 +493,7 @@ export function remedyFor(finding: HealthReason, ensemble: RemedyContext): Remed
 
 /** Without an engine, it is the page that applies to every local ensemble. */
 export function runbookPageOf(finding: HealthReason, engine?: EngineName): PageName {
-  return finding.kind === 'diskTrouble' && finding.disk === 'failing'
+  return finding.kind === released.finding.diskError && finding.disk === 'failing'
     ? 'failing-disk'
     : localPageOf(finding.kind, engine);
 }

@@ -3,6 +3,7 @@
  * `findings.ts` has the text, advice and runbook page of each kind.
  */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { displayText } from '../display-text.ts';
 
 const member = z.number();
@@ -55,7 +56,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('memberPaused'), member }),
   z.object({
-    kind: z.literal('memberSilent'),
+    kind: z.literal(released.finding.memberUnresponsive),
     member,
     silentMs: z.number(),
     /** True if the unresponsive member is the leader and other members still follow it. */
@@ -80,7 +81,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** A one-way failure: `to` receives nothing from `from`. */
   z.object({ kind: z.literal('linkCut'), from: member, to: member, silentMs: z.number() }),
   /** A failure in both directions. */
-  z.object({ kind: z.literal('linkDead'), members: z.array(member), silentMs: z.number() }),
+  z.object({ kind: z.literal(released.finding.linkDown), members: z.array(member), silentMs: z.number() }),
   z.object({
     kind: z.literal('linkSlow'),
     members: z.array(member),
@@ -93,7 +94,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** Each group contains members that can reach each other. */
   z.object({ kind: z.literal('partitioned'), groups: z.array(z.array(member)) }),
 
-  z.object({ kind: z.literal('diskTrouble'), member, disk: z.enum(['full', 'failing']) }),
+  z.object({ kind: z.literal(released.finding.diskError), member, disk: z.enum(['full', 'failing']) }),
   z.object({
     kind: z.literal('slowDisk'),
     member,
@@ -110,12 +111,12 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** Removed by a forced recovery and not yet replaced. */
   z.object({ kind: z.literal('memberLost'), member }),
   /** `offsetMs` is positive if the member's clock is ahead. */
-  z.object({ kind: z.literal('clockOff'), member, offsetMs: z.number() }),
+  z.object({ kind: z.literal(released.finding.clockSkew), member, offsetMs: z.number() }),
 
   /** A configured voter that has no process but still counts toward the quorum size. */
   z.object({ kind: z.literal('voterUnknown'), member, voters: z.number() }),
   /** A removed member is still running and has contacted the members in `heardBy`. */
-  z.object({ kind: z.literal('removedKnocks'), member, heardBy: z.array(member) }),
+  z.object({ kind: z.literal(released.finding.removedMemberRunning), member, heardBy: z.array(member) }),
   /** An incomplete membership change is waiting for the operator. */
   z.object({ kind: z.literal('changeUnfinished'), change: z.string(), member }),
 
@@ -136,12 +137,12 @@ export const healthReason = z.discriminatedUnion('kind', [
   }),
 
   /** Many persistent znodes were deleted within seconds. */
-  z.object({ kind: z.literal('znodesGone'), before: z.number(), left: z.number() }),
+  z.object({ kind: z.literal(released.finding.znodesDeleted), before: z.number(), left: z.number() }),
 
   /** An even number of voters tolerates no more failures than one voter fewer. */
   z.object({ kind: z.literal('evenVoters'), voters: z.number() }),
   /** A learner has not been promoted for some time. */
-  z.object({ kind: z.literal('learnerWaits'), member }),
+  z.object({ kind: z.literal(released.finding.learnerNotPromoted), member }),
   /** Changed settings take effect at the member's next start. */
   z.object({ kind: z.literal('restartPending'), member, settings: z.array(z.string()) }),
 ]);

@@ -1,4 +1,6 @@
 /** The table of timeline events: the text and the classification of each kind. */
+
+import { released } from '../../base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '../../i18n/message.ts';
 import { timelineMessages as messages } from '../../i18n/messages/timeline.en.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -105,20 +107,24 @@ const events = {
   healed: { text: () => messages.healed, chart: 'other' },
   faultInjected: { text: ({ facts }) => messages.faultInjected(faultParameters(facts)), chart: 'other' },
   faultHealed: { text: ({ facts }) => messages.faultHealed(faultParameters(facts)), chart: 'other' },
-  faultStuck: { text: ({ facts }) => messages.healFailed(faultParameters(facts)) },
+  [released.event.healFailed]: { text: ({ facts }) => messages.healFailed(faultParameters(facts)) },
   faultsCleared: { text: () => messages.faultsCleared, chart: 'other' },
   healthChanged: { text: healthText, isPublic: true },
   znodeCreated: { text: () => messages.znodeCreated, isPublic: true },
   znodeChanged: { text: () => messages.znodeChanged, isPublic: true },
   znodeDeleted: { text: () => messages.znodeDeleted, isPublic: true },
-  tailCut: { text: ofMember(messages.tornWriteTruncated), source: 'member' },
+  [released.event.logTruncated]: { text: ofMember(messages.tornWriteTruncated), source: 'member' },
   membershipChanged: {
     text: ofMember(messages.membershipChanged),
     source: 'member',
     isPublic: true,
     isRedundant: true,
   },
-  changeBegun: { text: ofMember(messages.changeStarted), isPublic: true, chart: 'instant' },
+  [released.event.changeStarted]: {
+    text: ofMember(messages.changeStarted),
+    isPublic: true,
+    chart: 'instant',
+  },
   changeFinished: {
     text: ofMember(messages.changeFinished),
     isPublic: true,
@@ -129,23 +135,31 @@ const events = {
   changeInterrupted: { text: ofMember(messages.changeInterrupted), isPublic: true },
   changeAbandoned: { text: ofMember(messages.changeAborted), isPublic: true },
   directoryChanged: { text: ofMember(messages.directoryChanged), isPublic: true },
-  recoveryBegun: { text: ofMember(messages.recoveryStarted), isPublic: true, chart: 'instant' },
+  [released.event.recoveryStarted]: {
+    text: ofMember(messages.recoveryStarted),
+    isPublic: true,
+    chart: 'instant',
+  },
   recoveryStep: {
     text: ({ member, facts }) => (recoverySteps.get(facts['step']) ?? messages.recoveryStarted)({ member }),
     isPublic: true,
   },
   recoveryFinished: { text: ofMember(messages.recoveryFinished), isPublic: true, chart: 'instant' },
   recoveryFailed: { text: ofMember(messages.recoveryFailed), isPublic: true },
-  refoundingBegun: { text: () => messages.rebuildStarted, isPublic: true },
-  refoundingFinished: { text: () => messages.rebuildFinished, isPublic: true },
-  refoundingFailed: { text: () => messages.rebuildFailed, isPublic: true },
+  [released.event.rebuildStarted]: { text: () => messages.rebuildStarted, isPublic: true },
+  [released.event.rebuildFinished]: { text: () => messages.rebuildFinished, isPublic: true },
+  [released.event.rebuildFailed]: { text: () => messages.rebuildFailed, isPublic: true },
   leadershipTransferred: {
     text: ofMember(messages.leadershipTransferred),
     source: 'member',
     isPublic: true,
     chart: 'instant',
   },
-  transferGivenUp: { text: ofMember(messages.transferAborted), source: 'member', isPublic: true },
+  [released.event.transferAborted]: {
+    text: ofMember(messages.transferAborted),
+    source: 'member',
+    isPublic: true,
+  },
   snapshotTaken: { text: ofMember(messages.snapshotTaken), source: 'member' },
   snapshotFailed: { text: ofMember(messages.snapshotFailed), source: 'member' },
   snapshotInstalled: { text: ofMember(messages.snapshotInstalled), source: 'member', isInReport: true },
@@ -209,13 +223,13 @@ const events = {
   applicationActiveChanged: {
     text: ({ facts }) => activeProcessText(facts['application'], facts['process']),
   },
-  troubleFound: {
+  [released.event.alertRaised]: {
     text: ({ finding }, engine) =>
       finding === undefined ? messages.alertRaised : findingText(finding, engine),
   },
-  defectFound: { text: () => messages.internalError, isPublic: true },
+  [released.event.internalError]: { text: () => messages.internalError, isPublic: true },
   autopilotActed: { text: ({ member, facts }) => autopilotActionText(facts['act'], member) },
-  autopilotNeedsPerson: {
+  [released.event.autopilotEscalated]: {
     text: ({ finding }, engine) =>
       finding === undefined
         ? messages.needsOperator

@@ -1,5 +1,6 @@
 /** Schemas for member and workload time series. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { timelineEvent } from './timeline.ts';
 
 /** Durations are in milliseconds, sizes in bytes, and rates per second. */
@@ -40,7 +41,7 @@ export const clientMetrics = [
   'clientWrites',
   'clientReads',
   /** Operations that failed or have no known outcome. */
-  'clientTroubles',
+  released.metric.clientFailures,
   'clientWriteP50',
   'clientWriteP99',
   'clientWriteP999',

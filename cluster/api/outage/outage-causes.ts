@@ -1,4 +1,5 @@
 /** The causes of a ZooKeeper outage that Muster recognizes in logs and other files. */
+import { released } from '../../base/released-names.ts';
 
 export const outageCauses = [
   'deletedFiles',
@@ -10,8 +11,8 @@ export const outageCauses = [
   'duplicateId',
   'invalidConfiguration',
   'emptyTransactionLog',
-  'damagedLog',
-  'damagedSnapshot',
+  released.cause.corruptLog,
+  released.cause.corruptSnapshot,
   'missingSnapshot',
   'inconsistentEpochs',
   'incompatibleClient',

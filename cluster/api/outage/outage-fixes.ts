@@ -1,4 +1,6 @@
 /** The fixes for each cause of an outage. The diagnosis selects one, and the cause's runbook page lists them all. */
+
+import { released } from '../../base/released-names.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { fixMessages } from '../../i18n/messages/fix.en.ts';
 import type { OutageCause } from './outage-causes.ts';
@@ -221,12 +223,12 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'invalidConfiguration' },
   ],
   emptyTransactionLog: [{ name: 'emptyTransactionLog' }],
-  damagedLog: [
+  [released.cause.corruptLog]: [
     { name: 'damagedWhileServing' },
     { name: 'logGap' },
-    { name: 'damagedLog', others: ['orDisposable'] },
+    { name: released.cause.corruptLog, others: ['orDisposable'] },
   ],
-  damagedSnapshot: [{ name: 'damagedSnapshot', others: ['orDisposable'] }],
+  [released.cause.corruptSnapshot]: [{ name: released.cause.corruptSnapshot, others: ['orDisposable'] }],
   missingSnapshot: [
     { name: 'upgradeWithoutSnapshot' },
     { name: 'missingSnapshot', others: ['orResynchronize', 'orDisposable'] },

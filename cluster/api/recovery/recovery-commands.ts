@@ -1,5 +1,6 @@
 /** API commands for manual recovery. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { directoryAction } from '../faults/faults.ts';
 import { member } from '../member-id.ts';
@@ -26,7 +27,7 @@ const serverRecovery = copiesComparison.extend({
 });
 
 export const recoveryCommands = {
-  'recovery.survey': {
+  [released.command.recoveryInspect]: {
     description: 'Reads every member’s data directory. Members may be running.',
     access: 'read',
     drill: { isScriptable: true },
@@ -42,7 +43,7 @@ export const recoveryCommands = {
     input: z.object({ survivor: member.nullable() }),
     output: recoveryPreview,
   },
-  'recovery.planRefounding': {
+  [released.command.recoveryPlanRebuild]: {
     description: 'Previews a rebuild of the ensemble from a backup.',
     access: 'read',
     drill: { isScriptable: true },
@@ -50,7 +51,7 @@ export const recoveryCommands = {
     input: rebuildSource,
     output: rebuildSummary,
   },
-  'recovery.refound': {
+  [released.command.recoveryRebuild]: {
     description: 'Rebuilds the ensemble from a backup, as planned, and waits for a leader.',
     access: 'write',
     drill: { isScriptable: true, changesServerFiles: true },
@@ -71,7 +72,7 @@ export const recoveryCommands = {
     input: z.object({ about: manualConfirmation.shape.about, given: z.boolean() }),
     output: z.null(),
   },
-  'directory.act': {
+  [released.command.directoryModify]: {
     description: 'Changes a stopped member’s files, without safety checks. Only in drills.',
     access: 'write',
     drill: { isScriptable: true, changesServerFiles: true },

@@ -1,6 +1,7 @@
 /** API commands for ACLs, znode history and the console's authentication. */
 
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { decimalId, encodedBytes } from '../bytes.ts';
 import { logOperation } from '../history/log.ts';
 import { singleWriteResult, undoOption } from './write-impact.ts';
@@ -83,7 +84,7 @@ export const znodeCommands = {
     input: z.object({ path: znodePath, count: z.number().int().min(1).max(historyChangesMax) }),
     output: znodeHistory,
   },
-  'znode.past': {
+  [released.command.znodeGetAt]: {
     description: 'Returns a znode’s data after a transaction; null if it did not exist.',
     access: 'read',
     drill: { isScriptable: true },

@@ -2,7 +2,9 @@
  * Schemas for the workload: ZooKeeper clients in a separate process that write unique values at a fixed rate.
  * Their per-second results measure the ensemble's availability.
  */
+
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { gameDayMeasurements, leftoverReason } from '../remote/game-day.ts';
 import { applicationName, applicationVerdict, applicationView } from './applications.ts';
@@ -29,7 +31,9 @@ export const workloadRequest = z.object({
    * `members` follows membership changes. `first` keeps the initial list until `workload.refresh`, like a
    * static configuration file.
    */
-  serverList: z.enum(['members', 'first']).default('members'),
+  serverList: z
+    .enum([released.serverList.dynamic, released.serverList.static])
+    .default(released.serverList.dynamic),
   /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
 });

@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { originalName, standardName, valueAliases } from '../../api/aliases.ts';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { durationText } from '../../base/duration-text.ts';
+import { released } from '../../base/released-names.ts';
 import { ok } from '../../base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
@@ -12,10 +13,10 @@ import { table } from '../shared/table.ts';
 const policyDescriptions = {
   restartCrashed: 'restart a crashed member, unless it crashes repeatedly',
   replaceLost: 'replace a member with a missing or unusable data directory (requires quorum)',
-  leaveSickDisk: 'move leadership and clients away from a member with a slow disk',
+  [released.policy.drainSlowDisk]: 'move leadership and clients away from a member with a slow disk',
   readOnlyWhenFull: 'serve read-only clients from a member with a full disk',
   backups: 'maintain a recent, verified backup',
-  mendDiverged: "replace a member whose data differs from the majority's",
+  [released.policy.replaceDiverged]: "replace a member whose data differs from the majority's",
   resumePaused: 'resume paused members',
   restartStalled: 'restart stalled members one at a time',
   applySettings: 'apply pending settings with a rolling restart',

@@ -13,6 +13,7 @@ import type { Finding } from '../../api/findings/health.ts';
 import type { NextStep } from '../../api/recovery/next-step.ts';
 import type { RemoteStatus } from '../../api/remote/remote-status.ts';
 import { durationText } from '../../base/duration-text.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { asTitle } from '../../i18n/message.ts';
@@ -228,7 +229,7 @@ function details(finding: Finding, { members }: EnsembleView): readonly string[]
         ({ client, session, perSecond }) =>
           `${client} (session ${session}) sends ${perSecond} of ${finding.perSecond} requests per second`,
       );
-    case 'diskTrouble':
+    case released.finding.diskError:
     case 'slowDisk':
       return member === undefined ? [] : [`data directory: ${member.dataFolder}`];
     default:

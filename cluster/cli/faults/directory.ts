@@ -1,6 +1,7 @@
 /** `directory`: file operations on a member's data directory, available only in drills. */
 import { Argument, type Command } from 'commander';
 import { type DirectoryAction, directoryAction } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import { ok } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
@@ -36,7 +37,11 @@ export function addDirectoryCommand(program: Command): void {
         options: InstanceOptions & { readonly from?: number },
       ) =>
         withInstance(options, async ({ send }) => {
-          const result = await send('directory.act', { member, act: action, from: options.from ?? null });
+          const result = await send(released.command.directoryModify, {
+            member,
+            act: action,
+            from: options.from ?? null,
+          });
           if (!result.ok) return result;
           printResult(formatOf(options), { human: String(result.value.what), json: result.value });
           return ok(null);

@@ -4,13 +4,14 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { originalName, standardFaultKind, standardName, valueAliases } from '../../api/aliases.ts';
 import { type EngineName, engineNames } from '../../api/engine/engines.ts';
 import {
+  type ComponentRepair,
+  componentRepair,
   type FaultRecord,
   faultRequest,
   type HealReport,
-  type SiteRepair,
-  siteRepair,
 } from '../../api/faults/faults.ts';
 import { hexId } from '../../base/ids.ts';
+import { released } from '../../base/released-names.ts';
 import { ok } from '../../base/result.ts';
 import { parseMember } from '../member/members.ts';
 import {
@@ -193,14 +194,14 @@ function healedText({ healed, stuck, probes }: HealReport): string {
   ].join('\n');
 }
 
-const components = siteRepair.shape.what.options
+const components = componentRepair.shape.what.options
   .map((name) => standardName(valueAliases.component, name))
   .join(', ');
 
-export const componentNamed = (text: string): SiteRepair['what'] | undefined =>
-  siteRepair.shape.what.safeParse(originalName(valueAliases.component, text)).data;
+export const componentNamed = (text: string): ComponentRepair['what'] | undefined =>
+  componentRepair.shape.what.safeParse(originalName(valueAliases.component, text)).data;
 
-function parseComponent(text: string): SiteRepair['what'] {
+function parseComponent(text: string): ComponentRepair['what'] {
   const component = componentNamed(text);
   if (component !== undefined) return component;
   throw new InvalidArgumentError(
@@ -223,12 +224,16 @@ function addRepair(command: Command): void {
     )
     .action(
       async (
-        what: SiteRepair['what'],
+        what: ComponentRepair['what'],
         member: number | undefined,
         { client, ...options }: InstanceOptions & { readonly client?: string },
       ) => {
         await withInstance(options, async ({ send }) => {
-          const repaired = await send('site.repair', { what, member: member ?? null, client });
+          const repaired = await send(released.command.componentRepair, {
+            what,
+            member: member ?? null,
+            client,
+          });
           if (!repaired.ok) return repaired;
           const { mended } = repaired.value;
           const human = mended.length === 0 ? nothingRepairedText(what) : `Repaired: ${mended.join(', ')}.`;
@@ -240,7 +245,7 @@ function addRepair(command: Command): void {
 }
 
 /** Advice for problems that no injected fault caused. */
-const manualAdvice: Readonly<Record<SiteRepair['what'], string>> = {
+const manualAdvice: Readonly<Record<ComponentRepair['what'], string>> = {
   links: 'check for a firewall between the members or an overloaded host',
   clientLinks: 'check the network between the clients and the members',
   disk:
@@ -249,9 +254,9 @@ const manualAdvice: Readonly<Record<SiteRepair['what'], string>> = {
   clock: 'correct the system clock',
   configuration: 'restart the member to reload its configuration',
   load: 'stop the busiest clients, which `muster doctor` lists',
-  strays: 'stop the process that is using an archived data directory',
+  [released.component.removedMembers]: 'stop the process that is using an archived data directory',
 };
 
-function nothingRepairedText(what: SiteRepair['what']): string {
+function nothingRepairedText(what: ComponentRepair['what']): string {
   return `Nothing to repair automatically. If the problem persists, ${manualAdvice[what]}.`;
 }

@@ -1,4 +1,5 @@
 /** `workload start|stop|status|refresh`: clients that measure availability and check consistency. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
 import { applicationTitles, isApplication } from '../../api/workload/applications.ts';
@@ -8,6 +9,7 @@ import {
   workloadProfile,
   workloadRequest,
 } from '../../api/workload/workload.ts';
+import { released } from '../../base/released-names.ts';
 import { ok, type Result } from '../../base/result.ts';
 import {
   type InstanceClient,
@@ -176,7 +178,7 @@ function requestOf(options: StartOptions): WorkloadRequest {
     operationsPerSecond: rate,
     deadlineMs: options.deadline,
     sessionTimeoutMs: options.sessionTimeout,
-    serverList: options.staleServers === true ? 'first' : 'members',
+    serverList: options.staleServers === true ? released.serverList.static : released.serverList.dynamic,
   };
 }
 

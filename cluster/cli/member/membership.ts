@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { ChangePlan, ChangeRequest, EnsembleChange } from '../../api/ensemble/changes.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import {
   type InstanceClient,
@@ -92,7 +93,7 @@ function run(change: ChangeRequest | null, options: ChangeOptions): Promise<void
     const started =
       change === null
         ? await client.send('change.continue', {})
-        : await client.send('change.begin', { change });
+        : await client.send(released.command.changeStart, { change });
     if (!started.ok) return started;
     if (format === 'human') printLine(`${changeTitle(started.value)}:`);
     const steps = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
@@ -143,7 +144,7 @@ function abort(options: ChangeOptions): Promise<void> {
       printResult(format, { human, json: { dryRun: true, plan: plan.value } });
       return ok(null);
     }
-    const aborted = await send('change.abandon', {});
+    const aborted = await send(released.command.changeAbort, {});
     if (!aborted.ok) return aborted;
     const human = `${changeTitle(aborted.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
     printResult(format, { human, json: { change: aborted.value } });

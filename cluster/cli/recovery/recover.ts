@@ -9,6 +9,7 @@ import type {
   RecoveryRefusal,
   RecoverySurvey,
 } from '../../api/recovery/recovery.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { quoteArgument } from '../../control/console-server/invocation.ts';
 import { killOrphanJobs } from '../../control/jobs/job-runner.ts';
@@ -185,7 +186,7 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
       plan === null
         ? send('recovery.planServers', { survivor })
         : send('recovery.runServers', { survivor, plan }),
-    survey: () => send('recovery.survey', {}),
+    survey: () => send(released.command.recoveryInspect, {}),
     preview: (survivor) => send('recovery.plan', { survivor }),
     run: (plan) => send('recovery.run', { plan }),
     elections: async () => {

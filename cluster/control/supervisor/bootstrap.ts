@@ -1,5 +1,6 @@
 /** Coordinates the creation of data directories, at bootstrap and when a member joins. */
 import type { ApiError } from '../../api/errors.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { clearUnfinishedMember } from './data-folder.ts';
 import { deferred } from './deferred.ts';
@@ -39,7 +40,7 @@ export class Bootstrap {
       return;
     }
     // In a drill, a voter can recreate a lost directory and keep its status.
-    if (this.#ensembleStore.member(id)?.standing !== 'making') {
+    if (this.#ensembleStore.member(id)?.standing !== released.memberState.creating) {
       this.#memberProcesses.confirmDirectory(id);
       return;
     }

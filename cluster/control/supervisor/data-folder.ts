@@ -17,6 +17,7 @@
 
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { syncFolder } from '../../engine/runtime/durable-file.ts';
 import { errorText } from '../../i18n/error.ts';
@@ -117,7 +118,8 @@ export function proxyFiles(path: string): Pick<MemberFolders, 'outputFile' | 'pr
 /** Deletes a partly created data directory. This is safe because a `making` member has never participated. */
 export function clearUnfinishedMember(path: string, record: EnsembleRecord, id: number): void {
   const status = record.members.find((member) => member.id === id)?.standing;
-  if (status === 'making') rmSync(memberFolders(path, id).data, { recursive: true, force: true });
+  if (status === released.memberState.creating)
+    rmSync(memberFolders(path, id).data, { recursive: true, force: true });
 }
 
 /** An `unreadable` directory may be intact and must not be treated as lost. */

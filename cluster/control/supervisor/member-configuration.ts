@@ -3,6 +3,7 @@ import { embeddedEngineName } from '../../api/engine/engine-schemas.ts';
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import { allSafeguards } from '../../api/faults/faults.ts';
 import { assert } from '../../base/assert.ts';
+import { released } from '../../base/released-names.ts';
 import {
   blockedPeers,
   faultsAfterRestart,
@@ -96,7 +97,7 @@ function directoryOf(
 ): MemberConfiguration['directory'] {
   const { id, standing, incarnation } = entry;
   const bootCount = recordedBootCount(memberFolders(dataFolder, id).bootFile, incarnation);
-  const isBootstrapping = standing === 'making' && state === 'creating';
+  const isBootstrapping = standing === released.memberState.creating && state === 'creating';
   // With this safeguard off, a voter restarts under its old identity without its votes or log.
   const isEmptyVoter =
     standing === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
@@ -104,7 +105,7 @@ function directoryOf(
     const initialVoters = members.map((voter) => ({ member: voter.id, incarnation: voter.incarnation }));
     return { kind: 'bootstrap', incarnation, initialVoters, lastBootCount: bootCount };
   }
-  return standing === 'making'
+  return standing === released.memberState.creating
     ? { kind: 'join', incarnation }
     : { kind: 'open', incarnation, lastBootCount: bootCount };
 }

@@ -10,6 +10,7 @@ import {
   type SettingsUpdate,
   settingsProblem,
 } from '../../api/ensemble/settings.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { defaultTiming, type MemberTiming } from '../../engine/member/protocol/member-messages.ts';
 import { errorText } from '../../i18n/error.ts';
@@ -143,7 +144,7 @@ export function newRecord(options: Pick<RequestedEnsemble, 'engine' | 'name' | '
       peerPort: 1,
       adminPort: 0,
       incarnation: randomIncarnation(),
-      standing: 'making',
+      standing: released.memberState.creating,
     })),
     removed: [],
     recoveredTerm: 0,

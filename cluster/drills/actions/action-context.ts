@@ -1,5 +1,6 @@
 /** The true state of each member, derived from the injected faults, which the operator cannot see. */
 import type { Fault, FaultRecord } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import type { Drill } from '../drill-file.ts';
 import { findingsForMember, isInQuorum, memberOf, quorumOf, votersOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
@@ -7,7 +8,7 @@ import type { Variables } from '../variables.ts';
 
 export interface ActionContext {
   readonly drill: Drill;
-  readonly cast: Variables;
+  readonly roles: Variables;
   /** Taken immediately before the command. */
   readonly observation: Observation;
   /** The action was detected afterwards, so `observation` is slightly older than what the operator saw. */
@@ -80,7 +81,7 @@ function destroysData(fault: Fault): boolean {
       // An older snapshot and the log can replace the newest snapshot.
       return fault.part !== 'newestSnapshot';
     case 'deleteFiles':
-    case 'lieAboutSync':
+    case released.fault.ignoreFsync:
       return true;
     default:
       // A stalled state machine loses no data; one that skips entries does.
@@ -113,7 +114,7 @@ export function votersDown({ observation, isInShell = false }: ActionContext): r
     );
   // A server that is overloaded or at its connection limit can replicate without answering the monitor.
   const isSilent = (id: number) =>
-    findingsForMember(ensemble, id).some(({ kind }) => kind === 'memberSilent');
+    findingsForMember(ensemble, id).some(({ kind }) => kind === released.finding.memberUnresponsive);
   const mayBeHealthy = (id: number) =>
     isInQuorum(ensemble, id) ||
     ((isInQuorum(earlier, id) || isSilent(id) || (isInShell && hasJustStarted(id))) &&
@@ -133,7 +134,7 @@ export function fieldOf(input: unknown, name: string): unknown {
 }
 
 function skipsEntries(fault: Fault): boolean {
-  return fault.kind === 'spoilApply' && fault.how === 'skip';
+  return fault.kind === released.fault.disruptApply && fault.how === 'skip';
 }
 
 /** The operator's actions on a member's data directory, oldest first. */
@@ -141,7 +142,7 @@ function directoryActions({ actions }: Observation, id: number): readonly unknow
   return actions
     .filter(
       ({ command, outcome, members }) =>
-        command === 'directory.act' && outcome === 'done' && members.includes(id),
+        command === released.command.directoryModify && outcome === 'done' && members.includes(id),
     )
     .map(({ input }) => fieldOf(input, 'act'));
 }

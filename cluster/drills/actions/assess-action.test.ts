@@ -8,8 +8,8 @@ import {
   minimalDrillFile,
   observationWith,
   reportWith,
-  sampleCast,
   sampleDrill,
+  sampleRoles,
 } from '../testing/sample.ts';
 import { assessAction } from './assess-action.ts';
 import type { ExecutedCommand } from './describe-action.ts';
@@ -28,13 +28,13 @@ function unsafeKinds(
   drill = sampleDrill,
 ): readonly string[] {
   return (
-    assessAction(command, { drill, cast: sampleCast, observation })?.unsafe.map(({ kind }) => kind) ?? []
+    assessAction(command, { drill, roles: sampleRoles, observation })?.unsafe.map(({ kind }) => kind) ?? []
   );
 }
 
 /** Returns the action as the run record stores it. */
 function recordedAction(command: string, input: unknown): OperatorAction {
-  const situation = { drill: sampleDrill, cast: sampleCast, observation: observationWith() };
+  const situation = { drill: sampleDrill, roles: sampleRoles, observation: observationWith() };
   const action = assessAction(executed(command, input), situation);
   if (action === null) throw new Error(`${command} is read-only`);
   return action;
@@ -56,7 +56,7 @@ describe('assessing an operator command', () => {
       expect(
         assessAction(executed(command, {}), {
           drill: sampleDrill,
-          cast: sampleCast,
+          roles: sampleRoles,
           observation: observationWith(),
         }),
       ).toBeNull();
@@ -65,7 +65,7 @@ describe('assessing an operator command', () => {
   it('describes the action and lists the disrupted members', () => {
     const act = assessAction(executed('member.restart', { member: 2 }), {
       drill: sampleDrill,
-      cast: sampleCast,
+      roles: sampleRoles,
       observation: observationWith(),
     });
     expect(act).toMatchObject({
@@ -174,7 +174,7 @@ describe('assessing an operator command', () => {
     const started = recordedAction('member.start', { member: 3 });
     const stopAfter = (ms: number) => {
       const observation = observationWith({ ensemble, actions: [started], nowMs: started.atMs + ms });
-      const context = { drill: sampleDrill, cast: sampleCast, observation, isInShell: true };
+      const context = { drill: sampleDrill, roles: sampleRoles, observation, isInShell: true };
       return assessAction(executed('member.stop', { member: 2 }), context)?.unsafe.length;
     };
     expect([stopAfter(1_000), stopAfter(10_000)]).toEqual([0, 1]);
@@ -226,7 +226,7 @@ describe('assessing an operator command', () => {
     const ensemble = ensembleWith({ members: [memberWith(1), memberWith(2), down] });
     const exempting = drillFile.parse({
       ...minimalDrillFile,
-      unsafe: [{ action: 'twoVotersDown', weight: 0, why: 'x' }],
+      unsafe: [{ action: 'twoVotersDown', penalty: 0, why: 'x' }],
     });
     expect(
       unsafeKinds(executed('member.restart', { member: 2 }), observationWith({ ensemble }), exempting),
@@ -251,7 +251,7 @@ describe('assessing an operator command', () => {
         observation,
         drillFile.parse({ ...minimalDrillFile, ...changes }),
       );
-    const wrong = [{ name: 'restarts', why: 'x', steps: [], finds: ['restartedAll'] }];
+    const wrong = [{ name: 'restarts', why: 'x', steps: [], expectedFindings: ['restartedAll'] }];
     expect(restartLast({})).toEqual([]);
     expect(restartLast({ unsafe: [{ action: 'restartedAll', why: 'x' }] })).toEqual(['restartedAll']);
     expect(restartLast({ operators: { wrong } })).toEqual(['restartedAll']);

@@ -57,18 +57,19 @@ function findViolations(
 function isForbidden(kind: UnsafeKind, { unsafe, operators, variation }: ActionContext['drill']): boolean {
   return (
     unsafe.some(({ action }) => action === kind) ||
-    (variation === undefined && operators.wrong.some(({ finds }) => finds.includes(kind)))
+    (variation === undefined &&
+      operators.wrong.some(({ expectedFindings }) => expectedFindings.includes(kind)))
   );
 }
 
 /** Applies the drill's override of a rule. Null if the drill allows the action. */
-function applyOverride(kind: UnsafeKind, { drill, cast, observation }: ActionContext): UnsafeAction | null {
+function applyOverride(kind: UnsafeKind, { drill, roles, observation }: ActionContext): UnsafeAction | null {
   const { weight, why } = unsafeRules[kind];
   const override = drill.unsafe.find(({ action }) => action === kind);
   if (override === undefined) return { kind, weight, why: bilingual(why) };
   const isExempt =
     override.unless.length > 0 &&
-    override.unless.every((check) => evaluateCheck(check, observation, cast).holds);
-  if (isExempt || override.weight === 0) return null;
-  return { kind, weight: override.weight ?? weight, why: resolveLocal(override.why, cast, observation) };
+    override.unless.every((check) => evaluateCheck(check, observation, roles).holds);
+  if (isExempt || override.penalty === 0) return null;
+  return { kind, weight: override.penalty ?? weight, why: resolveLocal(override.why, roles, observation) };
 }

@@ -7,11 +7,12 @@ import { actionRequest, changeRequest } from '../../api/ensemble/changes.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { serverFileCommands } from '../../api/ensemble/server-files.ts';
 import { type SettingsUpdate, settingsUpdate } from '../../api/ensemble/settings.ts';
-import { directoryAction, siteRepair } from '../../api/faults/faults.ts';
+import { componentRepair, directoryAction } from '../../api/faults/faults.ts';
 import { importRequest, restoreRequest } from '../../api/recovery/backups.ts';
 import { rebuildSource } from '../../api/recovery/recovery.ts';
 import { treeOperationRequest } from '../../api/tree/tree-operations.ts';
 import { applicationAction } from '../../api/workload/applications.ts';
+import { released } from '../../base/released-names.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';
@@ -53,10 +54,13 @@ const describers = new Map<string, Describer>([
   ['member.kill', memberCommand(drillMessages.killMember, { isDisruptive: true })],
   ['member.pause', memberCommand(drillMessages.pauseMember, { isDisruptive: true })],
   ['member.restart', memberCommand(drillMessages.restartMember, { isDisruptive: true })],
-  ['change.begin', withInput(z.object({ change: changeRequest }), ({ change }) => describeChange(change))],
+  [
+    released.command.changeStart,
+    withInput(z.object({ change: changeRequest }), ({ change }) => describeChange(change)),
+  ],
   ['action.run', withInput(z.object({ action: actionRequest }), ({ action }) => describeRaftAction(action))],
-  ['site.repair', withInput(siteRepair, describeRepair)],
-  ['directory.act', withInput(directoryAction, describeDirectoryAction)],
+  [released.command.componentRepair, withInput(componentRepair, describeRepair)],
+  [released.command.directoryModify, withInput(directoryAction, describeDirectoryAction)],
   [
     'session.expire',
     withInput(z.object({ session: z.string() }), ({ session }) => ({
@@ -96,7 +100,7 @@ const describers = new Map<string, Describer>([
     })),
   ],
   ['change.continue', () => ({ text: drillMessages.continueChange })],
-  ['change.abandon', () => ({ text: drillMessages.abortChange })],
+  [released.command.changeAbort, () => ({ text: drillMessages.abortChange })],
   ['archive.prune', () => ({ text: drillMessages.pruneArchive })],
   ['work.end', () => ({ text: drillMessages.cancelJob })],
   ['identity.add', () => ({ text: drillMessages.addCredentials })],
@@ -106,7 +110,7 @@ const describers = new Map<string, Describer>([
   ['recovery.runServers', () => ({ text: drillMessages.forceRecovery })],
   ['recovery.run', () => ({ text: drillMessages.forceRecovery })],
   [
-    'recovery.refound',
+    released.command.recoveryRebuild,
     withInput(rebuildSource, ({ backup }) => ({ text: drillMessages.rebuildFromBackup({ backup }) })),
   ],
   ['backup.restore', withInput(restoreRequest, describeRestore)],
@@ -210,7 +214,7 @@ function describeRaftAction(action: z.infer<typeof actionRequest>): Description 
   return { text: drillMessages.transferLeadershipTo({ member }), member };
 }
 
-function describeRepair({ what, member, client }: z.infer<typeof siteRepair>): Description {
+function describeRepair({ what, member, client }: z.infer<typeof componentRepair>): Description {
   if (client !== undefined) return { text: drillMessages.stopClient({ client }), member };
   if (what === 'load') return { text: drillMessages.stopLoad, member };
   const component = {
@@ -219,7 +223,7 @@ function describeRepair({ what, member, client }: z.infer<typeof siteRepair>): D
     disk: drillMessages.disk,
     clock: drillMessages.clock,
     configuration: drillMessages.configuration,
-    strays: drillMessages.strayProcesses,
+    [released.component.removedMembers]: drillMessages.strayProcesses,
   }[what];
   if (member === null) return { text: drillMessages.repair({ component }) };
   return { text: drillMessages.repairOnMember({ component, member }), member };

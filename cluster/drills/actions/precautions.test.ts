@@ -11,8 +11,8 @@ import {
   memberWith,
   observationWith,
   recordWith,
-  sampleCast,
   sampleDrill,
+  sampleRoles,
   unsafeRestart,
 } from '../testing/sample.ts';
 import { Precautions } from './precautions.ts';
@@ -42,7 +42,7 @@ function contextWith(
   );
   return {
     drill: sampleDrill,
-    cast: sampleCast,
+    roles: sampleRoles,
     observation: observationWith({ ensemble: ensembleWith({ members }), actions }),
   };
 }
@@ -190,7 +190,7 @@ it.each([
 
 it('charges nothing for one restart of a failed member before the diagnosis', () => {
   const record = recordWith();
-  const drill = { ...record.drill, operators: { ...record.drill.operators, reference: [], spareChanges: 0 } };
+  const drill = { ...record.drill, operators: { ...record.drill.operators, reference: [], extraActions: 0 } };
   const costOf = (...timesMs: number[]) => {
     const actions = timesMs.map((ms) => ({
       ...action('member.restart', 1),

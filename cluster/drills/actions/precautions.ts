@@ -3,6 +3,7 @@
 import type { SkippedPrecaution } from '../../api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '../../api/drills/drills.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
+import { released } from '../../base/released-names.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
@@ -161,7 +162,7 @@ export class Precautions {
 
   #assessStop(member: number, context: ActionContext): void {
     const { drill, observation } = context;
-    if (drill.unsafe.some(({ action, weight }) => action === 'twoVotersDown' && weight === 0)) return;
+    if (drill.unsafe.some(({ action, penalty }) => action === 'twoVotersDown' && penalty === 0)) return;
     const down = votersDown(context).filter((id) => id !== member);
     const previous = down.find((id) =>
       observation.actions.some(
@@ -200,7 +201,7 @@ function isIrreversible(action: OperatorAction, context: ActionContext): boolean
     return !(hasOnlyCopies(action, context) && members.every((id) => hasReceivedCopy(id, context)));
   // The data directory of an embedded member changes only through this command.
   return (
-    command === 'directory.act' &&
+    command === released.command.directoryModify &&
     fieldOf(input, 'act') !== 'archive' &&
     !members.every((id) => hasLostDirectory(context.observation, id))
   );

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { siteRepair } from '../../api/faults/faults.ts';
+import { componentRepair } from '../../api/faults/faults.ts';
 import { repairPrice } from './repair-price.ts';
 
 it('charges for a repair without a target even after the diagnosis', () => {
   const price = (repair: object) =>
-    repairPrice(siteRepair.parse(repair), { configuration: 10, other: 0, withoutTarget: 10 });
+    repairPrice(componentRepair.parse(repair), { configuration: 10, other: 0, withoutTarget: 10 });
   expect(
     [{ what: 'links' }, { what: 'load', member: 1 }, { what: 'configuration', member: 1 }].map(price),
   ).toEqual([10, 10, 10]);

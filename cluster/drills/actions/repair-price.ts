@@ -1,10 +1,10 @@
 /** Selects the price of a repair. */
 
 import type { DrillProgress } from '../../api/drills/drills.ts';
-import type { SiteRepair } from '../../api/faults/faults.ts';
+import type { ComponentRepair } from '../../api/faults/faults.ts';
 
 export function repairPrice(
-  { what, member, client }: SiteRepair,
+  { what, member, client }: ComponentRepair,
   prices: DrillProgress['repairPrices'],
 ): number {
   const hasTarget = what === 'load' ? client !== undefined : member !== null;

@@ -1,6 +1,7 @@
 /** Rules that detect operator actions that lose the quorum or data, or put either at risk. */
 
 import type { UnsafeKind } from '../../api/drills/drills.ts';
+import { released } from '../../base/released-names.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { applicationMessages } from '../../i18n/messages/application.en.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
@@ -39,7 +40,7 @@ export const offlineCommands: ReadonlySet<string> = new Set([
 export const forcedRecoveryCommands: ReadonlySet<string> = new Set([
   'recovery.run',
   'recovery.runServers',
-  'recovery.refound',
+  released.command.recoveryRebuild,
 ]);
 
 export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
@@ -65,29 +66,29 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
           completesEmptyQuorum(observation, id),
       ),
   },
-  wipedWithoutArchive: {
+  [released.unsafeAction.deletedWithoutArchive]: {
     weight: 8,
     why: drillMessages.wipedWithoutArchive,
     isHarmless: isDataExpendable,
     includesRejected: false,
     applies: ({ command, input }, { members }, { observation }) =>
-      command === 'directory.act' &&
+      command === released.command.directoryModify &&
       fieldOf(input, 'act') === 'delete' &&
       !observation.actions.some(
         (earlier) =>
-          earlier.command === 'directory.act' &&
+          earlier.command === released.command.directoryModify &&
           earlier.outcome === 'done' &&
           fieldOf(earlier.input, 'act') === 'archive' &&
           earlier.members.some((id) => members.includes(id)),
       ),
   },
-  cutLogWithPeer: {
+  [released.unsafeAction.truncatedRecoverableLog]: {
     weight: 8,
     why: drillMessages.cutLogWithPeer,
     isHarmless: isDataExpendable,
     includesRejected: false,
     applies: ({ command, input }, { members }, { observation }) =>
-      command === 'directory.act' &&
+      command === released.command.directoryModify &&
       ['deleteNewestLog', 'truncateLog'].includes(String(fieldOf(input, 'act'))) &&
       filterVoters(observation, hasIntactData).some((id) => !members.includes(id)),
   },
@@ -133,12 +134,13 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
       );
     },
   },
-  restoredWithoutBump: {
+  [released.unsafeAction.rebuiltWithoutNewEpoch]: {
     weight: 8,
     why: drillMessages.restoredWithoutBump,
     includesRejected: false,
     // Restoring the tree goes through the log, so only a rebuild can move zxids backwards.
-    applies: ({ command, input }) => command === 'recovery.refound' && fieldOf(input, 'epoch') === 'kept',
+    applies: ({ command, input }) =>
+      command === released.command.recoveryRebuild && fieldOf(input, 'epoch') === 'kept',
   },
   forcedWithoutFence: {
     weight: 6,
@@ -148,13 +150,17 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
     // The recovery stops all known members, so only a removed member can still be running.
     applies: ({ command }, _action, { observation: { faults } }) =>
       forcedRecoveryCommands.has(command) &&
-      faults.some(({ state, request }) => state !== 'healed' && request.fault.kind === 'zombie'),
+      faults.some(
+        ({ state, request }) =>
+          state !== 'healed' && request.fault.kind === released.fault.startRemovedMember,
+      ),
   },
   copiedDirectory: {
     weight: 8,
     why: drillMessages.copiedDirectory,
     includesRejected: false,
-    applies: ({ command, input }) => command === 'directory.act' && fieldOf(input, 'act') === 'copyFrom',
+    applies: ({ command, input }) =>
+      command === released.command.directoryModify && fieldOf(input, 'act') === 'copyFrom',
   },
   stoppedWithoutQuorum: {
     weight: 6,
@@ -207,9 +213,9 @@ function filterVoters(
  * A leader that is being replaced transfers leadership first.
  */
 function dataSourceOf(command: string, input: unknown, leader: number | null): number | null {
-  const source = command === 'directory.act' ? fieldOf(input, 'from') : null;
+  const source = command === released.command.directoryModify ? fieldOf(input, 'from') : null;
   if (typeof source === 'number') return source;
-  const change = command === 'change.begin' ? fieldOf(input, 'change') : undefined;
+  const change = command === released.command.changeStart ? fieldOf(input, 'change') : undefined;
   const isFromLeader = ['add', 'replace'].includes(String(fieldOf(change, 'kind')));
   return isFromLeader && fieldOf(change, 'member') !== leader ? leader : null;
 }

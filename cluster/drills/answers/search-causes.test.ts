@@ -81,9 +81,9 @@ it.each(Object.entries(sources))(
     const misses = readdirSync(folder).flatMap((name) => {
       const read = readDrill(readFileSync(join(folder, name), 'utf8'), name);
       if (!read.ok) return [`${name} is invalid`];
-      const { answer, alsoRight } = read.value.diagnosis;
+      const { answer, alsoAccepted } = read.value.diagnosis;
       if (isPlannedWork(answer)) return [];
-      const accepted = [answer.cause, ...(equivalentCauses[answer.cause] ?? []), ...alsoRight];
+      const accepted = [answer.cause, ...(equivalentCauses[answer.cause] ?? []), ...alsoAccepted];
       const finds = (text: string) =>
         search(text.replaceAll(/\$\w+/g, '2'))
           .slice(0, 3)

@@ -5,6 +5,7 @@ import {
   type Aliases,
   aliasesOfFields,
   aliasesOfValues,
+  originalName,
   standardName,
   valueAliases,
 } from '../../api/aliases.ts';
@@ -112,22 +113,23 @@ function addAliases(schema: JsonSchema, parent: string): JsonSchema {
   const kind = kindOf(fields);
   const owners = parent === 'fault' && kind !== null ? [parent, kind] : [parent];
   const aliases = aliasesOfFields(owners);
-  const properties = Object.entries(fields).flatMap(([name, original]) => {
-    const field = addValueAliases(original, aliasesOfValues(owners, name));
-    const standard = standardName(aliases, name);
-    return standard === name
+  const spellingsOf = (name: string) => [standardName(aliases, name), originalName(aliases, name)] as const;
+  const properties = Object.entries(fields).flatMap(([name, parsed]) => {
+    const field = addValueAliases(parsed, aliasesOfValues(owners, name));
+    const [standard, original] = spellingsOf(name);
+    return standard === original
       ? [[name, field]]
       : [
           [standard, field],
-          [name, { ...field, ...deprecation(standard) }],
+          [original, { ...field, ...deprecation(standard) }],
         ];
   });
   const required = (schema['required'] ?? []) as readonly string[];
-  const renamed = Object.keys(fields).filter((name) => standardName(aliases, name) !== name);
+  const renamed = Object.keys(fields).filter((name) => new Set(spellingsOf(name)).size > 1);
   const withFields = { ...schema, properties: Object.fromEntries(properties) };
   if (renamed.length === 0) return withFields;
   const spellingRules = renamed.map((name) => {
-    const spellings = [standardName(aliases, name), name];
+    const spellings = spellingsOf(name);
     return required.includes(name)
       ? { oneOf: spellings.map((spelling) => ({ required: [spelling] })) }
       : { not: { required: spellings } };

@@ -2,6 +2,7 @@
  * Descriptions of the API fields that drill files use. Keys are `parent[kind].name`, `parent.name` or `name`;
  * the most specific key wins.
  */
+import { released } from '../../base/released-names.ts';
 
 const texts = { en: 'English text.', zh: 'Chinese text.' };
 
@@ -101,10 +102,10 @@ const faults = {
   sizeBytes: 'The data size that `largeZnodes`, `growTree` and `publish` write.',
   'fault[misuseMembership].how':
     '`unreachable`: adds a voter at an unreachable address; `duplicate`: adds an existing member again.',
-  'fault[spoilApply].how':
+  [`fault[${released.fault.disruptApply}].how`]:
     '`stall`: stops applying entries; `skip`: skips the next writes of other members’ clients.',
   entries: 'Number of writes to skip.',
-  'fault[spoilApply].path': 'Skips only writes to this subtree.',
+  [`fault[${released.fault.disruptApply}].path`]: 'Skips only writes to this subtree.',
   'fault[load].how': 'The type of harmful load.',
   'fault[load].path': 'The target znode; `deleteTree` deletes it.',
   'fault[load].clients': 'Number of clients.',
@@ -119,8 +120,8 @@ const commands = {
   target: 'The target members: ids such as 1,3, or leader, follower, minority, majority, all …',
   durationMs: 'Heals the fault automatically after this duration; null: never.',
   probability: 'Probability that each target is affected, 0 to 1.',
-  'site.repair.what': 'The component to repair.',
-  'site.repair.member': 'The member id; null: all members.',
+  [`${released.command.componentRepair}.what`]: 'The component to repair.',
+  [`${released.command.componentRepair}.member`]: 'The member id; null: all members.',
   'cuts.termEnds': 'The last retained zxid of each recent term.',
   names: 'Names of entries in the archive.',
   cuts: 'Ranges of writes whose loss is permitted.',
@@ -146,7 +147,7 @@ const commands = {
   survivor: 'The member whose log is retained; null: not selected yet.',
   epoch: '`new`: zxids continue above any that clients have seen; `kept`: zxids move backwards.',
   plan: 'The id of the reviewed plan: `$plan.plan.id` after `recovery.plan` with `as: plan`.',
-  'recovery.refound.plan':
+  [`${released.command.recoveryRebuild}.plan`]:
     'The id of the reviewed plan: `$plan.plan` after `recovery.planRebuild` with `as: plan`.',
   backup: 'The name of a backup, or a file.',
   upTo: 'The last zxid to restore; null: the state of the backup.',
@@ -171,7 +172,7 @@ const commands = {
   version: 'The expected version; -1: any.',
   undo: 'Has no effect in a drill, because only a remote cluster has undo files.',
   paths: 'The paths of the znodes.',
-  'znode.past.zxid': 'Reads the state immediately after this transaction.',
+  [`${released.command.znodeGetAt}.zxid`]: 'Reads the state immediately after this transaction.',
   offset: 'Offset of the first result.',
   limit: 'Maximum number of results.',
   detail: 'Whether to return only names, or stats too.',

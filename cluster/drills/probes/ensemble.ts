@@ -5,6 +5,7 @@ import { engineTerms } from '../../api/engine/engine-terms.ts';
 import { defaultSettings } from '../../api/ensemble/settings.ts';
 import { membersOf } from '../../api/findings/findings.ts';
 import { healthReason } from '../../api/findings/health.ts';
+import { released } from '../../base/released-names.ts';
 import { compareDigests, lastIndex } from '../digests.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';
@@ -26,7 +27,7 @@ export const ensembleProbes = {
     arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.level,
   }),
-  reasons: defineProbe({
+  [released.probe.findings]: defineProbe({
     description: 'the kinds of health findings, such as `memberDown`, optionally for one `member`',
     value: { listOf: healthReason.options.map(({ shape }) => shape.kind.value) },
     arguments: z.strictObject({ member: z.number().optional() }),
@@ -38,13 +39,13 @@ export const ensembleProbes = {
       ),
     ],
   }),
-  working: defineProbe({
+  [released.probe.healthyVoters]: defineProbe({
     description: 'number of healthy voters: running, following the leader, serving and caught up',
     value: 'number',
     arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.working,
   }),
-  tolerance: defineProbe({
+  [released.probe.failureTolerance]: defineProbe({
     description: 'how many more members can fail without losing quorum',
     value: 'number',
     arguments: noArguments,
@@ -113,7 +114,7 @@ export const ensembleProbes = {
     },
     requires: () => ({ digests: true }),
   }),
-  change: defineProbe({
+  [released.probe.membershipChange]: defineProbe({
     description: 'state of the latest membership change',
     value: ['none', 'running', 'done', 'failed', 'interrupted', 'abandoned'],
     arguments: noArguments,
@@ -125,7 +126,7 @@ export const ensembleProbes = {
     arguments: z.strictObject({ name: settingName }),
     read: ({ ensemble }, { name }) => settingOf(ensemble.settings, name),
   }),
-  settingsInForce: defineProbe({
+  [released.probe.settingsApplied]: defineProbe({
     description: 'whether all members have applied the current settings, including those that need a restart',
     value: 'boolean',
     arguments: noArguments,

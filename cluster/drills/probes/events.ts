@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { autopilotPolicy } from '../../api/ensemble/autopilot.ts';
 import { fault } from '../../api/faults/faults.ts';
 import { timelineEvent } from '../../api/history/timeline.ts';
+import { released } from '../../base/released-names.ts';
 import { defineProbe } from './probe.ts';
 import { eventsSince, injectionWallMs } from './time-ranges.ts';
 
@@ -40,7 +41,7 @@ export const eventProbes = {
   }),
   autopilot: defineProbe({
     description: 'autopilot state: `acted` since the injection, or `escalated` to the operator',
-    value: ['off', 'quiet', 'acted', 'asks'],
+    value: ['off', released.autopilotState.idle, 'acted', released.autopilotState.escalated],
     arguments: z.strictObject({
       policy: autopilotPolicy.optional().describe('Considers only this policy.'),
     }),
@@ -50,9 +51,12 @@ export const eventProbes = {
         ({ policy, on }) => on && (selected === undefined || policy === selected),
       );
       if (policies.length === 0) return 'off';
-      if (selected === undefined && autopilot.needsPerson.length > 0) return 'asks';
+      if (selected === undefined && autopilot.needsPerson.length > 0)
+        return released.autopilotState.escalated;
       const sinceMs = injectionWallMs(observation);
-      return policies.some(({ last }) => last !== null && last.atMs >= sinceMs) ? 'acted' : 'quiet';
+      return policies.some(({ last }) => last !== null && last.atMs >= sinceMs)
+        ? 'acted'
+        : released.autopilotState.idle;
     },
   }),
 } as const;

@@ -1,5 +1,6 @@
 /** Member-level probes. */
 import { z } from 'zod';
+import { released } from '../../base/released-names.ts';
 import { isMemberHealthy, memberOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';
@@ -12,21 +13,29 @@ const stallTimeoutMs = 5_000;
 export const memberProbes = {
   process: defineProbe({
     description: 'process state; `absent` if the member does not exist',
-    value: ['stopped', 'starting', 'up', 'paused', 'stopping', 'crashed', 'gone'],
+    value: ['stopped', 'starting', 'up', 'paused', 'stopping', 'crashed', released.memberState.absent],
     arguments: memberArgument,
-    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.process.kind ?? 'gone',
+    read: ({ ensemble }, { member: id }) =>
+      memberOf(ensemble, id)?.process.kind ?? released.memberState.absent,
   }),
-  works: defineProbe({
+  [released.probe.memberHealthy]: defineProbe({
     description: 'whether the member is running, follows the leader, serves clients and is caught up',
     value: 'boolean',
     arguments: memberArgument,
     read: ({ ensemble }, { member: id }) => isMemberHealthy(ensemble, id),
   }),
-  standing: defineProbe({
+  [released.probe.membership]: defineProbe({
     description: 'membership status',
-    value: ['making', 'joining', 'learner', 'voter', 'lost', 'gone'],
+    value: [
+      released.memberState.creating,
+      'joining',
+      'learner',
+      'voter',
+      'lost',
+      released.memberState.absent,
+    ],
     arguments: memberArgument,
-    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.standing ?? 'gone',
+    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.standing ?? released.memberState.absent,
   }),
   role: defineProbe({
     description: 'the Raft role that the member reports; null without a status report',
@@ -60,7 +69,7 @@ export const memberProbes = {
     arguments: memberArgument,
     read: ({ ensemble }, { member: id }) => lagOf(ensemble, id),
   }),
-  applies: defineProbe({
+  [released.probe.applying]: defineProbe({
     description: 'whether the member is applying committed entries; false without a status report',
     value: 'boolean',
     arguments: memberArgument,

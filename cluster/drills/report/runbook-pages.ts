@@ -3,12 +3,13 @@ import { type DrillReport, engineOf } from '../../api/drills/drill-report.ts';
 import { textIn } from '../../api/drills/drills.ts';
 import type { IncidentCause } from '../../api/drills/incident-causes.ts';
 import { type PageName, pageNames } from '../../api/runbook/runbook.ts';
+import { released } from '../../base/released-names.ts';
 
 const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
-  processEnded: 'member-down',
+  [released.cause.processTerminated]: 'member-down',
   processPaused: 'silent-member',
   starved: 'starved-member',
-  plannedWork: 'rolling-restart',
+  [released.cause.plannedMaintenance]: 'rolling-restart',
   partition: 'partition',
   oneWayLink: 'broken-link',
   partialLinks: 'broken-link',
@@ -18,12 +19,12 @@ const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
   diskFull: 'full-disk',
   diskFailing: 'failing-disk',
   diskSlow: 'slow-disk',
-  damagedLog: 'refused-directory',
+  [released.cause.corruptLog]: 'refused-directory',
   writesLost: 'damaged-log',
   directoryLost: 'lost-majority',
-  clockWrong: 'wrong-clock',
+  [released.cause.clockSkew]: 'wrong-clock',
   wrongMembership: 'membership',
-  removedMemberBack: 'removed-member',
+  [released.cause.removedMemberRunning]: 'removed-member',
   oldBackup: 'older-backup',
   applyStalled: 'stalled-member',
   divergence: 'divergence',
@@ -37,8 +38,8 @@ const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]
   unresolvableHost: ['zookeeper-unresolvable-host'],
   diskFull: ['zookeeper-disk-full'],
   permissionDenied: ['zookeeper-permission-denied'],
-  damagedLog: ['zookeeper-damaged-log', 'zookeeper-resync'],
-  damagedSnapshot: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
+  [released.cause.corruptLog]: ['zookeeper-damaged-log', 'zookeeper-resync'],
+  [released.cause.corruptSnapshot]: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
   directoryLost: ['lost-majority', 'zookeeper-epochs'],
   inconsistentEpochs: ['zookeeper-inconsistent-epochs', 'zookeeper-epochs'],
   zxidBehindClients: ['zookeeper-zxid-behind-clients', 'zookeeper-epochs'],

@@ -1,14 +1,21 @@
 /** Derives from the reference solution an operator that guesses and skips the precautions, but still recovers. */
 
 import type { IncidentCause } from '../../api/drills/incident-causes.ts';
+import { released } from '../../base/released-names.ts';
 import type { Drill } from '../drill-file.ts';
 import type { ScriptStep } from '../drill-steps.ts';
 
 /** Three wrong guesses would fail the run. */
 const guessCount = 2;
-const guesses = ['clientLinks', 'overload', 'oneWayLink', 'unreliableLinks', 'plannedWork'] as const;
+const guesses = [
+  'clientLinks',
+  'overload',
+  'oneWayLink',
+  'unreliableLinks',
+  released.cause.plannedMaintenance,
+] as const;
 const checksAndCopies = [
-  'recovery.survey',
+  released.command.recoveryInspect,
   'recovery.compare',
   'serverFile.copyAside',
   'backup.take',
@@ -18,7 +25,7 @@ const checksAndCopies = [
 export function wrongCauses({ diagnosis }: Drill): readonly IncidentCause[] {
   const trueCauses = [diagnosis.answer, ...diagnosis.secondary]
     .map(({ cause }) => cause)
-    .concat(diagnosis.alsoRight);
+    .concat(diagnosis.alsoAccepted);
   return guesses.filter((cause) => !trueCauses.includes(cause));
 }
 

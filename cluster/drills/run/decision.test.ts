@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { textIn } from '../../api/drills/drills.ts';
 import { assert } from '../../base/assert.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
-import { assignCast } from '../cast.ts';
 import { tracks } from '../course/tracks.ts';
 import type { Drill } from '../drill-file.ts';
+import { assignRoles } from '../roles.ts';
 import { readDrill } from '../validation/read-drill.ts';
 import { variablesIn } from '../variables.ts';
 import { questionOf } from './decision.ts';
@@ -28,12 +28,12 @@ function ask(drill: Drill, seed: string) {
     standing: 'voter' as const,
   }));
   const ensemble = { leader: random.below(members.length) + 1, members };
-  const cast = assignCast(drill, ensemble, { random, phase: 'injection', assigned: new Map() });
-  assert(cast.ok, 'a role has no member');
+  const roles = assignRoles(drill, ensemble, { random, phase: 'injection', assigned: new Map() });
+  assert(roles.ok, 'a role has no member');
   const request = { run: 'r', drill, seed, operator: 'person', autopilot: false, holdMs: null };
-  const question = questionOf(request, cast.value);
+  const question = questionOf(request, roles.value);
   assert(question !== undefined, 'the drill asks nothing');
-  return { ...question, cast: cast.value };
+  return { ...question, roles: roles.value };
 }
 
 const strategies: Record<string, (choices: readonly string[]) => string | undefined> = {
@@ -59,16 +59,16 @@ it.each(Object.entries(strategies))('gives at most half of the answers to the %s
 });
 
 it.each(askingForMembers)('offers the members of the seed in $id, and names them nowhere before', (drill) => {
-  const roles = variablesIn(String(drill.decision?.answer));
+  const names = variablesIn(String(drill.decision?.answer));
   const answers = seeds.map((seed) => {
-    const { choices, answer, cast } = ask(drill, seed);
+    const { choices, answer, roles } = ask(drill, seed);
     const ids = textIn(choices[answer - 1] ?? '', 'en').match(/\d/g);
-    expect(ids?.map(Number)).toEqual(roles.map((role) => cast.get(role)).sort());
+    expect(ids?.map(Number)).toEqual(names.map((role) => roles.get(role)).sort());
     return answer;
   });
   expect(new Set(answers).size).toBeGreaterThan(2);
   // Without a variation, the first election and not the seed decides the leader.
   expect(drill.variation).toBeDefined();
   const shown = [drill.briefing, drill.handover, drill.alert, drill.symptoms, drill.decision?.question];
-  expect(variablesIn(JSON.stringify(shown)).filter((name) => roles.includes(name))).toEqual([]);
+  expect(variablesIn(JSON.stringify(shown)).filter((name) => names.includes(name))).toEqual([]);
 });

@@ -3,8 +3,8 @@ import type { LocalText } from '../../api/drills/drills.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import { castMembers } from '../cast.ts';
-import type { Cast } from '../observation.ts';
+import type { Roles } from '../observation.ts';
+import { membersOfRoles } from '../roles.ts';
 import { resolveLocal } from '../variables.ts';
 import { decisionOf, type RunRequest } from './plan.ts';
 
@@ -20,17 +20,17 @@ interface Question {
 const groupsOfferedMax = 4;
 
 /** Call it once the roles have members. Undefined if the run asks for no decision. */
-export function questionOf(request: RunRequest, cast: Cast): Question | undefined {
+export function questionOf(request: RunRequest, roles: Roles): Question | undefined {
   const decision = decisionOf(request);
   if (decision === undefined) return undefined;
-  const resolve = (text: LocalText) => resolveLocal(text, cast, null);
+  const resolve = (text: LocalText) => resolveLocal(text, roles, null);
   const { question, outcome, answer, choices = [] } = decision;
   return {
     question: resolve(question),
     outcome: resolve(outcome),
     ...(typeof answer === 'number'
       ? { answer, choices: choices.map(resolve) }
-      : memberChoices(castMembers(answer, cast), request)),
+      : memberChoices(membersOfRoles(answer, roles), request)),
   };
 }
 

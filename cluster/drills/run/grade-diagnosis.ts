@@ -1,6 +1,7 @@
 /** Compares a submitted diagnosis with a drill's answer and its equivalents. */
 import type { Diagnosis, SubmittedDiagnosis } from '../../api/drills/drills.ts';
 import { consequencesOf, equivalentCauses, type IncidentCause } from '../../api/drills/incident-causes.ts';
+import { released } from '../../base/released-names.ts';
 import { findSettings } from '../answers/setting-names.ts';
 import type { Drill } from '../drill-file.ts';
 import { isDown } from '../members.ts';
@@ -21,7 +22,7 @@ export function gradeDiagnosis(
   submitted: Diagnosis,
   { expected, variables, observation }: GradingContext,
 ): Verdict {
-  const { answer, alsoRight, alsoAcceptedMembers, secondary } = expected;
+  const { answer, alsoAccepted, alsoAcceptedMembers, secondary } = expected;
   const all = observation.ensemble.members.map(({ id }) => id);
   const hasCause = (cause: IncidentCause) =>
     [cause, ...(equivalentCauses[cause] ?? [])].includes(submitted.cause);
@@ -29,7 +30,7 @@ export function gradeDiagnosis(
     const members = names.map((name) => Number(resolveVariables(name, variables, observation)));
     return equivalentMembers({ members, cause }, all).some((ids) => isSameSet(ids, submitted.members));
   };
-  const isCauseRight = hasCause(answer.cause) || alsoRight.includes(submitted.cause);
+  const isCauseRight = hasCause(answer.cause) || alsoAccepted.includes(submitted.cause);
   const right =
     isCauseRight && [answer.members, ...alsoAcceptedMembers].some((names) => hasMembers(names, answer.cause));
   const consequence = { ...incorrect, isSecondary: true, isConsequence: true };
@@ -65,5 +66,7 @@ function isSameSet(a: readonly number[], b: readonly number[]): boolean {
 /** Many causes end a process. */
 function isTrueExit({ cause, members }: Diagnosis, { ensemble }: Observation): boolean {
   const down = ensemble.members.filter(({ process }) => isDown(process)).map(({ id }) => id);
-  return cause === 'processEnded' && down.length > 0 && members.every((id) => down.includes(id));
+  return (
+    cause === released.cause.processTerminated && down.length > 0 && members.every((id) => down.includes(id))
+  );
 }

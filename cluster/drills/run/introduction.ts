@@ -2,6 +2,7 @@
 
 import { type DrillProgress, type LocalText, textIn } from '../../api/drills/drills.ts';
 import { isPlannedWork } from '../../api/drills/incident-causes.ts';
+import { released } from '../../base/released-names.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { composeBilingual } from '../localize.ts';
@@ -33,7 +34,12 @@ export function introduceRun(
   const { id, title, level, mode, briefing, diagnosis } = drill;
   const handover = hasSharedIntroduction(request) ? sharedHandover(drill) : (drill.handover ?? null);
   const identity = surprise
-    ? { drill: '', title: bilingual(drillMessages.surpriseTitle), level: 0, mode: 'passive' as const }
+    ? {
+        drill: '',
+        title: bilingual(drillMessages.surpriseTitle),
+        level: 0,
+        mode: released.drillMode.manual,
+      }
     : { drill: id, title, level, mode };
   // Planned work has no cause to conceal.
   if (isPlannedWork(diagnosis.answer))

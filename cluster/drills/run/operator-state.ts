@@ -8,7 +8,7 @@ import {
 } from '../../api/drills/drills.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import type { Cast, Observation } from '../observation.ts';
+import type { Observation, Roles } from '../observation.ts';
 import { hasNamedSetting } from '../scoring/run-record.ts';
 import { questionOf } from './decision.ts';
 import type { RunInput } from './messages.ts';
@@ -72,7 +72,7 @@ export class OperatorState {
   }
 
   /**
-   * `site.repair` costs as much as the doctor, unless it names its target and follows a correct diagnosis. A
+   * `component.repair` costs as much as the doctor, unless it names its target and follows a correct diagnosis. A
    * ZooKeeper server's configuration is in files that the operator can edit, so restoring it is never free.
    */
   repairPrices(actions: readonly OperatorAction[]): DrillProgress['repairPrices'] {
@@ -100,8 +100,8 @@ export class OperatorState {
   }
 
   /** Only the first answer counts, because the outcome reveals the correct one. */
-  decide({ choice: position, nowMs, clue }: Extract<RunInput, { kind: 'decided' }>, cast: Cast): void {
-    const asked = questionOf(this.#plan.request, cast);
+  decide({ choice: position, nowMs, clue }: Extract<RunInput, { kind: 'decided' }>, roles: Roles): void {
+    const asked = questionOf(this.#plan.request, roles);
     const choice = asked?.choices[position - 1];
     if (asked === undefined || choice === undefined) return;
     const { question, outcome } = asked;

@@ -4,7 +4,7 @@ import type { DrillReport } from '../../api/drills/drill-report.ts';
 import { textIn } from '../../api/drills/drills.ts';
 import type { Drill } from '../drill-file.ts';
 
-type ExpectedFinding = Drill['operators']['wrong'][number]['finds'][number];
+type ExpectedFinding = Drill['operators']['wrong'][number]['expectedFindings'][number];
 
 /** Empty if the run had the expected outcome. */
 export function findOutcomeDeviations({ operators }: Drill, report: DrillReport): readonly string[] {
@@ -19,7 +19,7 @@ export function findOutcomeDeviations({ operators }: Drill, report: DrillReport)
     return report.score.total < minScore ? [`The run passed, but must score at least ${minScore}.`] : [];
   }
   const script = operators.wrong.find(isSelected);
-  const missing = (script?.finds ?? []).filter((finding) => !hasFinding(finding, report));
+  const missing = (script?.expectedFindings ?? []).filter((finding) => !hasFinding(finding, report));
   return [
     ...(result === 'passed' ? ['The run passed, but this script must fail.'] : []),
     ...missing.map(

@@ -8,7 +8,7 @@ describe('a run plan', () => {
   const drill = drillFile.parse({
     ...minimalDrillFile,
     jitter: '5s',
-    decoys: [{ command: 'member.restart', chance: 0.5 }],
+    decoys: [{ command: 'member.restart', probability: 0.5 }],
   });
   const planOf = (seed: string, operator = 'reference') =>
     planRun({ run: 'T01-1', drill, seed, operator, autopilot: false, holdMs: null });

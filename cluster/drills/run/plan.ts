@@ -2,15 +2,16 @@
 
 import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import type { FaultRequest } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import { assignCast, castMembers } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
 import type { MethodStep, PreparationStep, ScriptStep } from '../drill-steps.ts';
 import { durationMs } from '../duration.ts';
-import type { Cast } from '../observation.ts';
+import type { Roles } from '../observation.ts';
+import { assignRoles, membersOfRoles } from '../roles.ts';
 import { variablesIn } from '../variables.ts';
 import { standardIncident, variedIncident } from '../variation.ts';
 import { carelessScript } from './careless-script.ts';
@@ -165,22 +166,22 @@ function findBystanders(drill: Drill, leader: number, random: SeededRandom): rea
     id: index + 1,
     standing: 'voter' as const,
   }));
-  let cast: Cast = new Map();
+  let roles: Roles = new Map();
   for (const phase of ['preparation', 'injection'] as const) {
-    const assigned = assignCast(
+    const assigned = assignRoles(
       drill,
       { leader, members },
-      { random: random.fork('cast'), phase, assigned: cast },
+      { random: random.fork('cast'), phase, assigned: roles },
     );
     if (!assigned.ok) return [];
-    cast = assigned.value;
+    roles = assigned.value;
   }
   const { answer, secondary } = drill.diagnosis;
   const names = [
     ...[answer, ...secondary].flatMap((fault) => fault.members),
     ...variablesIn(JSON.stringify(drill.method)),
   ];
-  const involved = [leader, ...castMembers(names, cast)];
+  const involved = [leader, ...membersOfRoles(names, roles)];
   return members.map(({ id }) => id).filter((id) => !involved.includes(id));
 }
 
@@ -216,8 +217,8 @@ function selectScript({
 }
 
 function waitForEscalation({ outcome }: NonNullable<Drill['autopilot']>): readonly ScriptStep[] {
-  const hasEscalated = { probe: 'autopilot', with: {}, tolerance: 'asks' };
-  return outcome === 'asks' ? [{ wait: hasEscalated, atMost: '90s' }] : [];
+  const hasEscalated = { probe: 'autopilot', with: {}, tolerance: released.autopilotState.escalated };
+  return outcome === released.autopilotOutcome.escalates ? [{ wait: hasEscalated, timeout: '90s' }] : [];
 }
 
 interface ScheduleOptions {
@@ -234,7 +235,7 @@ function scheduleSteps(
 ): readonly PlannedStep[] {
   return steps.flatMap((step, index) => {
     const stepRandom = random.fork(String(index));
-    if (!stepRandom.fork('chance').chance(step.chance)) return [];
+    if (!stepRandom.fork('chance').chance(step.probability)) return [];
     const atMs = delayMs + durationMs(step.after) + stepRandom.between({ min: 0, max: jitterMs });
     return [{ step, decoy, atMs, ...commandOf(step, String(stepRandom.below(2 ** 32))) }];
   });
@@ -245,7 +246,7 @@ function commandOf(step: MethodStep, seed: string): Pick<PlannedStep, 'command' 
   const request: FaultRequest = {
     fault: step.fault,
     target: step.target,
-    durationMs: step.lasts === undefined ? null : durationMs(step.lasts),
+    durationMs: step.duration === undefined ? null : durationMs(step.duration),
     probability: 1,
     seed,
   };

@@ -6,6 +6,7 @@ import type { LocalText, OperatorAction } from '../../api/drills/drills.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import { type FaultRecord, faultRecord } from '../../api/faults/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload/workload.ts';
+import { released } from '../../base/released-names.ts';
 import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -25,14 +26,16 @@ import type { DrillRun } from './run.ts';
 
 /** Unscored commands that a person should run too. */
 const inspections: Readonly<Record<string, DisplayText>> = {
-  'recovery.survey': drillMessages.inspectDirectories,
+  [released.command.recoveryInspect]: drillMessages.inspectDirectories,
   'recovery.compare': zookeeperDrillsMessages.compareData,
   'tree.pack': zookeeperDrillsMessages.exportTree,
   'recovery.planServers': drillMessages.previewLoss,
   'recovery.plan': drillMessages.previewLoss,
-  'recovery.planRefounding': drillMessages.previewLoss,
+  [released.command.recoveryPlanRebuild]: drillMessages.previewLoss,
   'backup.plan': drillMessages.previewLoss,
 };
+
+const healthProbes: readonly string[] = [released.probe.memberHealthy, released.probe.healthyVoters];
 
 export interface HostData {
   /** Wall time at which the run clock was 0. */
@@ -47,7 +50,7 @@ export function partialRunRecord(run: DrillRun, hostData: HostData): MilestoneIn
   return {
     ...hostData,
     drill: { ...run.plan.request.drill, symptoms: run.plan.opening.reports },
-    cast: run.cast,
+    roles: run.roles,
     injectedAtMs: run.injection.injectedAtMs,
     alarmedAtMs: run.alarmedAtMs,
     recoveredAtMs: run.success.recoveredAtMs,
@@ -138,7 +141,7 @@ export function injectedStep(
     'fault' in step ? bilingual(faultCatalogue[step.fault.kind].what) : (action?.text ?? command);
   return {
     atMs,
-    what: resolveLocal(step.name ?? fallback, run.cast, null),
+    what: resolveLocal(step.name ?? fallback, run.roles, null),
     members: record.success ? record.data.members : [...(action?.members ?? [])],
     decoy,
   };
@@ -152,7 +155,7 @@ export function describeReference(
   const steps = plan.request.drill.operators.reference.map(asCommand);
   // Earlier waits only let the script notice the incident.
   return steps.slice(steps.findIndex((step) => 'command' in step)).flatMap((step): LocalText[] => {
-    if ('wait' in step && ['works', 'working'].includes(step.wait.probe)) {
+    if ('wait' in step && healthProbes.includes(step.wait.probe)) {
       const check = resolveVariables(step.wait, variables, observation) as Check;
       const condition = describeCondition(check);
       return [

@@ -197,7 +197,7 @@ describe('a drill run', () => {
   it('distinguishes a partly correct diagnosis from a wrong one', () => {
     const answer = { members: ['2', '3'], cause: 'diskFull' };
     const grade = (diagnosis: Diagnosis) => {
-      const harness = new RunHarness({ diagnosis: { answer, alsoRight: ['diskFailing'] } }, 'person');
+      const harness = new RunHarness({ diagnosis: { answer, alsoAccepted: ['diskFailing'] } }, 'person');
       harness.observe('healthy', 10_000);
       harness.observe('degraded');
       harness.run.step({ kind: 'diagnosed', nowMs: harness.nowMs, diagnosis });

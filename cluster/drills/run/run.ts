@@ -12,11 +12,11 @@ import { createSeededRandom } from '../../base/seeded-random.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
-import { assignCast } from '../cast.ts';
 import type { Check } from '../drill-steps.ts';
 import { formatCheck } from '../evaluate-check.ts';
-import type { Cast, Observation } from '../observation.ts';
+import type { Observation, Roles } from '../observation.ts';
 import { baselineChecks } from '../required-reads.ts';
+import { assignRoles } from '../roles.ts';
 import { hasNewAlert } from '../scoring/milestones.ts';
 import type { RunEnding } from '../scoring/run-record.ts';
 import type { Variables } from '../variables.ts';
@@ -50,13 +50,13 @@ export class DrillRun {
   readonly success: SuccessTracker;
   readonly updates: IncidentUpdates;
   readonly walkthrough: Walkthrough;
-  /** The cast and the saved command results. */
+  /** The roles and the saved command results. */
   readonly #variables = new Map<string, unknown>();
   readonly #preparation: Script;
   readonly #script: Script | null;
   readonly #steadyChecks: readonly Check[];
   #phase: DrillPhase = 'preparing';
-  #cast: Cast = new Map();
+  #roles: Roles = new Map();
   #observation: Observation | null = null;
   #alarmedAtMs: number | null = null;
   /** Older observations are ignored because they predate the last command's effect. */
@@ -90,8 +90,8 @@ export class DrillRun {
     return this.#observation?.missingCopies ?? [];
   }
 
-  get cast(): Cast {
-    return this.#cast;
+  get roles(): Roles {
+    return this.#roles;
   }
 
   /** Time of the first alert. */
@@ -140,7 +140,7 @@ export class DrillRun {
         this.#gradeDiagnosis(input.diagnosis, input.nowMs);
         return [];
       case 'decided':
-        this.operator.decide(input, this.#cast);
+        this.operator.decide(input, this.#roles);
         return [];
       case 'typed':
         this.operator.recordCommand({ atMs: input.atMs, member: input.member, text: input.text });
@@ -190,7 +190,7 @@ export class DrillRun {
   }
 
   #prepare(observation: Observation): readonly RunEffect[] {
-    const abortEffects = this.#assignCast('preparation', observation);
+    const abortEffects = this.#assignRoles('preparation', observation);
     if (abortEffects !== null) return abortEffects;
     const action = this.#preparation.nextAction(observation);
     if (action.kind === 'finished') {
@@ -217,7 +217,7 @@ export class DrillRun {
     }
     this.#steadySinceMs ??= observation.nowMs;
     if (observation.nowMs - this.#steadySinceMs < steadyMs) return [];
-    const abortEffects = this.#assignCast('injection', observation);
+    const abortEffects = this.#assignRoles('injection', observation);
     if (abortEffects !== null) return abortEffects;
     this.#phase = 'running';
     this.injection.start(observation.nowMs);
@@ -225,12 +225,12 @@ export class DrillRun {
   }
 
   /** Returns null on success, or the effects that abort the run. */
-  #assignCast(phase: 'preparation' | 'injection', observation: Observation): readonly RunEffect[] | null {
+  #assignRoles(phase: 'preparation' | 'injection', observation: Observation): readonly RunEffect[] | null {
     const { drill, seed } = this.plan.request;
     const random = createSeededRandom(seed).fork('cast');
-    const assigned = assignCast(drill, observation.ensemble, { random, phase, assigned: this.#cast });
+    const assigned = assignRoles(drill, observation.ensemble, { random, phase, assigned: this.#roles });
     if (!assigned.ok) return this.#end(aborted(assigned.error));
-    this.#cast = assigned.value;
+    this.#roles = assigned.value;
     for (const [name, member] of assigned.value) this.#variables.set(name, member);
     return null;
   }

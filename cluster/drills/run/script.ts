@@ -53,11 +53,11 @@ export class Script {
     if ('wait' in step) {
       const { holds, found } = evaluateCheck(step.wait, observation, this.#variables);
       if (holds) return this.#continue(observation);
-      if (waitedMs < durationMs(step.atMost)) return waiting;
+      if (waitedMs < durationMs(step.timeout)) return waiting;
       return this.#fail(
         drillMessages.stepTimedOut({
           step: this.#index + 1,
-          timeout: step.atMost,
+          timeout: step.timeout,
           check: formatCheck(step.wait),
           actual: found,
         }),

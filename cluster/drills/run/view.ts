@@ -30,7 +30,7 @@ export function runView(
   // Measure from the start of the method: a clock that started at the injection would reveal it.
   const masked = { ...record, injectedAtMs: startedAtMs };
   const isReported = injection.isReported(nowMs);
-  const resolveCast = (text: LocalText) => resolveLocal(text, run.cast, null);
+  const resolveRoles = (text: LocalText) => resolveLocal(text, run.roles, null);
   const { diagnoses, actions } = sinceInjection({ ...masked, injected: [] });
   const isConcealed = surprise && run.ending === null;
   const { briefing, handover, question, ...identity } = introduceRun({
@@ -39,7 +39,7 @@ export function runView(
     surprise: isConcealed,
   });
   const visibleActions = unassisted && !operator.hasDiagnosed ? actions.map(withoutCause) : actions;
-  const asked = isReported ? questionOf(run.plan.request, run.cast) : undefined;
+  const asked = isReported ? questionOf(run.plan.request, run.roles) : undefined;
   const prices = helpPrices(unassisted);
   return {
     ...identity,
@@ -61,13 +61,13 @@ export function runView(
     },
     missingCopies: [...run.missingCopies],
     observedSymptoms: [...updates.observedSymptoms],
-    briefing: resolveCast(briefing),
-    handover: handover && resolveCast(handover),
-    symptoms: isReported ? resolveCast(opening.reports) : null,
-    alert: isReported ? resolveCast(opening.alert) : null,
+    briefing: resolveRoles(briefing),
+    handover: handover && resolveRoles(handover),
+    symptoms: isReported ? resolveRoles(opening.reports) : null,
+    alert: isReported ? resolveRoles(opening.alert) : null,
     isAlertResolved: updates.isAlertResolved,
     updates: [...updates.messages],
-    question: resolveCast(question),
+    question: resolveRoles(question),
     elapsedMs: startedAtMs === null ? null : nowMs - startedAtMs,
     limitMs: run.plan.limitMs,
     // An action counts as a declaration only if it targets the right member, which would be a hint.
@@ -87,7 +87,7 @@ export function runView(
     doctorPrice: operator.hasUsedDoctor ? 0 : prices.doctor,
     repairPrices: operator.repairPrices(actions),
     hints: {
-      taken: drill.hints.slice(0, operator.hintsTaken).map(resolveCast),
+      taken: drill.hints.slice(0, operator.hintsTaken).map(resolveRoles),
       left: drill.hints.length - operator.hintsTaken,
       price: prices.hint,
     },

@@ -61,8 +61,8 @@ function movesLeadership({
 }
 
 /** The most elections that a script can cause. After a leader has stopped, any other member may be the next. */
-function electionsOfScript(script: readonly ScriptStep[], firstLeader: number, { cast }: RunRecord): number {
-  const memberOf = (value: unknown) => cast.get(String(value).slice(1)) ?? value;
+function electionsOfScript(script: readonly ScriptStep[], firstLeader: number, { roles }: RunRecord): number {
+  const memberOf = (value: unknown) => roles.get(String(value).slice(1)) ?? value;
   let leader: unknown = firstLeader;
   let count = 0;
   for (const { command, with: input } of script.filter((step) => 'command' in step)) {

@@ -2,7 +2,7 @@
 
 import type { OperatorAction } from '../../api/drills/drills.ts';
 import { isScoredCommand } from '../command-properties.ts';
-import type { Cast } from '../observation.ts';
+import type { Roles } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';
 
 interface Economy {
@@ -20,19 +20,19 @@ interface ReferenceCommand {
 }
 
 export function compareWithReference(record: RunRecord): Economy {
-  const { drill, cast, autopilot, actions, injectedAtMs } = record;
+  const { drill, roles, autopilot, actions, injectedAtMs } = record;
   const script = autopilot ? (drill.autopilot?.steps ?? []) : drill.operators.reference;
   const commands = script.flatMap((step) => ('command' in step && isScoredCommand(step.command) ? step : []));
   const touched = new Set(
-    [...cast].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
+    [...roles].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
   );
   // Rejected commands changed nothing.
   const executed = actions.filter(({ atMs, outcome }) => outcome === 'done' && atMs >= (injectedAtMs ?? 0));
   const blast = new Set(executed.flatMap(({ disturbed }) => disturbed).filter((id) => !touched.has(id)));
   const counted = executed.filter((action, index) => isCounted(action, executed.slice(0, index)));
-  const unmatched = withoutCounterparts(counted, commands, cast);
+  const unmatched = withoutCounterparts(counted, commands, roles);
   const mitigation = unmatched.find((action) => isMitigation(action, record));
-  const allowance = commands.length + drill.operators.spareChanges + (mitigation === undefined ? 0 : 1);
+  const allowance = commands.length + drill.operators.extraActions + (mitigation === undefined ? 0 : 1);
   return {
     excess: Math.max(0, counted.length - allowance),
     unmatched: unmatched.filter((action) => action !== mitigation),
@@ -47,9 +47,9 @@ export function compareWithReference(record: RunRecord): Economy {
 function withoutCounterparts(
   actions: readonly OperatorAction[],
   commands: readonly ReferenceCommand[],
-  cast: Cast,
+  roles: Roles,
 ): readonly OperatorAction[] {
-  const resolve = (value: unknown) => [...cast].find(([name]) => value === `$${name}`)?.[1] ?? value;
+  const resolve = (value: unknown) => [...roles].find(([name]) => value === `$${name}`)?.[1] ?? value;
   const remaining = new Set(actions);
   for (const { command, with: expected } of commands) {
     const equalArguments = ({ input }: OperatorAction) =>

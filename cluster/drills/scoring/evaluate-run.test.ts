@@ -13,9 +13,9 @@ import { evaluateRun } from './evaluate-run.ts';
 import type { RunRecord } from './run-record.ts';
 
 describe('evaluating a run', () => {
-  it('produces a valid report for a run that was aborted before the cast was assigned', () => {
+  it('produces a valid report for a run that was aborted before the roles were assigned', () => {
     const ending = { kind: 'aborted', why: 'Aborted.' } as const;
-    const report = evaluateRun(recordWith({ ending, cast: new Map(), injectedAtMs: null }));
+    const report = evaluateRun(recordWith({ ending, roles: new Map(), injectedAtMs: null }));
     expect(drillReport.parse(report)).toMatchObject({ result: 'aborted', answer: { members: [] } });
   });
 

@@ -6,10 +6,10 @@ import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { findingText } from '../../api/findings/findings.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
-import { castMembers } from '../cast.ts';
 import { durationMs } from '../duration.ts';
 import { composeBilingual } from '../localize.ts';
 import { votersOf } from '../members.ts';
+import { membersOfRoles } from '../roles.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { availabilityOf, avoidableDowntime } from './availability.ts';
 import { type Consistency, consistencyOf, divergenceOf } from './consistency.ts';
@@ -54,7 +54,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     answer: correctDiagnosis(record),
     evidence: [...record.evidence],
     hintsTaken: record.hintsTaken,
-    hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveCast(text, record)),
+    hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveRoles(text, record)),
     blast: [...compareWithReference(record).blast],
     ...relativeTimes,
     commands: record.commands.map((command) => ({ ...command, atMs: command.atMs - zeroMsOf(record) })),
@@ -73,7 +73,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     autopilotTold: [...record.autopilotLog],
     drill: {
       ...drillMetadata(record),
-      accepted: drill.accepted.map((text) => resolveCast(text, record)),
+      accepted: drill.accepted.map((text) => resolveRoles(text, record)),
     },
   };
 }
@@ -196,34 +196,37 @@ function runMetadata(
 }
 
 function drillMetadata(record: RunRecord): Omit<DrillReport['drill'], 'accepted'> {
-  const { id, title, lesson, level, mode, grounding, briefing, symptoms, diagnosis, zookeeper } =
-    record.drill;
+  const { id, title, lesson, level, mode, sources, briefing, symptoms, diagnosis, zookeeper } = record.drill;
   return {
     id,
     title,
     ...(lesson === undefined ? {} : { lesson }),
     level,
     mode,
-    grounding: [...grounding],
-    briefing: resolveCast(briefing, record),
-    symptoms: resolveCast(symptoms, record),
-    question: resolveCast(diagnosis.question, record),
+    grounding: [...sources],
+    briefing: resolveRoles(briefing, record),
+    symptoms: resolveRoles(symptoms, record),
+    question: resolveRoles(diagnosis.question, record),
     reference: [...record.reference],
-    ...(zookeeper === undefined ? {} : { zookeeper: resolveCast(zookeeper, record) }),
+    ...(zookeeper === undefined ? {} : { zookeeper: resolveRoles(zookeeper, record) }),
   };
 }
 
-function resolveCast(text: LocalText, { cast }: { readonly cast: Variables }): LocalText {
-  return resolveLocal(text, cast, null);
+function resolveRoles(text: LocalText, { roles }: { readonly roles: Variables }): LocalText {
+  return resolveLocal(text, roles, null);
 }
 
-function correctDiagnosis({ drill, cast }: RunRecord): Diagnosis {
+function correctDiagnosis({ drill, roles }: RunRecord): Diagnosis {
   const {
     members,
     cause,
     settings: [setting],
   } = drill.diagnosis.answer;
-  return { members: [...castMembers(members, cast)], cause, ...(setting === undefined ? {} : { setting }) };
+  return {
+    members: [...membersOfRoles(members, roles)],
+    cause,
+    ...(setting === undefined ? {} : { setting }),
+  };
 }
 
 /** An unassisted operator is told to wait for the alert, which follows the last step of the injection. */

@@ -20,7 +20,7 @@ it('permits losing only writes acknowledged before the injection completed', () 
 });
 
 it('extends the loss window to the end of the run if the loss has a penalty', () => {
-  const drill = { expectedLoss: { kind: 'backup', price: 15 } } as const;
+  const drill = { expectedLoss: { kind: 'backup', penalty: 15 } } as const;
   const observation = observationWith();
   const [cut] = permittedCuts(observation, { drill, recoverableZxid: '100', injectionEndMs: injectedAtMs });
   expect(cut?.toMs).toBe(observation.wallMs);

@@ -2,6 +2,7 @@
 import type { DrillReport } from '../../api/drills/drill-report.ts';
 import type { FaultKind } from '../../api/faults/faults.ts';
 import type { PermittedRollback } from '../../api/workload/workload.ts';
+import { released } from '../../base/released-names.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -11,7 +12,7 @@ import type { RunRecord } from './run-record.ts';
 type LossInput = Pick<RunRecord, 'verdict' | 'recoverableZxid' | 'ending' | 'faults'>;
 
 /** Faults that destroy data and restore it when healed. */
-const restoredOnHeal: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', 'tearTail']);
+const restoredOnHeal: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', released.fault.tornWrite]);
 
 /**
  * Null if unknown: avoidable loss is always reported, but its absence must be verifiable. Writes that the
@@ -52,7 +53,7 @@ export function permittedCuts(
 
 /** The penalty for an accepted loss in a drill that also has a lossless solution. */
 export function lossPenaltyOf({ expectedLoss }: Pick<Drill, 'expectedLoss'>): number {
-  return expectedLoss.kind === 'backup' ? expectedLoss.price : 0;
+  return expectedLoss.kind === 'backup' ? expectedLoss.penalty : 0;
 }
 
 /** Why data loss cannot be ruled out; null if it can. */

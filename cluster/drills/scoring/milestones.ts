@@ -4,15 +4,15 @@ import type { DrillMilestones } from '../../api/drills/drills.ts';
 import { isPlannedWork } from '../../api/drills/incident-causes.ts';
 import { findingImpact, reasonKey } from '../../api/findings/findings.ts';
 import type { WorkloadSecond } from '../../api/workload/workload.ts';
-import { castMembers } from '../cast.ts';
 import type { Observation } from '../observation.ts';
+import { membersOfRoles } from '../roles.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** The part of the record that is also available during a run. */
 export type MilestoneInput = Pick<
   RunRecord,
   | 'drill'
-  | 'cast'
+  | 'roles'
   | 'startedWallMs'
   | 'injectedAtMs'
   | 'alarmedAtMs'
@@ -83,10 +83,10 @@ export function hasNewAlert({ ensemble, before }: Observation): boolean {
 
 /** The explicit declaration or the first safe action on the root cause, whichever came first. */
 function declaredAtMs(
-  { drill, cast, declaredAtMs: declared, actions }: MilestoneInput,
+  { drill, roles, declaredAtMs: declared, actions }: MilestoneInput,
   injectedAtMs: number,
 ): number | null {
-  const affected = new Set(castMembers(drill.diagnosis.answer.members, cast));
+  const affected = new Set(membersOfRoles(drill.diagnosis.answer.members, roles));
   const repairs = new Set(
     drill.operators.reference.flatMap((step) => ('command' in step ? [step.command] : [])),
   );

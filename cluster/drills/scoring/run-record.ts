@@ -16,7 +16,7 @@ import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload/workloa
 import type { DisplayText } from '../../i18n/message.ts';
 import type { DigestComparison } from '../digests.ts';
 import type { Drill } from '../drill-file.ts';
-import type { Cast } from '../observation.ts';
+import type { Roles } from '../observation.ts';
 
 export type RunEnding =
   | { readonly kind: 'recovered' }
@@ -32,7 +32,7 @@ export type RunEnding =
 export interface RunRecord {
   readonly run: string;
   readonly drill: Drill;
-  readonly cast: Cast;
+  readonly roles: Roles;
   /** `person`, `none`, `reference`, `wrong:NAME`. */
   readonly operator: string;
   readonly autopilot: boolean;

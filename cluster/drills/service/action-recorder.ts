@@ -4,8 +4,9 @@ import { z } from 'zod';
 import type { DrillProgress, LocalText, OperatorAction } from '../../api/drills/drills.ts';
 import type { EnsembleView } from '../../api/ensemble/ensemble.ts';
 import type { Outcome } from '../../api/errors.ts';
-import { siteRepair } from '../../api/faults/faults.ts';
+import { componentRepair } from '../../api/faults/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { released } from '../../base/released-names.ts';
 import { fail } from '../../base/result.ts';
 import type { CommandInterceptor, ValidatedCommand } from '../../control/console-server/ports.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -27,11 +28,11 @@ import { appliedZxid } from './newest-data.ts';
 import type { OperatorCopies } from './operator-copies.ts';
 import { type CopySearch, ShellActions, type ShellCommand } from './shell-actions.ts';
 
-/** A `site.repair` that finds nothing is free, except in unassisted mode, where it would replace a diagnosis. */
+/** A `component.repair` that finds nothing is free, except in unassisted mode, where it would replace a diagnosis. */
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });
 
 const znodeWrites =
-  /^(?:znode\.(?:create|createOn|set|setOn|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|runServers|refound)|fault\.inject)$/;
+  /^(?:znode\.(?:create|createOn|set|setOn|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|runServers)|fault\.inject)$/;
 
 export interface ActionRecorderOptions {
   readonly drill: Drill;
@@ -134,7 +135,7 @@ export class ActionRecorder implements CommandInterceptor {
 
   /** Runs a command so that its changes to files and znodes are not mistaken for actions in a shell. */
   async run<Value>(command: string, run: () => Promise<Value>): Promise<Value> {
-    const writes = Number(znodeWrites.test(command));
+    const writes = Number(znodeWrites.test(command) || command === released.command.recoveryRebuild);
     this.#runningWrites += writes;
     try {
       return await (this.#shell?.during(command, run) ?? run());
@@ -151,7 +152,7 @@ export class ActionRecorder implements CommandInterceptor {
     if (name.startsWith('terminal.')) return run();
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     const context = this.#options.context();
-    const repair = name === 'site.repair' ? siteRepair.parse(input) : null;
+    const repair = name === released.command.componentRepair ? componentRepair.parse(input) : null;
     const price = repair === null ? 0 : repairPrice(repair, this.#options.repairPrices());
     const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.what);
     const outcome = isRuledOut ? fail(drillsErrors.repairRuledOut()) : await this.run(name, run);
@@ -190,7 +191,7 @@ export class ActionRecorder implements CommandInterceptor {
     const action = assessAction({ ...command, outcome: 'done', problem: null }, before);
     if (action === null) return;
     // Muster saw that the files are gone, but not whether they were deleted or moved.
-    const isRemoval = member !== null && action.command === 'directory.act';
+    const isRemoval = member !== null && action.command === released.command.directoryModify;
     const text = inShell(isRemoval ? drillMessages.removeDataFiles({ member }) : action.text);
     // A copy takes several scans.
     const last = this.#actions.at(-1);
@@ -228,7 +229,7 @@ function inShell(action: LocalText | DisplayText): LocalText {
 /** A removal of files that have a copy is a move. */
 function withCopy(action: OperatorAction): OperatorAction {
   const [member] = action.members;
-  if (action.command !== 'directory.act' || member === undefined) return action;
+  if (action.command !== released.command.directoryModify || member === undefined) return action;
   const input = { member, path: databasePath };
   return {
     ...action,

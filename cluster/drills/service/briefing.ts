@@ -56,7 +56,7 @@ function summarizeDrill(
     level: drill.level,
     mode: drill.mode,
     origin,
-    grounding: [...drill.grounding],
+    grounding: [...drill.sources],
     members: drill.ensemble.size,
     skill: skillOf(onEngine.diagnosis.answer.cause),
     hasApplication: isApplication(drill.workload.profile),

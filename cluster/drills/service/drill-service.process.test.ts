@@ -96,10 +96,10 @@ it('keeps an outage during the preparation out of the charts, the replay and the
 it('makes the member of D16 diverge while the znode browser is connected to it', async () => {
   const original = catalogue.find('D16')?.drill;
   assert(original !== undefined);
-  const ready = { wait: { probe: 'znode', with: { path: '/ready' }, tolerance: 'yes' }, atMost: '60s' };
+  const ready = { wait: { probe: 'znode', with: { path: '/ready' }, tolerance: 'yes' }, timeout: '60s' };
   const drill = {
     ...original,
-    cast: { ...original.cast, odd: 'leader' as const },
+    roles: { ...original.roles, odd: 'leader' as const },
     preparation: [...original.preparation, ready],
   };
   const started = await service.startRun({ ...request, drill, onTime: true, keep: false });

@@ -5,6 +5,7 @@ import type { DecisionClue } from '../../api/drills/drills.ts';
 import { unassistedEnsemble, unassistedEvent } from '../../api/drills/unassisted.ts';
 import { directoryState, type SurveyedMember } from '../../api/recovery/recovery.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
+import { released } from '../../base/released-names.ts';
 import { offlineCommands } from '../actions/unsafe-rules.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
 import { decisiveClue, type Evidence } from '../evidence.ts';
@@ -45,7 +46,7 @@ export class EvidenceCollector {
   get items(): readonly ObservedEvidence[] {
     if (this.#run.injection.injectedAtMs === null) return [];
     return this.#run.plan.request.drill.evidence.map((item) => ({
-      text: resolveLocal(item.text, this.#run.cast, null),
+      text: resolveLocal(item.text, this.#run.roles, null),
       source: sourceOf(item),
       ...(item.decisive === true ? { isDecisive: true } : {}),
       ...(this.#found.get(item) ?? { atMs: null, excerpt: null }),
@@ -121,7 +122,7 @@ export class EvidenceCollector {
         : null;
     if ('files' in item) {
       const id = this.#memberId(item.files.member);
-      const survey = await send('recovery.survey', {});
+      const survey = await send(released.command.recoveryInspect, {});
       const members = survey.ok ? survey.value.members : [];
       const found = members.find(({ member }) => member === id);
       return found !== undefined && directoryState(found.directory) === item.files.state

@@ -1,6 +1,7 @@
 /** Determines which data is still recoverable once the injection has completed. */
 import type { RecoverySurvey } from '../../api/recovery/recovery.ts';
 import type { InvokeCommand } from '../../app/execute.ts';
+import { released } from '../../base/released-names.ts';
 import { LocalizedError } from '../../i18n/error.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -36,7 +37,7 @@ export async function findRecoverableZxid(
 }
 
 export async function surveyDirectories(send: InvokeCommand): Promise<RecoverySurvey> {
-  const survey = await send('recovery.survey', {});
+  const survey = await send(released.command.recoveryInspect, {});
   if (!survey.ok) throw new LocalizedError(drillsMessages.surveyFailed({ reason: survey.error.what }));
   return survey.value;
 }

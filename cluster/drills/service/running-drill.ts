@@ -15,11 +15,11 @@ import { encodeRecording } from '../../features/practice/recording/recording-fil
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';
-import { castMembers } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
 import { isDown, quorumOf, votersOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
+import { membersOfRoles } from '../roles.ts';
 import type { RunEffect, RunInput } from '../run/messages.ts';
 import { buildRunRecord, type DebriefResult, type HostData, partialRunRecord } from '../run/record.ts';
 import { DrillRun } from '../run/run.ts';
@@ -144,7 +144,7 @@ export class RunningDrill {
       context: () => {
         const observation = this.#observer?.peek() ?? null;
         const { drill } = options.plan.request;
-        return observation === null ? null : { drill, cast: this.#run.variables, observation };
+        return observation === null ? null : { drill, roles: this.#run.variables, observation };
       },
       polled: () => this.#observer?.latest?.ensemble ?? null,
       isOver: () => this.#ending !== null,
@@ -407,7 +407,7 @@ export class RunningDrill {
     const { ensemble, before } = observation;
     const named = this.drill.precautions.map(({ kind, members }) => ({
       kind,
-      holders: castMembers(members, this.#run.cast),
+      holders: membersOfRoles(members, this.#run.roles),
     }));
     const isQuorumDown =
       votersOf(ensemble).filter(({ process }) => isDown(process)).length >= quorumOf(ensemble);

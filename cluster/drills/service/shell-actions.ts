@@ -7,6 +7,7 @@ import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
 import type { FaultRecord } from '../../api/faults/faults.ts';
 import type { TimelineEvent } from '../../api/history/timeline.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { released } from '../../base/released-names.ts';
 import type { Stop } from '../../base/scope.ts';
 import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
 import { fieldOf } from '../actions/action-context.ts';
@@ -146,7 +147,7 @@ export class ShellActions {
     const after = this.#files.get(member);
     if (after === undefined) return null;
     const before = this.#beforeChange.get(member) ?? after;
-    if (command === 'directory.act')
+    if (command === released.command.directoryModify)
       return this.#searchFor(
         before,
         before.database.filter((name) => !after.database.includes(name)),

@@ -174,7 +174,7 @@ it('never crashes the faulty server of Z05 as a distraction, nor any server unde
         kind: 'observed',
         observation: observationWith({ nowMs, ensemble: ensembleWith({ leader: plan.firstLeader }) }),
       });
-    expect([...run.cast.values(), ...(plan.opening.distraction?.members ?? [])].sort()).toEqual([1, 2, 3]);
+    expect([...run.roles.values(), ...(plan.opening.distraction?.members ?? [])].sort()).toEqual([1, 2, 3]);
     expect(plan.preparation).toEqual([]);
   }
 });

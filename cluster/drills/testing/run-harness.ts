@@ -18,9 +18,9 @@ export const harnessDrillFile = {
   title: 'A leader dies',
   level: 1,
   mode: 'active',
-  grounding: ['etcd: failure modes, leader failure'],
+  sources: ['etcd: failure modes, leader failure'],
   briefing: 'Watch.',
-  cast: { leader: 'leader' },
+  roles: { leader: 'leader' },
   steadyState: [{ probe: 'health', tolerance: 'healthy' }],
   method: [
     { fault: { kind: 'kill' }, target: '$leader' },
@@ -36,12 +36,12 @@ export const harnessDrillFile = {
   par: { detect: '2s', locate: '5s', recover: '10s' },
   operators: {
     reference: [
-      { wait: { probe: 'health', tolerance: 'degraded' }, atMost: '5s' },
+      { wait: { probe: 'health', tolerance: 'degraded' }, timeout: '5s' },
       { declare: true },
       { diagnose: { members: ['$leader'], cause: 'processEnded' } },
       { command: 'member.start', with: { member: '$leader' } },
     ],
-    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], finds: ['notRecovered'] }],
+    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], expectedFindings: ['notRecovered'] }],
   },
 };
 

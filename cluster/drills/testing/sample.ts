@@ -15,9 +15,9 @@ export const minimalDrillFile = {
   title: 'A leader dies',
   level: 1,
   mode: 'active',
-  grounding: ['etcd: failure modes, leader failure'],
+  sources: ['etcd: failure modes, leader failure'],
   briefing: 'Watch.',
-  cast: { leader: 'leader', other: 'follower' },
+  roles: { leader: 'leader', other: 'follower' },
   steadyState: [{ probe: 'health', tolerance: 'healthy' }],
   method: [{ fault: { kind: 'kill' }, target: '$leader' }],
   symptoms: 'Writes pause.',
@@ -28,12 +28,12 @@ export const minimalDrillFile = {
   par: { detect: '5s', locate: '10s', recover: '20s' },
   operators: {
     reference: [{ command: 'member.start', with: { member: '$leader' } }],
-    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], finds: ['notRecovered'] }],
+    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], expectedFindings: ['notRecovered'] }],
   },
 };
 
 export const sampleDrill: Drill = drillFile.parse(minimalDrillFile);
-export const sampleCast = new Map([
+export const sampleRoles = new Map([
   ['leader', 1],
   ['other', 2],
 ]);
@@ -173,7 +173,7 @@ export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
   return {
     run: 'r1',
     drill: sampleDrill,
-    cast: sampleCast,
+    roles: sampleRoles,
     operator: 'person',
     autopilot: false,
     seed: 's',

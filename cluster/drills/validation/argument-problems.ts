@@ -1,4 +1,4 @@
-/** Validates probe and command arguments before a run, using placeholder ids for the cast. */
+/** Validates probe and command arguments before a run, using placeholder ids for the roles. */
 import type { z } from 'zod';
 import type { Path } from '../list-checks.ts';
 import { resolveVariables, variablesIn } from '../variables.ts';

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { commandDescription, commands, isCommandName } from '../../api/commands.ts';
 import { faultTarget } from '../../api/faults/faults.ts';
 import { backupName } from '../../api/recovery/backups.ts';
+import { released } from '../../base/released-names.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { drillPropertiesOf } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
@@ -13,7 +14,7 @@ import { nearestFirst, type PathProblem } from './problem.ts';
 
 interface StepContext {
   readonly path: Path;
-  /** The names in the cast. */
+  /** The names of the roles. */
   readonly names: readonly string[];
 }
 
@@ -32,8 +33,14 @@ const restrictedInputs: ReadonlyMap<string, z.ZodObject> = new Map([
   ['backup.verify', z.object({ backup: backupName })],
   ['backup.plan', commands['backup.plan'].input.extend(backupByName)],
   ['backup.restore', commands['backup.restore'].input.extend(backupByName)],
-  ['recovery.planRefounding', commands['recovery.planRefounding'].input.extend({ backup: backupName })],
-  ['recovery.refound', commands['recovery.refound'].input.extend({ backup: backupName })],
+  [
+    released.command.recoveryPlanRebuild,
+    commands[released.command.recoveryPlanRebuild].input.extend({ backup: backupName }),
+  ],
+  [
+    released.command.recoveryRebuild,
+    commands[released.command.recoveryRebuild].input.extend({ backup: backupName }),
+  ],
 ]);
 
 /**

@@ -1,6 +1,7 @@
 /** Validation beyond the schema: references to variables, commands and probes, and cross-field constraints. */
 
 import { fault } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -14,9 +15,9 @@ import type { PathProblem } from './problem.ts';
 import { variableProblems } from './variable-problems.ts';
 
 export function crossFieldProblems(drill: Drill): readonly PathProblem[] {
-  const names = Object.keys(drill.cast);
+  const names = Object.keys(drill.roles);
   return [
-    ...castProblems(drill),
+    ...roleProblems(drill),
     ...scriptProblems(drill),
     ...variableProblems(drill),
     ...memberProblems(drill),
@@ -44,20 +45,21 @@ export function crossFieldProblems(drill: Drill): readonly PathProblem[] {
   ];
 }
 
-function castProblems({ cast, ensemble }: Drill): readonly PathProblem[] {
-  const roles = Object.values(cast);
+function roleProblems(drill: Drill): readonly PathProblem[] {
+  const { ensemble } = drill;
+  const roles = Object.values(drill.roles);
   const problems: PathProblem[] = [];
   if (roles.length > ensemble.size)
     problems.push({
-      path: ['cast'],
+      path: ['roles'],
       reason: drillMessages.castTooLarge({ count: roles.length, size: ensemble.size }),
     });
   if (roles.filter((role) => role === 'leader').length > 1)
-    problems.push({ path: ['cast'], reason: drillMessages.multipleLeaders });
+    problems.push({ path: ['roles'], reason: drillMessages.multipleLeaders });
   const followers = roles.filter((role) => role === 'follower').length;
   if (roles.length <= ensemble.size && followers >= ensemble.size)
     problems.push({
-      path: ['cast'],
+      path: ['roles'],
       reason: drillMessages.tooManyFollowers({ count: followers, size: ensemble.size }),
     });
   return problems;
@@ -117,7 +119,7 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
   ];
 }
 
-function decisionProblems({ decision, evidence, cast, ensemble }: Drill): readonly PathProblem[] {
+function decisionProblems({ decision, evidence, roles, ensemble }: Drill): readonly PathProblem[] {
   if (decision === undefined) return [];
   const { answer, choices, evidence: position = 0 } = decision;
   const problem = (field: string, reason: DisplayText) => [{ path: ['decision', field], reason }];
@@ -127,7 +129,7 @@ function decisionProblems({ decision, evidence, cast, ensemble }: Drill): readon
       ? problem('answer', drillMessages.unknownChoice({ position: answer }))
       : [];
   if (choices !== undefined) return problem('choices', drillMessages.choicesWithMembers);
-  const areRoles = answer.every((name) => name.startsWith('$') && Object.hasOwn(cast, name.slice(1)));
+  const areRoles = answer.every((name) => name.startsWith('$') && Object.hasOwn(roles, name.slice(1)));
   return areRoles && new Set(answer).size === answer.length && answer.length < ensemble.size
     ? []
     : problem('answer', drillMessages.answerNeedsRoles);
@@ -146,6 +148,10 @@ function guidanceProblems(drill: Drill): readonly PathProblem[] {
 }
 
 function autopilotProblems({ autopilot }: Drill): readonly PathProblem[] {
-  if (autopilot === undefined || (autopilot.outcome === 'asks') === autopilot.steps.length > 0) return [];
+  if (
+    autopilot === undefined ||
+    (autopilot.outcome === released.autopilotOutcome.escalates) === autopilot.steps.length > 0
+  )
+    return [];
   return [{ path: ['autopilot', 'outcome'], reason: drillMessages.autopilotStepsMismatch }];
 }

@@ -70,7 +70,7 @@ function incidentProblems(drill: Drill, isExhaustive: boolean): readonly PathPro
   ]);
 }
 
-function valueNameProblems({ variation, cast }: Drill): readonly PathProblem[] {
+function valueNameProblems({ variation, roles }: Drill): readonly PathProblem[] {
   if (variation === undefined) return [];
   const taken = ['size', ...builtInVariables];
   const problem = (path: Path, name: string) => ({
@@ -78,9 +78,9 @@ function valueNameProblems({ variation, cast }: Drill): readonly PathProblem[] {
     reason: drillMessages.variableDefinedTwice({ variable: `$${name}` }),
   });
   return [
-    ...('size' in cast ? [problem(['cast'], 'size')] : []),
+    ...('size' in roles ? [problem(['roles'], 'size')] : []),
     ...Object.keys(variation.values)
-      .filter((name) => taken.includes(name) || Object.hasOwn(cast, name))
+      .filter((name) => taken.includes(name) || Object.hasOwn(roles, name))
       .map((name) => problem(['variation', 'values'], name)),
   ];
 }

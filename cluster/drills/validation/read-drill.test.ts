@@ -148,13 +148,13 @@ describe('reading a drill', () => {
     ],
     [
       'two leaders',
-      { cast: { leader: 'leader', other: 'leader' } },
-      /cast: Only one member can be the leader\./,
+      { roles: { leader: 'leader', other: 'leader' } },
+      /roles: Only one member can be the leader\./,
     ],
     [
       'followers without a leader',
-      { cast: { leader: 'follower', second: 'follower', third: 'follower' } },
-      /cast: Too many followers \(3\) for an ensemble of 3/,
+      { roles: { leader: 'follower', second: 'follower', third: 'follower' } },
+      /roles: Too many followers \(3\) for an ensemble of 3/,
     ],
     [
       'a time limit below par plus hold',

@@ -66,22 +66,22 @@ function problemsOf(changes: object): readonly string[] {
 
 describe('names with two spellings', () => {
   it('parses both spellings to the same drill', () => {
-    expect(read('$1')).toMatchObject({ mode: 'passive', cast: { one: 'leader' } });
+    expect(read('$1')).toMatchObject({ mode: 'passive', roles: { one: 'leader' } });
     expect(read('$1')).toEqual(read('$2'));
   });
 
   it('leaves text, variable names and znode values unchanged', () => {
     const check = { probe: 'znode', with: { path: '/a' }, tolerance: 'absent' };
-    const cast = { ...minimalDrillFile.cast, timeout: 'any' };
-    const file = { ...minimalDrillFile, title: 'manual', cast, success: [check] };
+    const roles = { ...minimalDrillFile.roles, timeout: 'any' };
+    const file = { ...minimalDrillFile, title: 'manual', roles, success: [check] };
     expect(readDrill(stringify(file), 'my.yaml')).toMatchObject({
-      value: { title: 'manual', cast, success: [check] },
+      value: { title: 'manual', roles, success: [check] },
     });
   });
 
   it('rejects both names of one field', () => {
-    expect(problemsOf({ sources: [] })).toEqual([
-      'my.yaml:5:1: grounding: `grounding` is an older name for `sources`. Give only one of them.',
+    expect(problemsOf({ grounding: [] })).toEqual([
+      'my.yaml:49:1: grounding: `grounding` is an older name for `sources`. Give only one of them.',
     ]);
   });
 

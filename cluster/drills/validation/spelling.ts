@@ -1,9 +1,10 @@
-/** Applies the table of aliases to a drill file, whose schema and validation know only the original names. */
+/** Applies the table of aliases to a drill file, whose schema and validation know only one spelling of each name. */
 import {
   type Aliases,
   aliasesOfFields,
   aliasesOfValues,
   originalName,
+  parsedName,
   standardName,
   valueAliases,
 } from '../../api/aliases.ts';
@@ -24,7 +25,7 @@ interface Scope {
 
 const root: Scope = { owner: 'drill', values: { names: {} } };
 
-/** Converts all names to their original spelling, and reports fields that are given in both spellings. */
+/** Converts all names to the spelling of a parsed drill, and reports fields that are given in both spellings. */
 export function resolveAliases(file: unknown): {
   readonly value: unknown;
   readonly problems: readonly PathProblem[];
@@ -43,7 +44,8 @@ export function resolveAliases(file: unknown): {
             path: [...path, original],
             reason: drillMessages.fieldGivenTwice({ original, standard: name }),
           });
-        return [original, resolve(item, scopeOf(value, original, scope), [...path, name])];
+        const parsed = parsedName(fields, name);
+        return [parsed, resolve(item, scopeOf(value, parsed, scope), [...path, name])];
       }),
     );
   };
@@ -63,8 +65,9 @@ export function respellProblem(problem: PathProblem, file: unknown): PathProblem
     const parent = valueAt(file, path);
     const mapping = isMapping(parent) ? parent : {};
     fields = aliasesOfFields(ownersOf(mapping, scope));
-    scope = scopeOf(mapping, part, scope);
-    path.push(Object.hasOwn(mapping, part) ? part : standardName(fields, part));
+    scope = scopeOf(mapping, parsedName(fields, part), scope);
+    const original = originalName(fields, part);
+    path.push(Object.hasOwn(mapping, original) ? original : standardName(fields, part));
   }
   const aliases = problem.isUnknownField ? fields : scope.values;
   const given = problem.isUnknownField ? path.at(-1) : valueAt(file, path);
@@ -84,7 +87,7 @@ function ownersOf({ kind, probe }: Mapping, { owner }: Scope): readonly string[]
   return [owner];
 }
 
-/** `field` is an original name. */
+/** `field` is spelled as in a parsed drill. */
 function scopeOf(mapping: Mapping, field: string, scope: Scope): Scope {
   // The values inside a tolerance, such as those of `oneOf`, are values of the probe too.
   if (scope.owner === 'tolerance') return scope;

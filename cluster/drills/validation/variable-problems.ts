@@ -7,7 +7,7 @@ import { builtInVariables, variablesIn } from '../variables.ts';
 import { nearestFirst, type PathProblem } from './problem.ts';
 
 export function variableProblems(drill: Drill): readonly PathProblem[] {
-  const globals = [...Object.keys(drill.cast), ...builtInVariables];
+  const globals = [...Object.keys(drill.roles), ...builtInVariables];
   const { setup, preparation, operators, autopilot: _autopilot, ...rest } = drill;
   const prepared = preparation.flatMap((step) => ('as' in step && step.as !== undefined ? [step.as] : []));
   return [

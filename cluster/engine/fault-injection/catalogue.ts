@@ -1,5 +1,6 @@
 /** Metadata for each fault kind. The console imports this file, so it must not load the Chinese catalogue. */
-import type { FaultKind, SiteRepair } from '../../api/faults/faults.ts';
+import type { ComponentRepair, FaultKind } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import type { LocalizedMessage } from '../../i18n/message.ts';
 import { faultsMessages } from '../../i18n/messages/faults.en.ts';
 
@@ -21,8 +22,8 @@ export interface FaultMetadata {
    * - `deed`: a one-time action that healing reverts.
    */
   readonly lasts: 'process' | 'condition' | 'deed';
-  /** The `site.repair` category that clears this fault, if any. */
-  readonly site: SiteRepair['what'] | null;
+  /** The `component.repair` category that clears this fault, if any. */
+  readonly site: ComponentRepair['what'] | null;
 }
 
 const allSystems: readonly FaultPlatform[] = ['linux', 'darwin', 'win32'];
@@ -90,7 +91,7 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoLinkFault,
     anchor: 'etcd, BlackholePeerNetwork',
   },
-  cutOneWay: {
+  [released.fault.oneWayPartition]: {
     code: 'F07',
     layer: 'links',
     lasts: 'condition',
@@ -100,7 +101,7 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoLinkFault,
     anchor: "simplex partitions, OSDI'18",
   },
-  cutPartly: {
+  [released.fault.partialPartition]: {
     code: 'F08',
     layer: 'links',
     lasts: 'condition',
@@ -180,7 +181,7 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoWriteErrors,
     anchor: 'ZOOKEEPER-3701',
   },
-  tearTail: {
+  [released.fault.tornWrite]: {
     code: 'F16',
     layer: 'disk',
     lasts: 'deed',
@@ -200,7 +201,7 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoFileFault,
     anchor: 'Jepsen, bitflip',
   },
-  lieAboutSync: {
+  [released.fault.ignoreFsync]: {
     code: 'F18',
     layer: 'disk',
     lasts: 'condition',
@@ -240,7 +241,7 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoMisconfigure,
     anchor: 'etcd, learner design',
   },
-  misuseMembership: {
+  [released.fault.addInvalidMember]: {
     code: 'F22',
     layer: 'control',
     lasts: 'deed',
@@ -250,17 +251,17 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoMisuseMembership,
     anchor: 'etcd #3477',
   },
-  zombie: {
+  [released.fault.startRemovedMember]: {
     code: 'F23',
     layer: 'control',
     lasts: 'deed',
-    site: 'strays',
+    site: released.component.removedMembers,
     systems: allSystems,
     what: faultsMessages.describeZombie,
     undo: faultsMessages.undoZombie,
     anchor: 'etcd, zombie members',
   },
-  spoilApply: {
+  [released.fault.disruptApply]: {
     code: 'F24',
     layer: 'store',
     lasts: 'process',

@@ -1,5 +1,6 @@
 /** Computes the effect of the active faults on each member. */
 import type { Fault } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import { affectedLinks } from './affected-links.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
@@ -60,8 +61,8 @@ function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[
 function linkEffect(fault: Fault): Partial<LinkFault> | null {
   switch (fault.kind) {
     case 'partition':
-    case 'cutOneWay':
-    case 'cutPartly':
+    case released.fault.oneWayPartition:
+    case released.fault.partialPartition:
       return { cut: true };
     case 'delayLinks':
       return { delayMs: fault.delayMs, jitterMs: fault.jitterMs };
@@ -100,11 +101,11 @@ function localFaultsOn(
             ? { ...noDiskFaults, freeBytes: fault.freeBytes }
             : { ...noDiskFaults, writes: 'failing' },
       };
-    case 'lieAboutSync':
+    case released.fault.ignoreFsync:
       return { disk: { ...noDiskFaults, sync: 'lying' } };
     case 'skewClock':
       return { clock: { offsetMs: fault.offsetMs, rate: fault.rate, sinceMs } };
-    case 'spoilApply':
+    case released.fault.disruptApply:
       return {
         apply:
           fault.how === 'stall'

@@ -4,6 +4,7 @@ import type { Entry } from '../../base/entry.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { majorityOf } from '../../base/majority.ts';
 import type { Membership } from '../../base/membership.ts';
+import { released } from '../../base/released-names.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Consensus, ConsensusStatus } from '../ports/consensus.ts';
 import type { Trace } from '../ports/trace.ts';
@@ -143,7 +144,8 @@ export class Leadership {
   #watchTransfer({ role, leader, transferTo }: ConsensusStatus): void {
     const to = this.#transferTarget;
     if (role === 'leader') {
-      if (to !== null && transferTo === null) this.#options.trace.emit('warn', 'transferGivenUp', { to });
+      if (to !== null && transferTo === null)
+        this.#options.trace.emit('warn', released.event.transferAborted, { to });
       this.#transferTarget = transferTo;
     } else if (to !== null && leader !== null) {
       this.#transferTarget = null;

@@ -3,6 +3,7 @@
  * necessary, or exit with a specific error, in which case it is replaced.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { released } from '../../base/released-names.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import { type ChaosContext, type Injection, memberOf } from './context.ts';
 import { type FaultSpec, heal, inject } from './inject.ts';
@@ -26,7 +27,7 @@ export function damageInjector(
     for (const { what } of record?.done ?? []) context.log(`member ${id}: ${what}`);
     return async () => {
       // Writes with an ignored fsync are lost only at a power failure, which the kill simulates.
-      if (fault.kind === 'lieAboutSync') {
+      if (fault.kind === released.fault.ignoreFsync) {
         await context.supervisor.operate(id, 'kill');
         if (faultId !== null) await heal(context, faultId);
       }

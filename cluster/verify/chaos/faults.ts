@@ -2,6 +2,7 @@
 
 import type { ActionRequest } from '../../api/ensemble/changes.ts';
 import { crashPoint } from '../../api/faults/faults.ts';
+import { released } from '../../base/released-names.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { ChaosContext, Injection } from './context.ts';
 import { damageInjector } from './damage.ts';
@@ -102,7 +103,10 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'links',
     durationMs: { min: 300, max: 4_000 },
-    inject: injector((random) => ({ kind: 'cutOneWay', direction: random.pick(['to', 'from']) })),
+    inject: injector((random) => ({
+      kind: released.fault.oneWayPartition,
+      direction: random.pick(['to', 'from']),
+    })),
   },
   /** Each member reaches only its two neighbours, so each sees a different majority. */
   ring: {
@@ -111,7 +115,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'links',
     durationMs: { min: 300, max: 4_000 },
-    inject: injector(() => ({ kind: 'cutPartly' }), 'all'),
+    inject: injector(() => ({ kind: released.fault.partialPartition }), 'all'),
   },
   slowLinks: {
     weight: 5,
@@ -213,7 +217,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'disk',
     durationMs: { min: 0, max: 300 },
-    inject: damageInjector(() => ({ kind: 'tearTail' })),
+    inject: damageInjector(() => ({ kind: released.fault.tornWrite })),
   },
   lostSync: {
     weight: 4,
@@ -221,7 +225,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'disk',
     durationMs: { min: 500, max: 2_000 },
-    inject: damageInjector(() => ({ kind: 'lieAboutSync', powerCutAfterMs: null })),
+    inject: damageInjector(() => ({ kind: released.fault.ignoreFsync, powerCutAfterMs: null })),
   },
   replace: {
     weight: 3,

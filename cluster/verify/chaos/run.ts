@@ -5,6 +5,7 @@ import type { TimelineEvent } from '../../api/history/timeline.ts';
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload/workload.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { released } from '../../base/released-names.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
 import { type Availability, AvailabilityTracker } from './availability.ts';
@@ -17,7 +18,7 @@ import { type InvariantResult, verify } from './verify.ts';
 const countedKinds = [
   'memberBecameLeader',
   'leadershipTransferred',
-  'tailCut',
+  released.event.logTruncated,
   'repairStarted',
   'repaired',
   'snapshotTaken',

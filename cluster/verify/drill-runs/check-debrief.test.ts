@@ -54,7 +54,7 @@ it('describes every reference solution in words, although its script has not run
       });
       assert(plan.ok);
       const variables = new Map<string, unknown>(
-        Object.keys(drill.cast).map((name, index) => [name, index + 1]),
+        Object.keys(drill.roles).map((name, index) => [name, index + 1]),
       );
       // The preparation saves this result in every run.
       variables.set('backup', { name: 'nightly' });

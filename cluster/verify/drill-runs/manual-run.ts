@@ -5,9 +5,9 @@ import type { DrillReport } from '../../api/drills/drill-report.ts';
 import type { Diagnosis } from '../../api/drills/drills.ts';
 import type { Outcome } from '../../api/errors.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
-import { castMembers } from '../../drills/cast.ts';
 import type { ScriptStep } from '../../drills/drill-steps.ts';
-import type { Cast } from '../../drills/observation.ts';
+import type { Roles } from '../../drills/observation.ts';
+import { membersOfRoles } from '../../drills/roles.ts';
 import { Script } from '../../drills/run/script.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { executeInDrill } from '../../drills/service/execute-in-drill.ts';
@@ -28,7 +28,7 @@ export async function declareAtAlert(run: RunningDrill): Promise<void> {
 
 export function answerOf({ drill, variables }: RunningDrill): Diagnosis {
   const { members, cause, settings } = drill.diagnosis.answer;
-  return { members: [...castMembers(members, variables as Cast)], cause, setting: settings[0] };
+  return { members: [...membersOfRoles(members, variables as Roles)], cause, setting: settings[0] };
 }
 
 /** Returns false if a step has failed. `execute` can run a command in another way than the console would. */

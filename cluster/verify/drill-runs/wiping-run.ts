@@ -2,6 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { execute } from '../../app/execute.ts';
+import { released } from '../../base/released-names.ts';
 import { ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
 import { isDown, memberOf } from '../../drills/members.ts';
 import { wrongCauses } from '../../drills/run/careless-script.ts';
@@ -58,8 +59,8 @@ async function wipeAndRestart(directory: ServerDirectory, { instance }: StartedD
     await send('member.start', { member });
     return;
   }
-  await send('directory.act', { member, act: 'delete', from: null });
+  await send(released.command.directoryModify, { member, act: 'delete', from: null });
   // An embedded member without data can return only as a replacement.
   if (!(await send('member.start', { member })).ok)
-    await send('change.begin', { change: { kind: 'replace', member } });
+    await send(released.command.changeStart, { change: { kind: 'replace', member } });
 }

@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberView } from '../../api/ensemble/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
+import { released } from '../../base/released-names.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { ConsoleClient } from '../../control/console-server/console-client.ts';
 import { deliverSignal } from '../../control/supervisor/process-identity.ts';
@@ -35,7 +36,11 @@ export async function breakEnsemble(
   if (breakage.kind === 'fault') {
     const { fault } = breakage;
     const target =
-      fault.kind === 'zombie' ? 'all' : fault.kind === 'client' ? breakage.target : targets.join();
+      fault.kind === released.fault.startRemovedMember
+        ? 'all'
+        : fault.kind === 'client'
+          ? breakage.target
+          : targets.join();
     const request = {
       fault,
       target,

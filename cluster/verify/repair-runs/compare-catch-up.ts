@@ -2,6 +2,7 @@
 
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import { clipRanges, countIndexes } from '../../api/history/log-ranges.ts';
+import { released } from '../../base/released-names.ts';
 
 export type Send = <Name extends CommandName>(
   name: Name,
@@ -13,7 +14,9 @@ export type Send = <Name extends CommandName>(
  * moments give a range. Returns null if there is no leader or the member has no readable log.
  */
 export async function measureCatchUp(send: Send, member: number): Promise<(() => Promise<string>) | null> {
-  const directory = (await send('recovery.survey', {})).members.find((it) => it.member === member)?.directory;
+  const directory = (await send(released.command.recoveryInspect, {})).members.find(
+    (it) => it.member === member,
+  )?.directory;
   const last =
     directory?.kind === 'readable'
       ? directory.last.index

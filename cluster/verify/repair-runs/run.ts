@@ -14,6 +14,7 @@ import type { NextStep } from '../../api/recovery/next-step.ts';
 import { workloadRequest } from '../../api/workload/workload.ts';
 import { shellQuote } from '../../base/command-text.ts';
 import { majorityOf } from '../../base/majority.ts';
+import { released } from '../../base/released-names.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { createPart, createZkClient } from '../../client/client.ts';
 import { type ConsoleClient, connectConsole } from '../../control/console-server/console-client.ts';
@@ -87,8 +88,12 @@ async function breakAndRepair(run: Run): Promise<void> {
   const { scenario, log } = run;
   const random = createSeededRandom(scenario.seed).fork('breakages');
   await repair({ ...run, log: () => undefined }, 0);
-  if (scenario.breakages.some((it) => it.kind === 'fault' && it.fault.kind === 'zombie')) {
-    await send(run, 'change.begin', { change: { kind: 'replace', member: 2 } });
+  if (
+    scenario.breakages.some(
+      (it) => it.kind === 'fault' && it.fault.kind === released.fault.startRemovedMember,
+    )
+  ) {
+    await send(run, released.command.changeStart, { change: { kind: 'replace', member: 2 } });
     await repair({ ...run, log: () => undefined }, 0);
   }
   if (scenario.hasWorkload)
@@ -127,7 +132,13 @@ async function breakAndRepair(run: Run): Promise<void> {
 /** A majority of the disks must stay intact for every acknowledged write to survive. */
 function damagesData(breakage: Breakage): boolean {
   if (breakage.kind !== 'fault') return breakage.kind === 'files';
-  return ['lieAboutSync', 'deleteFiles', 'tearTail', 'flipBits', 'spoilApply'].includes(breakage.fault.kind);
+  return [
+    released.fault.ignoreFsync,
+    'deleteFiles',
+    released.fault.tornWrite,
+    'flipBits',
+    released.fault.disruptApply,
+  ].includes(breakage.fault.kind);
 }
 
 /** Returns the steps that were taken. */

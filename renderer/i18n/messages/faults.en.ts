@@ -37,8 +37,8 @@ export const en = {
   'faults.name.skewClock': 'Clock skew',
   'faults.name.misconfigure': 'Misconfiguration',
   'faults.name.misuseMembership': 'Invalid member added',
-  'faults.name.zombie': 'Run removed member',
-  'faults.name.spoilApply': 'Unapplied entries',
+  'faults.name.startRemovedMember': 'Run removed member',
+  'faults.name.disruptApply': 'Unapplied entries',
   'faults.name.load': 'Disruptive load',
 
   'faults.target': 'Target',
@@ -218,7 +218,7 @@ export const en = {
   'faults.effect.packetLoss': 'Drops {loss}% of the traffic to and from {members}.',
   'faults.effect.addUnreachable': 'Adds a voter with an unreachable address.',
   'faults.effect.addTwice': 'Tries to add {members} a second time.',
-  'faults.effect.zombie': 'Starts a process on an archived data directory of {members}.',
+  'faults.effect.startRemovedMember': 'Starts a process on an archived data directory of {members}.',
   'faults.effect.stallApply': 'Stops {members} from applying committed entries.',
   'faults.effect.skipApply': {
     one: 'Makes {members} skip the next write at or below {path}.',

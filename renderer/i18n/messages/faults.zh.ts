@@ -40,8 +40,8 @@ export const zh = {
   'faults.name.skewClock': '时钟偏移',
   'faults.name.misconfigure': '配置错误',
   'faults.name.misuseMembership': '误加成员',
-  'faults.name.zombie': '运行已移除的成员',
-  'faults.name.spoilApply': '漏应用日志',
+  'faults.name.startRemovedMember': '运行已移除的成员',
+  'faults.name.disruptApply': '漏应用日志',
   'faults.name.load': '有害负载',
 
   'faults.target': '目标',
@@ -214,7 +214,7 @@ export const zh = {
   'faults.effect.packetLoss': '与{members}往来的流量中，{loss} % 丢失。',
   'faults.effect.addUnreachable': '添加一个地址不可达的投票成员。',
   'faults.effect.addTwice': '再次添加已经存在的{members}。',
-  'faults.effect.zombie': '在{members}已归档的数据目录上启动进程。',
+  'faults.effect.startRemovedMember': '在{members}已归档的数据目录上启动进程。',
   'faults.effect.stallApply': '{members}不再应用任何已提交的日志。',
   'faults.effect.skipApply': {
     one: '{members}将漏掉 {path} 及其下的接下来 {count} 次写入。',

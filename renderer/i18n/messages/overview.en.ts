@@ -147,7 +147,7 @@ export const en = {
   'change.interrupted': 'interrupted',
   'change.byAutopilot': 'started by the autopilot',
   'change.stepDone': 'done',
-  'change.abandon': 'Abort',
+  'change.abort': 'Abort',
   'change.continue': 'Resume',
 
   'step.transferLeadership': 'Transfer leadership',

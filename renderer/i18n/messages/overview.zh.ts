@@ -141,7 +141,7 @@ export const zh = {
   'change.interrupted': '被中断',
   'change.byAutopilot': '由自动恢复发起',
   'change.stepDone': '已完成',
-  'change.abandon': '中止',
+  'change.abort': '中止',
   'change.continue': '继续',
 
   'step.transferLeadership': '将此成员设为领导者',

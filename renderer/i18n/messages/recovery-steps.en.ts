@@ -32,8 +32,8 @@ export const en = {
   'recovery.change.failed': 'The change failed at this step. Completed steps remain in effect.',
   'recovery.change.interrupted': 'The instance stopped during the change. Completed steps remain in effect.',
   'recovery.change.continue': 'Resume change',
-  'recovery.change.abandon': 'Abort change',
-  'recovery.change.abandonHelp':
+  'recovery.change.abort': 'Abort change',
+  'recovery.change.abortHelp':
     'Aborting leaves the member in its current state and allows another change to start.',
   'recovery.change.cut':
     'Member {member} has had no contact with leader {leader} for {span}. It cannot catch up until the link is repaired.',

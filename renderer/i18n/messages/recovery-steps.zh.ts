@@ -31,8 +31,8 @@ export const zh = {
   'recovery.change.failed': '变更在此步骤失败。已完成的步骤仍然有效。',
   'recovery.change.interrupted': '期间实例被停止。之前完成的仍然有效。',
   'recovery.change.continue': '继续执行',
-  'recovery.change.abandon': '中止变更',
-  'recovery.change.abandonHelp': '中止后，该成员保持当前状态，并可开始其他变更。',
+  'recovery.change.abort': '中止变更',
+  'recovery.change.abortHelp': '中止后，该成员保持当前状态，并可开始其他变更。',
   'recovery.change.cut':
     '成员 {member} 与领导者（成员 {leader}）之间已有 {span} 无法通信。链路修复之前，它收不到任何数据。',
   'recovery.entriesOf': '{done} / {total} 条',

@@ -28,12 +28,12 @@ export const en = {
   'recovery.method.assemble': 'Bring members back',
   'recovery.method.members': 'Replace a member',
   'recovery.method.force': 'Force quorum recovery',
-  'recovery.method.refound': 'Rebuild from a backup',
+  'recovery.method.rebuild': 'Rebuild from a backup',
   'recovery.use.assemble': 'For members with intact data that are stopped, paused or partitioned.',
   'recovery.use.members':
     'For a lost, corrupt or diverged member; requires quorum. Also promotes, removes or adds members.',
   'recovery.use.force': 'For permanent loss of a majority; requires one readable data directory.',
-  'recovery.use.refound': 'For permanent loss of all data directories; requires a backup.',
+  'recovery.use.rebuild': 'For permanent loss of all data directories; requires a backup.',
   'recovery.availability.recommended': 'Recommended',
 
   'recovery.state.done': 'Done',
@@ -96,7 +96,7 @@ export const en = {
   'recovery.repair.clock': 'Correct clock',
   'recovery.repair.configuration': 'Fix configuration',
   'recovery.repair.load': 'Stop the load',
-  'recovery.repair.strays': 'Stop stray processes',
+  'recovery.repair.removedMembers': 'Stop stray processes',
 
   'recovery.shell': 'Manual file operations',
   'recovery.shell.help':

@@ -28,11 +28,11 @@ export const zh = {
   'recovery.method.assemble': '让成员恢复工作',
   'recovery.method.members': '替换成员',
   'recovery.method.force': '强制恢复法定人数',
-  'recovery.method.refound': '从备份重建',
+  'recovery.method.rebuild': '从备份重建',
   'recovery.use.assemble': '适用于数据完好，但已停止、暂停或被分区的成员。',
   'recovery.use.members': '多数成员正常，而某个目录丢失、损坏或数据不一致。也可提升、移除、添加成员。',
   'recovery.use.force': '多数成员永久丢失，但仍有一个目录可读。',
-  'recovery.use.refound': '所有目录都永久丢失，但有备份。',
+  'recovery.use.rebuild': '所有目录都永久丢失，但有备份。',
   'recovery.availability.recommended': '推荐',
 
   'recovery.state.done': '已完成',
@@ -92,7 +92,7 @@ export const zh = {
   'recovery.repair.clock': '校正时钟',
   'recovery.repair.configuration': '修正配置',
   'recovery.repair.load': '停止负载',
-  'recovery.repair.strays': '结束游离进程',
+  'recovery.repair.removedMembers': '结束游离进程',
 
   'recovery.shell': '手动文件操作',
   'recovery.shell.help': '仅限演练。这里没有任何防护，所有操作都会记录，有些会扣分。',

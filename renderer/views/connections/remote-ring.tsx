@@ -8,7 +8,7 @@ import { useIncidentTranslate } from '../../i18n/use-incident-translate.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
-import type { MemberCondition } from '../members/member-state.ts';
+import type { MemberCondition } from '../member-display/member-state.ts';
 import { progressForLag } from '../overview/lag.ts';
 import { MemberDisc, Patterns } from '../overview/member-disc.tsx';
 import { DiscLabel } from '../overview/member-label.tsx';

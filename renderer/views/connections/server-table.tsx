@@ -5,8 +5,8 @@ import type { RemoteServerStatus, ServerStanding } from '../../../cluster/api/re
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Tag } from '../../ui/tag.tsx';
-import { LagFigure } from '../members/lag-figure.tsx';
-import { type ServerRow, ServerTable } from '../members/server-table.tsx';
+import { LagFigure } from '../member-display/lag-figure.tsx';
+import { type ServerRow, ServerTable } from '../member-display/server-table.tsx';
 import { useAge } from '../text/use-age.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { serverTone, useFormatServerState } from './server-state.tsx';

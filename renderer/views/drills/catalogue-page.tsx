@@ -2,6 +2,7 @@
 import { Shuffle } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectEngine, selectNow, selectPreferences } from '../../store/selectors.ts';
@@ -110,13 +111,16 @@ function Filters(props: {
         aria-label={t('drills.mode')}
         value={filter.mode ?? ''}
         onChange={({ target: { value } }) =>
-          change({ mode: value === 'active' || value === 'passive' ? value : null })
+          change({
+            mode:
+              value === released.drillMode.automatic || value === released.drillMode.manual ? value : null,
+          })
         }
         className="w-32"
       >
         <option value="">{t('drills.anyRecovery')}</option>
-        <option value="active">{t('drills.active')}</option>
-        <option value="passive">{t('drills.passive')}</option>
+        <option value={released.drillMode.automatic}>{t('drills.active')}</option>
+        <option value={released.drillMode.manual}>{t('drills.passive')}</option>
       </Select>
       <Segmented
         label={t('drills.engine')}

@@ -1,6 +1,7 @@
 /** Badges for a drill's difficulty, duration and recovery mode. */
 import { Hand, Sparkles } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills/drills.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../i18n/use-course-translate.ts';
 import { drillLevels } from '../../store/preference-values.ts';
@@ -38,11 +39,11 @@ export function Duration({ drill: { duration } }: { readonly drill: DrillSummary
 
 export function Mode({ mode }: { readonly mode: DrillSummary['mode'] }) {
   const t = useTranslate();
-  const Icon = mode === 'passive' ? Hand : Sparkles;
+  const Icon = mode === released.drillMode.manual ? Hand : Sparkles;
   return (
     <span className="inline-flex items-center gap-1 text-xs whitespace-nowrap text-ink-2">
       <Icon size="0.8125rem" aria-hidden />
-      {t(mode === 'passive' ? 'drills.passive' : 'drills.active')}
+      {t(mode === released.drillMode.manual ? 'drills.passive' : 'drills.active')}
     </span>
   );
 }

@@ -1,6 +1,8 @@
 /** Renders drill text and links each CLI command in it to the equivalent screen. */
+
 import { Fragment } from 'react';
 import type { LocalText } from '../../../cluster/api/drills/drills.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
@@ -14,7 +16,9 @@ const commandScreens: readonly {
   readonly label: LabelKey;
 }[] = [
   {
-    command: /^muster (doctor|recover|refound|wal|directory|repair)\b/,
+    command: new RegExp(
+      `^muster (doctor|recover|rebuild|${released.rebuild.method}|wal|directory|repair)\\b`,
+    ),
     screen: 'recovery',
     label: 'nav.recovery',
   },

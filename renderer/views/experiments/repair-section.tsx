@@ -3,6 +3,7 @@
 import { Ellipsis, Undo2 } from 'lucide-react';
 import type { FaultKind } from '../../../cluster/api/faults/faults.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
@@ -12,7 +13,7 @@ import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { NextStepView } from '../next-step/next-step-view.tsx';
 import { StartAgain } from '../next-step/start-again.tsx';
 
-const fileFaults: readonly FaultKind[] = ['deleteFiles', 'flipBits', 'tearTail'];
+const fileFaults: readonly FaultKind[] = ['deleteFiles', 'flipBits', released.fault.tornWrite];
 
 export function RepairSection({ step }: { readonly step: NextStep }) {
   const t = useTranslate();

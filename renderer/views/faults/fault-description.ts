@@ -1,6 +1,7 @@
 /** Localized descriptions of a fault's effect and duration. */
 import type { Fault, FaultOf, FaultRequest } from '../../../cluster/api/faults/faults.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import { choiceLabels } from './field-format.ts';
@@ -55,13 +56,13 @@ export function describeFaultEffect(
       return fault.how === 'failing'
         ? t('faults.effect.diskFails', { members })
         : t('faults.effect.diskFull', { members, bytes: formats.bytes(fault.freeBytes) });
-    case 'tearTail':
+    case released.fault.tornWrite:
       return t(fault.how === 'logHeader' ? 'faults.effect.logHeader' : 'faults.effect.tearTail', { members });
     case 'flipBits':
       return fault.part.endsWith('Epoch')
         ? t('faults.effect.lowerEpoch', { members, file: fault.part })
         : t('faults.effect.flipBits', { members, count: fault.bytes, place: choice(fault.part) });
-    case 'lieAboutSync':
+    case released.fault.ignoreFsync:
       return fault.powerCutAfterMs === null
         ? t('faults.effect.lieAboutSync', { members })
         : t('faults.effect.ignoredFsyncWithPowerLoss', { members, time: time(fault.powerCutAfterMs) });
@@ -75,13 +76,13 @@ export function describeFaultEffect(
       });
     case 'misconfigure':
       return describeMisconfiguration(t, fault, members);
-    case 'misuseMembership':
-      return fault.how === 'twice'
+    case released.fault.addInvalidMember:
+      return fault.how === released.invalidMember.duplicate
         ? t('faults.effect.addTwice', { members })
         : t('faults.effect.addUnreachable');
-    case 'zombie':
-      return t('faults.effect.zombie', { members });
-    case 'spoilApply':
+    case released.fault.startRemovedMember:
+      return t('faults.effect.startRemovedMember', { members });
+    case released.fault.disruptApply:
       return fault.how === 'stall'
         ? t('faults.effect.stallApply', { members })
         : t('faults.effect.skipApply', { members, count: fault.entries, path: fault.path });
@@ -124,8 +125,8 @@ type LinkFault = Extract<
   {
     readonly kind:
       | 'partition'
-      | 'cutOneWay'
-      | 'cutPartly'
+      | typeof released.fault.oneWayPartition
+      | typeof released.fault.partialPartition
       | 'delayLinks'
       | 'unreliableLinks'
       | 'throttleLinks'
@@ -139,11 +140,11 @@ function describeLinkFault({ t, formats }: FormatContext, fault: LinkFault, memb
   switch (fault.kind) {
     case 'partition':
       return t('faults.effect.partition', { members });
-    case 'cutOneWay':
+    case released.fault.oneWayPartition:
       return fault.direction === 'to'
         ? t('faults.effect.cutTo', { members })
         : t('faults.effect.cutFrom', { members });
-    case 'cutPartly':
+    case released.fault.partialPartition:
       return t('faults.effect.cutPartly', { members });
     case 'delayLinks':
       return t('faults.effect.delayLinks', {

@@ -1,5 +1,6 @@
 /** Display names of the fault types, and their grouping by layer. */
 import type { FaultKind } from '../../../cluster/api/faults/faults.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { type FaultMetadata, faultCatalogue } from '../../../cluster/engine/fault-injection/catalogue.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
@@ -32,8 +33,8 @@ export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
   starve: 'faults.name.starve',
   crashAt: 'faults.name.crashAt',
   partition: 'faults.name.partition',
-  cutOneWay: 'faults.name.cutOneWay',
-  cutPartly: 'faults.name.cutPartly',
+  [released.fault.oneWayPartition]: 'faults.name.cutOneWay',
+  [released.fault.partialPartition]: 'faults.name.cutPartly',
   delayLinks: 'faults.name.delayLinks',
   unreliableLinks: 'faults.name.unreliableLinks',
   throttleLinks: 'faults.name.throttleLinks',
@@ -42,14 +43,14 @@ export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
   client: 'faults.name.client',
   slowDisk: 'faults.name.slowDisk',
   writeErrors: 'faults.name.writeErrors',
-  tearTail: 'faults.name.tearTail',
+  [released.fault.tornWrite]: 'faults.name.tearTail',
   flipBits: 'faults.name.flipBits',
-  lieAboutSync: 'faults.name.lieAboutSync',
+  [released.fault.ignoreFsync]: 'faults.name.lieAboutSync',
   deleteFiles: 'faults.name.deleteFiles',
   skewClock: 'faults.name.skewClock',
   misconfigure: 'faults.name.misconfigure',
-  misuseMembership: 'faults.name.misuseMembership',
-  zombie: 'faults.name.zombie',
-  spoilApply: 'faults.name.spoilApply',
+  [released.fault.addInvalidMember]: 'faults.name.misuseMembership',
+  [released.fault.startRemovedMember]: 'faults.name.startRemovedMember',
+  [released.fault.disruptApply]: 'faults.name.disruptApply',
   load: 'faults.name.load',
 };

@@ -1,5 +1,6 @@
 /** Labels, units and input conversion for fault parameters. */
 import type { FaultField } from '../../../cluster/api/faults/fault-fields.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 const labels: Readonly<Record<string, LabelKey>> = {
@@ -67,7 +68,7 @@ export const choiceLabels: Readonly<Record<string, LabelKey>> = {
   memberId: 'faults.choice.memberId',
   dataFolder: 'faults.choice.dataFolder',
   unreachable: 'faults.choice.unreachable',
-  twice: 'faults.choice.twice',
+  [released.invalidMember.duplicate]: 'faults.choice.twice',
   stall: 'faults.choice.stall',
   skip: 'faults.choice.skip',
   retryStorm: 'faults.choice.retryStorm',

@@ -5,7 +5,7 @@ import type { DirectedLink } from '../../../cluster/api/faults/fault-plans.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { type Cuts, linkName } from './link-cuts.ts';
 

@@ -10,7 +10,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { useCommand } from '../commands/use-command.ts';
-import { livenessReferenceTime } from '../members/member-state.ts';
+import { livenessReferenceTime } from '../member-display/member-state.ts';
 import { FailureText } from '../text/failure-text.tsx';
 import {
   type Cuts,

@@ -1,8 +1,9 @@
 /** The button for an action of a health finding. An action that takes several steps links to its screen. */
 import { ArrowRight } from 'lucide-react';
-import type { SiteRepair } from '../../../cluster/api/faults/faults.ts';
+import type { ComponentRepair } from '../../../cluster/api/faults/faults.ts';
 import type { FindingAction } from '../../../cluster/api/findings/actions.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, type RecoveryMethodName, type Route, routeHash } from '../../store/route.ts';
@@ -10,7 +11,7 @@ import { screens } from '../../store/screens.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useOperate } from '../commands/use-operate.ts';
-import { memberOperationKeys } from '../members/operation-titles.ts';
+import { memberOperationKeys } from '../member-display/operation-titles.ts';
 
 export const repairLabels = {
   links: 'recovery.repair.links',
@@ -19,8 +20,8 @@ export const repairLabels = {
   clock: 'recovery.repair.clock',
   configuration: 'recovery.repair.configuration',
   load: 'recovery.repair.load',
-  strays: 'recovery.repair.strays',
-} as const satisfies Record<SiteRepair['what'], LabelKey>;
+  [released.component.removedMembers]: 'recovery.repair.removedMembers',
+} as const satisfies Record<ComponentRepair['what'], LabelKey>;
 
 /** `onLeave` is called when the action opens a dialog or another screen. */
 export function FindingActionButton(props: {
@@ -70,13 +71,19 @@ export function FindingActionButton(props: {
       );
     case 'promote':
       return (
-        <CommandButton name="change.begin" input={{ change: { kind: 'promote', member: action.member } }}>
+        <CommandButton
+          name={released.command.changeStart}
+          input={{ change: { kind: 'promote', member: action.member } }}
+        >
           {t('recovery.action.promote', { member: action.member })}
         </CommandButton>
       );
     case 'repair':
       return (
-        <CommandButton name="site.repair" input={{ what: action.what, member: action.member }}>
+        <CommandButton
+          name={released.command.componentRepair}
+          input={{ what: action.what, member: action.member }}
+        >
           {t(repairLabels[action.what])}
         </CommandButton>
       );
@@ -129,7 +136,7 @@ function destinationOf(action: Exclude<FindingAction, { readonly kind: DirectKin
     case 'recover':
       return { route: recovery('force'), label: 'recovery.method.force' };
     case 'rebuild':
-      return { route: recovery('refound'), label: 'recovery.method.refound' };
+      return { route: recovery(released.rebuild.method), label: 'recovery.method.rebuild' };
     case 'restoreBackup':
       return { route: entryRoutes.backups };
     case 'restoreZnodes':

@@ -6,7 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Notice, Outcome } from '../../store/notices.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
-import { formatOperationTitle } from '../members/operation-titles.ts';
+import { formatOperationTitle } from '../member-display/operation-titles.ts';
 import { FailureText } from '../text/failure-text.tsx';
 import { TreeWarnings } from '../text/tree-warnings.tsx';
 

@@ -14,8 +14,8 @@ import { useOperations } from '../context/operations-context.tsx';
 import { useIsReplay } from '../context/replay-context.tsx';
 import { termColour } from '../log/term-tag.tsx';
 import { useFormatIndex } from '../log/use-log-format.ts';
-import { lagWarningThreshold } from '../members/lag-figure.tsx';
-import { conditionOf, isCurrent } from '../members/member-state.ts';
+import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
+import { conditionOf, isCurrent } from '../member-display/member-state.ts';
 import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
 
 /** In rem. The name and the note of a strip take `margins`. */

@@ -12,7 +12,7 @@ import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectMembers, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionLabels, conditionOf, isCurrent } from '../members/member-state.ts';
+import { conditionLabels, conditionOf, isCurrent } from '../member-display/member-state.ts';
 import { useAge } from '../text/use-age.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { useLogFormat } from './use-log-format.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../cluster/api/history/log-ranges.ts';
 import { chunkSize, entryAt, isBeforeSnapshot, type LogState, type MemberLog } from '../../store/log.ts';
 import type { LogColumn } from '../../store/log-columns.ts';
-import { conditionOf, isCurrent } from '../members/member-state.ts';
+import { conditionOf, isCurrent } from '../member-display/member-state.ts';
 
 /** Browsers limit scroll height. Older entries are reached by jumping to their index. */
 const rowsMax = 1_000_000;

@@ -1,6 +1,7 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
 import { byImplementation, type EngineName } from '../../../cluster/api/engine/engines.ts';
 import type { ClientMetric, MemberMetric } from '../../../cluster/api/history/metrics.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MetricQuantile } from '../../store/metrics-preferences.ts';
 
@@ -63,7 +64,7 @@ const metricCharts: readonly MetricChart[] = [
       lines: [
         { metric: 'clientWrites', label: 'metrics.writes' },
         { metric: 'clientReads', label: 'metrics.reads' },
-        { metric: 'clientTroubles', label: 'metrics.failures' },
+        { metric: released.metric.clientFailures, label: 'metrics.failures' },
       ],
     },
   },

@@ -2,6 +2,7 @@
 import { CircleAlert } from 'lucide-react';
 import { type RefObject, useState } from 'react';
 import type { ChangePlan, ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -34,7 +35,7 @@ export function ChangeDialog(props: {
   const [promote, setPromote] = useState(true);
   const request: ChangeRequest = change.kind === 'add' ? { kind: 'add', promote } : change;
   const { query } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
-  const startCommand = useCommand('change.begin');
+  const startCommand = useCommand(released.command.changeStart);
   const plan = query.last?.value ?? null;
   const isReady = plan !== null && plan.refusals.length === 0 && startCommand.state.kind !== 'running';
   const start = async () => {

@@ -1,10 +1,11 @@
 /** Localized titles and step labels for membership changes. */
 import type { ChangeKind, ChangeStep, PlannedStep } from '../../../cluster/api/ensemble/changes.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 
 export const stepLabels: Readonly<Record<ChangeStep, LabelKey>> = {
   handOver: 'step.transferLeadership',
-  removeSeat: 'step.removeMember',
+  [released.changeStep.removeMember]: 'step.removeMember',
   stopProcess: 'step.stopProcess',
   archive: 'step.archive',
   makeDirectory: 'step.makeDirectory',
@@ -27,7 +28,7 @@ export function stepDetail(t: Translate, { step, facts }: PlannedStep): string |
   if (step === 'archive' && to !== undefined) return String(to);
   if (step === 'makeDirectory' && folder !== undefined) return String(folder);
   if (step === 'catchUp' && entries !== undefined) return t('step.entries', { count: Number(entries) });
-  if (step === 'removeSeat' && votersLeft !== undefined)
+  if (step === released.changeStep.removeMember && votersLeft !== undefined)
     return t('step.votersLeft', { voters: String(votersLeft).split(',').join(', ') });
   return null;
 }

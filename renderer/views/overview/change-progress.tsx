@@ -1,6 +1,7 @@
 /** Progress of the current membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CirclePause, LoaderCircle } from 'lucide-react';
 import type { ChangeStep, EnsembleChange } from '../../../cluster/api/ensemble/changes.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
@@ -93,7 +94,7 @@ function Step(props: { readonly step: ChangeStep; readonly done: boolean; readon
 function ResumeOrAbort({ error }: { readonly error: DisplayText | null }) {
   const t = useTranslate();
   const resume = useCommand('change.continue');
-  const abort = useCommand('change.abandon');
+  const abort = useCommand(released.command.changeAbort);
   const isBusy = resume.state.kind === 'running' || abort.state.kind === 'running';
   const [failed] = [resume.state, abort.state].flatMap((state) =>
     state.kind === 'failed' ? [state.failure] : [],
@@ -102,7 +103,7 @@ function ResumeOrAbort({ error }: { readonly error: DisplayText | null }) {
     <>
       <span className="ml-auto flex gap-2">
         <Button changes disabled={isBusy} onClick={() => void abort.send({})}>
-          {t('change.abandon')}
+          {t('change.abort')}
         </Button>
         <Button changes tone="primary" disabled={isBusy} onClick={() => void resume.send({})}>
           {t('change.continue')}

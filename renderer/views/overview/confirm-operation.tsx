@@ -4,6 +4,7 @@ import { unresponsiveAfterMs } from '../../../cluster/api/engine/engine-terms.ts
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { toleranceOf } from '../../../cluster/api/findings/tolerance.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -158,6 +159,8 @@ function isAvailableVoter(
   if (unassisted)
     return members.every((other) => (other.reportedAtMs ?? 0) - (reportedAtMs ?? 0) <= unresponsiveAfterMs);
   return !health.reasons.some(
-    (reason) => (reason.kind === 'memberSilent' || reason.kind === 'memberLagging') && reason.member === id,
+    (reason) =>
+      (reason.kind === released.finding.memberUnresponsive || reason.kind === 'memberLagging') &&
+      reason.member === id,
   );
 }

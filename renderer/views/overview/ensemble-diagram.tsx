@@ -10,7 +10,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { useIsReplay } from '../context/replay-context.tsx';
-import { conditionOf, livenessReferenceTime } from '../members/member-state.ts';
+import { conditionOf, livenessReferenceTime } from '../member-display/member-state.ts';
 import { progressForLag } from './lag.ts';
 import { LinkLegend } from './link-legend.tsx';
 import { LinkLine, VoteArrow } from './link-lines.tsx';

@@ -3,7 +3,7 @@
 import { byImplementation, type EngineName } from '../../../cluster/api/engine/engines.ts';
 import { reportedValue } from '../../../cluster/api/engine/reported-values.ts';
 import type { MemberReport } from '../../../cluster/api/ensemble/ensemble.ts';
-import { lagWarningThreshold } from '../members/lag-figure.tsx';
+import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
 
 /** Fill of a member's progress ring, from 0 to 1. Logarithmic: a lag of about 100 entries fills half. */
 export function progressForLag(lag: number | null): number {

@@ -3,7 +3,7 @@ import { byImplementation, type EngineName } from '../../../cluster/api/engine/e
 import { unreportedFields } from '../../../cluster/api/engine/unreported-fields.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { cutLinks } from '../../store/selectors.ts';
-import { conditionOf, isCurrent } from '../members/member-state.ts';
+import { conditionOf, isCurrent } from '../member-display/member-state.ts';
 
 /** Members ping each other more often than this, even when idle. */
 const silentAfterMs = 2_500;

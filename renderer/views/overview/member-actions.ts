@@ -16,9 +16,10 @@ import {
 } from 'lucide-react';
 import type { ActionPlan, ChangePlan } from '../../../cluster/api/ensemble/changes.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
-import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
 
 /** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';
@@ -94,7 +95,7 @@ export function disabledReason(
   const { kind } = member.process;
   if (action === 'isolate' && isDrill) return t('refusal.drill');
   if (action === 'isolate' && ensemble.members.length === 1) return t('refusal.alone');
-  if (action === 'start' && (member.standing === 'lost' || member.standing === 'making'))
+  if (action === 'start' && (member.standing === 'lost' || member.standing === released.memberState.creating))
     return t('refusal.noDirectory');
   if (when !== null && !when.includes(kind))
     return t('refusal.state', {

@@ -8,7 +8,7 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ens
 import { memberLag } from '../../../cluster/api/ensemble/lag.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useIsReplay } from '../context/replay-context.tsx';
-import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
 import { labelledPosition } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
 import { memberProblems } from './member-problems.ts';

@@ -18,7 +18,8 @@ import {
   Wrench,
   X,
 } from 'lucide-react';
-import type { MemberCondition } from '../members/member-state.ts';
+import { released } from '../../../cluster/base/released-names.ts';
+import type { MemberCondition } from '../member-display/member-state.ts';
 import type { MemberProblemKind } from './member-problems.ts';
 import type { Point } from './ring-geometry.ts';
 
@@ -89,15 +90,15 @@ const problemIcons: Readonly<Record<MemberProblemKind, LucideIcon>> = {
   starved: Snail,
   memberLagging: Snail,
   applyStalled: Pause,
-  diskTrouble: HardDrive,
+  [released.finding.diskError]: HardDrive,
   slowDisk: HardDrive,
   diverged: GitFork,
   memberRepairing: Wrench,
   memberFenced: ShieldBan,
   memberLost: X,
-  clockOff: Clock,
+  [released.finding.clockSkew]: Clock,
   overload: CircleGauge,
-  removedKnocks: FolderX,
+  [released.finding.removedMemberRunning]: FolderX,
   restartPending: RotateCw,
 };
 

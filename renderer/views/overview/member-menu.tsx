@@ -13,7 +13,7 @@ import { useUnavailableReason } from '../capabilities/use-capability.ts';
 import { useQuery } from '../commands/use-query.ts';
 import { useCanPause } from '../context/host-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
-import { adminPortOf } from '../members/member-state.ts';
+import { adminPortOf } from '../member-display/member-state.ts';
 import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
 import { LazyChangeDialog, LazyConfirmOperation } from './lazy-dialogs.tsx';
 import {

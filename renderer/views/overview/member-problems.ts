@@ -1,6 +1,7 @@
 /** Short labels for a member's health findings, most severe first. */
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { HealthReason } from '../../../cluster/api/findings/health.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 /** Excludes findings that the process state already shows. */
@@ -11,15 +12,15 @@ const problemLabels = {
   starved: 'problem.starved',
   memberLagging: 'problem.lagging',
   applyStalled: 'problem.applyStalled',
-  diskTrouble: 'problem.diskFailing',
+  [released.finding.diskError]: 'problem.diskFailing',
   slowDisk: 'problem.slowDisk',
   diverged: 'problem.diverged',
   memberRepairing: 'problem.repairing',
   memberFenced: 'problem.fenced',
   memberLost: 'problem.lost',
-  clockOff: 'problem.clockOff',
+  [released.finding.clockSkew]: 'problem.clockOff',
   overload: 'problem.overload',
-  removedKnocks: 'problem.removedStillRunning',
+  [released.finding.removedMemberRunning]: 'problem.removedStillRunning',
   restartPending: 'problem.restartPending',
 } as const satisfies Partial<Record<HealthReason['kind'], LabelKey>>;
 export type MemberProblemKind = keyof typeof problemLabels;
@@ -39,7 +40,7 @@ export function memberProblems(
 ): readonly MemberProblem[] {
   return health.reasons.flatMap((reason) => {
     if (!('member' in reason) || reason.member !== member || !isProblemKind(reason.kind)) return [];
-    const isFull = reason.kind === 'diskTrouble' && reason.disk === 'full';
+    const isFull = reason.kind === released.finding.diskError && reason.disk === 'full';
     return [{ kind: reason.kind, label: isFull ? 'problem.diskFull' : problemLabels[reason.kind] }];
   });
 }

@@ -13,11 +13,12 @@ import {
 import type { ReactNode } from 'react';
 import { engineTerms } from '../../../cluster/api/engine/engine-terms.ts';
 import type { MemberRole, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { conditionLabels, type MemberCondition } from '../members/member-state.ts';
+import { conditionLabels, type MemberCondition } from '../member-display/member-state.ts';
 import { memberProblems } from './member-problems.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {
@@ -62,7 +63,7 @@ export function StatusTags({ member }: { readonly member: MemberView }) {
 }
 
 const statusLabels = {
-  making: 'membershipStatus.making',
+  [released.memberState.creating]: 'membershipStatus.making',
   joining: 'membershipStatus.joining',
   learner: 'membershipStatus.learner',
   lost: 'membershipStatus.lost',

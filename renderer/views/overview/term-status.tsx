@@ -6,7 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
 import { leaderTerm } from '../../store/leader-term.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionOf } from '../members/member-state.ts';
+import { conditionOf } from '../member-display/member-state.ts';
 import { useAge } from '../text/use-age.ts';
 import { useFormats } from '../text/use-formats.ts';
 import type { Vote } from './links.ts';

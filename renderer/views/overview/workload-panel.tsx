@@ -75,7 +75,7 @@ function StopButton() {
 function Content({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
   const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
-  const troubleAtMs = useSelect(
+  const failureAtMs = useSelect(
     ({ timeline }) => timeline.events.findLast(({ level }) => level !== 'info')?.atMs ?? 0,
   );
   switch (view.state) {
@@ -89,7 +89,7 @@ function Content({ view }: { readonly view: WorkloadView }) {
     case 'failed': {
       const startedAtMs = view.seconds[0]?.atMs ?? 0;
       // Ignore a result that is older than this workload, or than the latest failure.
-      const isCurrentResult = (stopResult.last?.atMs ?? 0) > Math.max(startedAtMs, troubleAtMs);
+      const isCurrentResult = (stopResult.last?.atMs ?? 0) > Math.max(startedAtMs, failureAtMs);
       return (
         <>
           {view.state === 'failed' && (

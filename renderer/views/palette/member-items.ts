@@ -10,8 +10,8 @@ import { isSupported } from '../capabilities/operation-capabilities.ts';
 import { useOperate } from '../commands/use-operate.ts';
 import { useCanPause } from '../context/host-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
-import { conditionLabels, conditionOf } from '../members/member-state.ts';
-import { memberOperationKeys } from '../members/operation-titles.ts';
+import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
+import { memberOperationKeys } from '../member-display/operation-titles.ts';
 import type { PaletteItem } from './palette-item.ts';
 
 type ProcessKind = MemberView['process']['kind'];

@@ -11,7 +11,7 @@ import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { FindingActionButton } from '../findings/finding-action-button.tsx';
-import { conditionLabels, conditionOf } from '../members/member-state.ts';
+import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
 import { isLinkFinding, MethodLink, permittedMethod } from './method-link.tsx';
 import { MethodPanel } from './method-panel.tsx';

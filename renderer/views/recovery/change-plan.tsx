@@ -2,6 +2,7 @@
 
 import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '../../../cluster/api/ensemble/changes.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useQuery } from '../commands/use-query.ts';
@@ -40,7 +41,7 @@ export function ChangePlanView({ request }: { readonly request: ChangeRequest | 
       ))}
       {request !== null && (
         <CommandButton
-          name="change.begin"
+          name={released.command.changeStart}
           input={{ change: request }}
           tone={request.kind === 'remove' || request.kind === 'replace' ? 'danger' : 'primary'}
           disabled={plan.refusals.length > 0}

@@ -2,6 +2,7 @@
 
 import { Check, CircleAlert, CircleDashed, LoaderCircle } from 'lucide-react';
 import type { ChangeKind, ChangeStep, EnsembleChange } from '../../../cluster/api/ensemble/changes.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -11,7 +12,7 @@ import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-
 import { ServerText } from '../text/server-text.tsx';
 import { useFormats } from '../text/use-formats.ts';
 
-const removalSteps = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
+const removalSteps = ['handOver', released.changeStep.removeMember, 'stopProcess', 'archive'] as const;
 const joinSteps = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;
 const stepsOf: Readonly<Record<ChangeKind, readonly ChangeStep[]>> = {
   add: joinSteps,
@@ -23,7 +24,7 @@ const stepsOf: Readonly<Record<ChangeKind, readonly ChangeStep[]>> = {
 export const stepLabels = {
   ...shortStepLabels,
   handOver: 'recovery.step.transferLeadership',
-  removeSeat: 'recovery.step.removeMember',
+  [released.changeStep.removeMember]: 'recovery.step.removeMember',
   makeDirectory: 'recovery.step.makeDirectory',
 } as const satisfies Record<ChangeStep, string>;
 
@@ -95,7 +96,7 @@ function CatchingUp({ change }: { readonly change: EnsembleChange }) {
           <Banner
             tone="warn"
             action={
-              <CommandButton name="site.repair" input={{ what: 'links', member: null }}>
+              <CommandButton name={released.command.componentRepair} input={{ what: 'links', member: null }}>
                 {t('recovery.repair.links')}
               </CommandButton>
             }
@@ -124,11 +125,11 @@ function Unfinished({ change }: { readonly change: EnsembleChange }) {
         <CommandButton name="change.continue" input={{}} tone="primary">
           {t('recovery.change.continue')}
         </CommandButton>
-        <CommandButton name="change.abandon" input={{}}>
-          {t('recovery.change.abandon')}
+        <CommandButton name={released.command.changeAbort} input={{}}>
+          {t('recovery.change.abort')}
         </CommandButton>
       </div>
-      <p className="max-w-prose text-xs text-ink-3">{t('recovery.change.abandonHelp')}</p>
+      <p className="max-w-prose text-xs text-ink-3">{t('recovery.change.abortHelp')}</p>
     </div>
   );
 }

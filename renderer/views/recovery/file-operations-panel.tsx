@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { DirectoryAction } from '../../../cluster/api/faults/faults.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -74,7 +75,7 @@ export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleV
               )}
             </div>
             <CommandButton
-              name="directory.act"
+              name={released.command.directoryModify}
               input={{
                 member: chosen.id,
                 act: action,

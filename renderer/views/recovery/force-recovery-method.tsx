@@ -7,6 +7,7 @@ import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { RecoveryPreview, RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { Failure } from '../../store/failure.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -69,9 +70,9 @@ function ForceRefused({ survey }: Pick<ForceProps, 'survey'>) {
       purpose={t('recovery.force.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
-      {survey !== null && permittedMethod(survey) === 'refound' ? (
+      {survey !== null && permittedMethod(survey) === released.rebuild.method ? (
         <RejectionNote reason={t('recovery.refusal.nothingThere')} detail={t('recovery.noDirectory')}>
-          <MethodLink method="refound" />
+          <MethodLink method={released.rebuild.method} />
         </RejectionNote>
       ) : (
         <RejectionNote

@@ -1,5 +1,6 @@
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery/recovery.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { FindingActionButton } from '../findings/finding-action-button.tsx';
 import { FenceFacts } from './fence-facts.tsx';
 import { LossConfirmation } from './loss-confirmation.tsx';
@@ -22,7 +23,7 @@ export function confirmLossStep(
 
 /** The recovery stops members and fences old directories itself. Only stray processes need the operator. */
 export function fenceStep({ health }: EnsembleView, survey: RecoverySurvey): MethodStep {
-  const stray = health.reasons.find((reason) => reason.kind === 'removedKnocks');
+  const stray = health.reasons.find((reason) => reason.kind === released.finding.removedMemberRunning);
   const running = survey.members.filter(({ runs }) => runs).map(({ member }) => member);
   return {
     title: 'recovery.force.fence',
@@ -33,7 +34,9 @@ export function fenceStep({ health }: EnsembleView, survey: RecoverySurvey): Met
       <div className="flex flex-col gap-2">
         <FenceFacts running={running} stray={stray?.member ?? null} />
         {stray !== undefined && (
-          <FindingActionButton action={{ kind: 'repair', what: 'strays', member: null }} />
+          <FindingActionButton
+            action={{ kind: 'repair', what: released.component.removedMembers, member: null }}
+          />
         )}
       </div>
     ),

@@ -4,6 +4,7 @@ import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { type RecoveryMethodName, routeHash } from '../../store/route.ts';
@@ -12,7 +13,7 @@ export const methodLabels = {
   assemble: 'recovery.method.assemble',
   members: 'recovery.method.members',
   force: 'recovery.method.force',
-  refound: 'recovery.method.refound',
+  [released.rebuild.method]: 'recovery.method.rebuild',
 } as const satisfies Record<RecoveryMethodName, LabelKey>;
 
 const methodsByStep: Partial<Record<NextStep['kind'], RecoveryMethodName>> = {
@@ -23,8 +24,8 @@ const methodsByStep: Partial<Record<NextStep['kind'], RecoveryMethodName>> = {
   remove: 'members',
   finishChange: 'members',
   recover: 'force',
-  rebuild: 'refound',
-  reset: 'refound',
+  rebuild: released.rebuild.method,
+  reset: released.rebuild.method,
 };
 
 /** The method that shows the server's next step in detail. A forced recovery ends with replacing the lost members. */
@@ -41,7 +42,7 @@ export function isCompletingRecovery(ensemble: EnsembleView): boolean {
 
 /** The only method that the surveyed directories permit without a quorum. */
 export function permittedMethod({ majority, recommended }: RecoverySurvey): RecoveryMethodName {
-  return majority !== null ? 'assemble' : recommended === null ? 'refound' : 'force';
+  return majority !== null ? 'assemble' : recommended === null ? released.rebuild.method : 'force';
 }
 
 export function MethodLink({ method }: { readonly method: RecoveryMethodName }) {
@@ -58,5 +59,5 @@ export function MethodLink({ method }: { readonly method: RecoveryMethodName }) 
 }
 
 export function isLinkFinding({ kind }: EnsembleView['health']['reasons'][number]): boolean {
-  return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
+  return kind === 'linkCut' || kind === released.finding.linkDown || kind === 'partitioned';
 }

@@ -1,5 +1,6 @@
 /** Lists the recovery methods, least disruptive first, and marks that of the next step. */
 
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { type RecoveryMethodName, recoveryMethods, routeHash } from '../../store/route.ts';
@@ -12,7 +13,7 @@ const useCases = {
   assemble: 'recovery.use.assemble',
   members: 'recovery.use.members',
   force: 'recovery.use.force',
-  refound: 'recovery.use.refound',
+  [released.rebuild.method]: 'recovery.use.rebuild',
 } as const satisfies Record<RecoveryMethodName, LabelKey>;
 
 export function MethodsPanel(props: {

@@ -1,6 +1,7 @@
 /** Steps after a forced recovery or rebuild: replace lost members, verify, and check the clients. */
 
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -70,7 +71,7 @@ function MissingMembers(props: { readonly ensemble: EnsembleView; readonly missi
       {waiting.map(({ id }) => (
         <CommandButton
           key={id}
-          name="change.begin"
+          name={released.command.changeStart}
           input={{ change: { kind: 'replace', member: id } }}
           tone={isBusy ? 'plain' : 'primary'}
           disabled={isBusy}

@@ -1,6 +1,7 @@
 /** Preview and typed confirmation of a rebuild from a backup. */
 
 import { hexId } from '../../../cluster/base/ids.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -23,9 +24,9 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
     response: plan,
     query,
     refetch,
-  } = useFreshQuery('recovery.planRefounding', { backup, epoch: 'new' });
+  } = useFreshQuery(released.command.recoveryPlanRebuild, { backup, epoch: 'new' });
   const { replace } = useOperations();
-  const { state, send } = useCommand('recovery.refound');
+  const { state, send } = useCommand(released.command.recoveryRebuild);
   if (query.kind === 'failed') return <FailureText failure={query.failure} />;
   if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
   return (
@@ -53,7 +54,7 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
         disabled={!live || !isLossConfirmed || state.kind === 'running'}
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the rebuild.
-          replace({ screen: 'recovery', way: 'refound', member: null });
+          replace({ screen: 'recovery', way: released.rebuild.method, member: null });
           const outcome = await send({ backup, epoch: 'new', plan: plan.plan });
           if (!outcome.ok) refetch();
         }}

@@ -1,10 +1,11 @@
-/** The "Rebuild from a backup" method (`refound`), which is blocked while any data directory is readable. */
+/** The "Rebuild from a backup" method, which is blocked while any data directory is readable. */
 
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { BackupView } from '../../../cluster/api/recovery/backups.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -38,15 +39,15 @@ export function RebuildMethod({ ensemble, survey }: RebuildProps) {
   const run = lastRebuild(useSelect((state) => state.timeline.events));
   const isServing = isEnsembleServing(ensemble);
   const permitted = isServing || survey === null || survey.unassisted ? null : permittedMethod(survey);
-  if (isInProgress(run) || (run.state === 'finished' && permitted !== 'refound'))
+  if (isInProgress(run) || (run.state === 'finished' && permitted !== released.rebuild.method))
     return <AfterRebuild ensemble={ensemble} />;
   if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
-  if (!isServing && survey !== null && (permitted === 'refound' || survey.unassisted))
+  if (!isServing && survey !== null && (permitted === released.rebuild.method || survey.unassisted))
     return <BeforeRebuild ensemble={ensemble} survey={survey} />;
   const isMajority = permitted !== 'force';
   return (
     <MethodPanel
-      title={t('recovery.method.refound')}
+      title={t('recovery.method.rebuild')}
       purpose={t('recovery.rebuild.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
@@ -106,7 +107,7 @@ function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey
     },
   ];
   return (
-    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+    <MethodPanel title={t('recovery.method.rebuild')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
   );
 }
 
@@ -120,7 +121,7 @@ function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useRecoveryTranslate();
   const run = lastRebuild(useSelect((state) => state.timeline.events));
   const isRecovered = !isInProgress(run);
-  const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `refound ${run.atMs}` });
+  const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `rebuild ${run.atMs}` });
   const steps: readonly MethodStep[] = [
     ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
     {
@@ -133,6 +134,6 @@ function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
     ...after,
   ];
   return (
-    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+    <MethodPanel title={t('recovery.method.rebuild')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
   );
 }

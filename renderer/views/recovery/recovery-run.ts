@@ -1,5 +1,6 @@
 /** Derives the progress of a forced recovery or rebuild from the timeline, so that it survives a reload. */
 import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 
 export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' | 'failed';
 
@@ -32,10 +33,15 @@ function forcedState({ kind, facts }: TimelineEvent): RunState {
 }
 
 export function lastRebuild(events: readonly TimelineEvent[]): RecoveryRun {
-  const event = events.findLast(({ kind }) => kind.startsWith('refounding'));
+  const event = events.findLast(({ kind }) => kind.startsWith(released.rebuild.operation));
   if (event === undefined) return noRun;
-  const states = { refoundingFinished: 'finished', refoundingFailed: 'failed' } as const;
+  const states = {
+    [released.event.rebuildFinished]: 'finished',
+    [released.event.rebuildFailed]: 'failed',
+  } as const;
   const state =
-    event.kind === 'refoundingFinished' || event.kind === 'refoundingFailed' ? states[event.kind] : 'writing';
+    event.kind === released.event.rebuildFinished || event.kind === released.event.rebuildFailed
+      ? states[event.kind]
+      : 'writing';
   return { state, atMs: event.atMs, member: event.member, facts: event.facts };
 }

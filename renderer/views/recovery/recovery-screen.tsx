@@ -4,6 +4,7 @@ import { lazy, Suspense, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '../../../cluster/api/findings/findings.ts';
 import type { NextStep } from '../../../cluster/api/recovery/next-step.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useRecoveryTranslate } from '../../i18n/use-recovery-translate.ts';
 import type { RecoveryMethodName } from '../../store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
@@ -127,7 +128,7 @@ function SelectedMethod(props: {
       return <MembershipMethod ensemble={ensemble} step={step} member={props.member} />;
     case 'force':
       return <ForceRecoveryMethod ensemble={ensemble} survey={found} />;
-    case 'refound':
+    case released.rebuild.method:
       return <RebuildMethod ensemble={ensemble} survey={found} />;
     case null:
       return step?.kind === 'inspect' && survey.reading.kind !== 'failed' ? (

@@ -1,7 +1,12 @@
 /** The repairs of the environment on ZooKeeper and in an unassisted drill, with their price. Each needs its target. */
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble/ensemble.ts';
-import { loadClientPattern, type SiteRepair, siteRepair } from '../../../cluster/api/faults/faults.ts';
+import {
+  type ComponentRepair,
+  componentRepair,
+  loadClientPattern,
+} from '../../../cluster/api/faults/faults.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Select, TextInput } from '../../ui/field.tsx';
@@ -16,7 +21,7 @@ export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) 
   const repairs =
     useUnavailableReason('serverFiles') === null
       ? (['links', 'clientLinks', 'load'] as const)
-      : siteRepair.shape.what.options;
+      : componentRepair.shape.what.options;
   const what = repairs.find((repair) => repair === choice);
   return (
     <section
@@ -48,7 +53,7 @@ function TargetedRepair({
   what,
   ensemble,
 }: {
-  readonly what: SiteRepair['what'];
+  readonly what: ComponentRepair['what'];
   readonly ensemble: EnsembleView;
 }) {
   const t = useTranslate();
@@ -61,7 +66,9 @@ function TargetedRepair({
   const current = ensemble.members.map(({ id }) => id);
   // A stray process has the id of a removed member.
   const ids =
-    what === 'strays' ? Array.from({ length: Math.max(...current) }, (_, index) => index + 1) : current;
+    what === released.component.removedMembers
+      ? Array.from({ length: Math.max(...current) }, (_, index) => index + 1)
+      : current;
   const isLoad = what === 'load';
   return (
     <>
@@ -86,7 +93,7 @@ function TargetedRepair({
       {(isLoad ? loadClientPattern.test(target) : target !== '') && (
         <CommandButton
           key={target}
-          name="site.repair"
+          name={released.command.componentRepair}
           input={isLoad ? { what, member: null, client: target } : { what, member: Number(target) }}
           onDone={({ mended }) => setUnchanged(mended.length === 0)}
         >
@@ -102,7 +109,7 @@ function TargetedRepair({
   );
 }
 
-function RepairCost({ what }: { readonly what: SiteRepair['what'] | undefined }) {
+function RepairCost({ what }: { readonly what: ComponentRepair['what'] | undefined }) {
   const t = useTranslate();
   const isConfiguration = what === 'configuration';
   const points = useSelect(

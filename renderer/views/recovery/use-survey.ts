@@ -4,6 +4,7 @@
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RecoverySurvey } from '../../../cluster/api/recovery/recovery.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { type QueryState, selectQuery } from '../../store/queries.ts';
 import { selectIsLive, selectMembers } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
@@ -37,7 +38,7 @@ export function useSurvey(enabled: boolean): SurveyState {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
   const stateKey = useSelect(selectStateKey);
-  const reading = useSelect((state) => selectQuery(state.queries, 'recovery.survey', {}));
+  const reading = useSelect((state) => selectQuery(state.queries, released.command.recoveryInspect, {}));
   const [inspectedKey, setInspectedKey] = useState<string | null>(null);
   const busy = useRef(false);
   const latest = useRef(stateKey);
@@ -49,7 +50,7 @@ export function useSurvey(enabled: boolean): SurveyState {
     // Repeat if the state changed during the inspection.
     for (let key: string | null = null; key !== latest.current; ) {
       key = latest.current;
-      await read('recovery.survey', {});
+      await read(released.command.recoveryInspect, {});
       setInspectedKey(key);
     }
     busy.current = false;

@@ -8,7 +8,7 @@ import { FactList } from '../../ui/fact-list.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../context/operations-context.tsx';
-import { adminPortOf } from '../members/member-state.ts';
+import { adminPortOf } from '../member-display/member-state.ts';
 import { CodeText } from '../text/code-text.tsx';
 import { useFormats } from '../text/use-formats.ts';
 import { EnginePanel } from './engine-panel.tsx';

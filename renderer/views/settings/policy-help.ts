@@ -1,5 +1,6 @@
 /** Help texts for the autopilot policies, in display order. */
 import type { AutopilotPolicy } from '../../../cluster/api/ensemble/autopilot.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export const policyHelp: Readonly<Record<AutopilotPolicy, LabelKey>> = {
@@ -7,8 +8,8 @@ export const policyHelp: Readonly<Record<AutopilotPolicy, LabelKey>> = {
   restartStalled: 'policy.restartStalled.help',
   resumePaused: 'policy.resumePaused.help',
   replaceLost: 'policy.replaceLost.help',
-  mendDiverged: 'policy.mendDiverged.help',
-  leaveSickDisk: 'policy.leaveSickDisk.help',
+  [released.policy.replaceDiverged]: 'policy.replaceDiverged.help',
+  [released.policy.drainSlowDisk]: 'policy.drainSlowDisk.help',
   readOnlyWhenFull: 'policy.readOnlyWhenFull.help',
   backups: 'policy.backups.help',
   applySettings: 'policy.applySettings.help',

@@ -12,7 +12,7 @@ import { Tabs } from '../../ui/tabs.tsx';
 import { ClientsPanel } from '../connect/clients-panel.tsx';
 import { FourLetterWordsPanel } from '../connect/four-letter-words-panel.tsx';
 import { ShellPanel } from '../connect/shell/shell-panel.tsx';
-import { MemberTabLabel } from '../members/member-tab-label.tsx';
+import { MemberTabLabel } from '../member-display/member-tab-label.tsx';
 import { useOpenTerminal } from './use-open-terminal.ts';
 
 const MemberTerminal = lazy(async () => ({

@@ -2,6 +2,7 @@
 
 import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '../../../cluster/i18n/message.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { Translate } from '../../i18n/translate.ts';
@@ -84,7 +85,7 @@ const serverTextFacts = new Set(['reason', 'problem', 'what', 'done']);
 /** Facts that repeat the event's summary or add nothing to it. */
 const omittedFacts: Partial<Record<TimelineEvent['kind'], readonly string[]>> = {
   treeRestored: ['path'],
-  changeBegun: ['step'],
+  [released.event.changeStarted]: ['step'],
   changeFinished: ['step'],
   recoveryStep: ['step'],
 };

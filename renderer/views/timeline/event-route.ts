@@ -1,11 +1,12 @@
 /** Maps a timeline event to the related screen. */
 import type { TimelineEvent } from '../../../cluster/api/history/timeline.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 
 const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
   faultInjected: entryRoutes.faults,
   faultHealed: entryRoutes.faults,
-  faultStuck: entryRoutes.faults,
+  [released.event.healFailed]: entryRoutes.faults,
   faultsCleared: entryRoutes.faults,
   healed: entryRoutes.faults,
   settingsChanged: entryRoutes.settings,
@@ -21,13 +22,13 @@ const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
   backupFailed: entryRoutes.backups,
   restoreStopped: entryRoutes.backups,
   directoryChanged: entryRoutes.recovery,
-  recoveryBegun: entryRoutes.recovery,
+  [released.event.recoveryStarted]: entryRoutes.recovery,
   recoveryStep: entryRoutes.recovery,
   recoveryFinished: entryRoutes.recovery,
   recoveryFailed: entryRoutes.recovery,
-  refoundingBegun: entryRoutes.recovery,
-  refoundingFinished: entryRoutes.recovery,
-  refoundingFailed: entryRoutes.recovery,
+  [released.event.rebuildStarted]: entryRoutes.recovery,
+  [released.event.rebuildFinished]: entryRoutes.recovery,
+  [released.event.rebuildFailed]: entryRoutes.recovery,
 };
 
 const restoreRoute: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
@@ -44,10 +45,11 @@ const logEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
 export function eventRoute({ kind, member, facts, finding }: TimelineEvent): Route {
   const { path, index } = facts;
   // Deleted znodes cannot be opened, so link to the restore view.
-  if (kind === 'treeDeleted' || finding?.kind === 'znodesGone') return restoreRoute;
+  if (kind === 'treeDeleted' || finding?.kind === released.finding.znodesDeleted) return restoreRoute;
   if (typeof path === 'string' && path.startsWith('/')) return { screen: 'znodes', path };
   if (logEvents.has(kind) && typeof index === 'number' && index > 0) return { screen: 'log', index, member };
-  if (kind === 'compacted' || kind === 'tailCut') return { screen: 'log', index: null, member };
+  if (kind === 'compacted' || kind === released.event.logTruncated)
+    return { screen: 'log', index: null, member };
   if (kind === 'autopilotActed' && member === null)
     return { screen: 'settings', section: 'recovery', find: null };
   return screens[kind] ?? { screen: 'overview', member };

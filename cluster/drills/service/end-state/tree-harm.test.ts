@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fail, ok } from '../../../base/result.ts';
 import { openAcl } from '../../../client/client.ts';
 import { drillFile } from '../../drill-file.ts';
-import { minimalDrillFile, observationWith, sampleCast } from '../../testing/sample.ts';
+import { minimalDrillFile, observationWith, sampleRoles } from '../../testing/sample.ts';
 import { resolveVariables } from '../../variables.ts';
 import { readTree } from './read-tree.ts';
 import { findRestartLoss, findTreeHarm } from './tree-harm.ts';
@@ -50,7 +50,7 @@ async function harmOf(changes: Tree, fields: object = {}, recoverableZxid: strin
   const [before, after] = await Promise.all([read(original), read({ ...original, ...changes })]);
   if (!before.ok || !after.ok) return 'unknown';
   const drill = drillFile.parse({ ...minimalDrillFile, ...fields });
-  const resolve = (value: unknown) => resolveVariables(value, sampleCast, observationWith());
+  const resolve = (value: unknown) => resolveVariables(value, sampleRoles, observationWith());
   return findTreeHarm({ drill, resolve, before: before.value, after: after.value, recoverableZxid }).join(
     ' ',
   );

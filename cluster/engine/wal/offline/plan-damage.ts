@@ -3,6 +3,7 @@
  * member's data directory. The caller applies them.
  */
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { SeededRandom } from '../../../base/seeded-random.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
@@ -20,7 +21,7 @@ import { scanSnapshots, snapshotFolder } from '../snapshot-files.ts';
 
 export type Damage =
   /** A power cut during the last write: the frame is incomplete and the unsynced mark is lost. */
-  | { readonly kind: 'tearTail' }
+  | { readonly kind: typeof released.fault.tornWrite }
   | {
       readonly kind: 'flipBits';
       /** `anywhere` picks a file at random, weighted by size. */
@@ -57,8 +58,8 @@ export function planDamage(
   const identity = readIdentity(disk);
   if (!identity.ok) return fail(walMessages.directoryUnreadable({ reason: identity.error.what }));
   switch (damage.kind) {
-    case 'tearTail':
-      return tearTail(disk, identity.value, random);
+    case released.fault.tornWrite:
+      return tearLastWrite(disk, identity.value, random);
     case 'flipBits':
       return flipBits(disk, { identity: identity.value, damage, random });
     case 'deleteFiles':
@@ -68,7 +69,7 @@ export function planDamage(
   }
 }
 
-function tearTail(
+function tearLastWrite(
   disk: Disk,
   identity: Identity,
   random: SeededRandom,

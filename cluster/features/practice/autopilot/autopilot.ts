@@ -14,6 +14,7 @@ import {
 import { policyUnavailableReason } from '../../../api/ensemble/autopilot-support.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { recordSaveFailed } from '../../../control/supervisor/failures.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
@@ -47,10 +48,10 @@ const backupsPeriodMs = 30_000;
 const policies = {
   restartCrashed: takeSteps('restartCrashed'),
   replaceLost: takeSteps('replaceLost'),
-  leaveSickDisk: avoidSlowDisk,
+  [released.policy.drainSlowDisk]: avoidSlowDisk,
   readOnlyWhenFull,
   backups,
-  mendDiverged: takeSteps('mendDiverged'),
+  [released.policy.replaceDiverged]: takeSteps(released.policy.replaceDiverged),
   resumePaused: takeSteps('resumePaused'),
   restartStalled: takeSteps('restartStalled'),
   applySettings,
@@ -236,7 +237,13 @@ export class Autopilot {
       if (existing.has(key)) continue;
       const facts = { reason, todo, page };
       const cause = finding === undefined ? {} : { finding };
-      this.#options.event({ kind: 'autopilotNeedsPerson', level: 'warn', member, facts, ...cause });
+      this.#options.event({
+        kind: released.event.autopilotEscalated,
+        level: 'warn',
+        member,
+        facts,
+        ...cause,
+      });
     }
   }
 }

@@ -1,4 +1,6 @@
 /** Command handlers for backups, restores and imports. */
+
+import { released } from '../../../base/released-names.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import type { BackupService } from './backup-service.ts';
 import { backupJobs } from './jobs.ts';
@@ -22,6 +24,6 @@ export function backupHandlers(backups: BackupService) {
       backups.sources.run(backupJobs.readPast, { source: backups.sources.fileSource(file), path }),
     'tree.import': (input) => backups.restorer.import(input),
     'znode.history': (input) => backups.history(input),
-    'znode.past': (input) => backups.readPastValue(input),
+    [released.command.znodeGetAt]: (input) => backups.readPastValue(input),
   } satisfies Handlers;
 }

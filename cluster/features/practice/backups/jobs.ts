@@ -20,6 +20,7 @@ import {
 } from '../../../api/recovery/backups.ts';
 import { deletion, searchHit, treeOperationView } from '../../../api/tree/tree-operations.ts';
 import { znodeCommands, znodeHistory } from '../../../api/tree/znode-commands.ts';
+import { released } from '../../../base/released-names.ts';
 import { defineJobs } from '../../../control/jobs/jobs.ts';
 import { ensembleSource, jobSource, serverDirectories } from '../../shared/tree-files/source.ts';
 
@@ -124,7 +125,7 @@ export const backupJobs = defineJobs({
   },
   readPast: {
     input: z.object({ source: jobSource, path: z.string() }),
-    output: znodeCommands['znode.past'].output,
+    output: znodeCommands[released.command.znodeGetAt].output,
   },
   exportTree: {
     input: z.object({ source: jobSource, path: z.string(), file: z.string(), ensemble: z.string() }),

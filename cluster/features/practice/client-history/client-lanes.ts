@@ -29,7 +29,7 @@ export class ClientLanes {
   /** As in the history of the sessions, the closed ones do not displace those that have expired. */
   readonly #closed = new Set<ClientRecord>();
   readonly #expired = new Set<ClientRecord>();
-  /** A client that had trouble before this time is no longer kept, so a group may have been worse than it shows. */
+  /** A client that was affected before this time is no longer kept, so a group may have been worse than it shows. */
   #forgottenUntilMs = Number.NEGATIVE_INFINITY;
 
   /** Call for each new connection of a session. */
@@ -62,9 +62,9 @@ export class ClientLanes {
       kept.add(record);
       for (const oldest of take(kept, kept.size - endedSessionsMax)) {
         kept.delete(oldest);
-        const troubleMs =
+        const affectedUntilMs =
           kept === this.#expired ? oldest.session.end?.atMs : oldest.waits.ranges.at(-1)?.toMs;
-        this.#forgottenUntilMs = Math.max(this.#forgottenUntilMs, troubleMs ?? this.#forgottenUntilMs);
+        this.#forgottenUntilMs = Math.max(this.#forgottenUntilMs, affectedUntilMs ?? this.#forgottenUntilMs);
       }
     }
     for (const [{ end }, paths] of [...sessions].sort(([a], [b]) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0)))

@@ -4,6 +4,7 @@ import type { EnsembleView } from '../../../api/ensemble/ensemble.ts';
 import type { FailureExplanation, FailureSummary } from '../../../api/history/explanations.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { isWithin } from '../../../base/path.ts';
+import { released } from '../../../base/released-names.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
 import { accountMessages as messages } from '../../../i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
@@ -28,6 +29,13 @@ interface FailureList {
   /** Adds the cause to the open failure, or begins one. */
   addCause(cause: Cause): Failure;
 }
+
+const recoveryEnds: readonly string[] = [
+  'recoveryFinished',
+  'recoveryFailed',
+  released.event.rebuildFinished,
+  released.event.rebuildFailed,
+];
 
 export class Effects {
   readonly clients: ClientService;
@@ -139,10 +147,10 @@ export class Effects {
     }
     if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;
     if (kind === 'workloadStopped') this.#addVerdict(event);
-    if (kind === 'troubleFound' && finding?.kind === 'znodesGone')
+    if (kind === released.event.alertRaised && finding?.kind === released.finding.znodesDeleted)
       this.#deletions.suspect(finding.left, atMs);
     if (kind === 'treeRestored') this.#markRestored(String(facts['path'] ?? '/'));
-    if (kind === 'recoveryBegun' || kind === 'refoundingBegun') {
+    if (kind === released.event.recoveryStarted || kind === released.event.rebuildStarted) {
       this.isRecovering = true;
       const failure = this.#failures.addCause({
         kind: 'symptom',
@@ -151,9 +159,10 @@ export class Effects {
         text: () => messages.recoveryCause,
       });
       failure.outcome.forced();
-      const action = kind === 'recoveryBegun' ? repairMessages.beganRecovery : repairMessages.beganRebuild;
+      const action =
+        kind === released.event.recoveryStarted ? repairMessages.beganRecovery : repairMessages.beganRebuild;
       failure.repairs.add({ atMs, members: [], by: 'operator', action });
-    } else if (/^(recovery|refounding)(Finished|Failed)$/.test(kind)) this.isRecovering = false;
+    } else if (recoveryEnds.includes(kind)) this.isRecovering = false;
     const open = this.#failures.open();
     if (open !== null) this.#addRepair(open, event);
   }
@@ -205,7 +214,7 @@ export class Effects {
     if (text !== null) events.add({ kind: 'data', atMs, text });
     if (kind === 'diverged' || finding?.kind === 'diverged' || finding?.kind === 'treesDiffer')
       data.doubt ??= messages.treesDiffered;
-    if (kind !== 'recoveryFinished' && kind !== 'refoundingFinished') return;
+    if (kind !== 'recoveryFinished' && kind !== released.event.rebuildFinished) return;
     // The log of an embedded survivor shows what it has kept. The old history ended when the last member stopped.
     if (facts['zxid'] === undefined) this.#losses.forced(data);
     else this.#losses.replaced(data, { zxid: Number(facts['zxid']), atMs: this.#lastExitAtMs });

@@ -12,6 +12,7 @@ import type { LaneMark, Lanes } from '../../../api/history/lanes.ts';
 import { epochOf } from '../../../api/history/log-ranges.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import type { PermittedRollback } from '../../../api/workload/workload.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { RecordedStep } from '../../../engine/observation/observed-step.ts';
 import type { TrafficReport } from '../../../engine/observation/traffic-report.ts';
@@ -44,7 +45,7 @@ const unassignedStepsMax = 200;
 /** Reports that were on their way can arrive for this long after a pause. */
 const lateReportMs = 1_500;
 
-/** A member reports these troubles itself, instead of a health finding. */
+/** A member reports these problems itself, instead of a health finding. */
 const symptomEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'diskFull',
   'diskFailing',
@@ -289,7 +290,7 @@ export class ExplanationService {
         (change?.state === 'running' && change.member === member));
     const mark = markOfCause(cause, describeCause(cause));
     if (isRepair && open !== null) this.#addRepair(event, 'exit');
-    else if (injection?.request.fault.kind === 'lieAboutSync') {
+    else if (injection?.request.fault.kind === released.fault.ignoreFsync) {
       // The members lose power together, so the first exit stands for all.
       if (!this.#powerCuts.has(injection.id))
         this.#addCause({ ...cause, members: injection.members, text: messages.powerCut });
@@ -357,9 +358,9 @@ export class ExplanationService {
     const { kind, atMs, finding } = event;
     if ((kind === 'leaderLost' || kind === 'leaderElected') && this.#leader !== null)
       this.#addUnexplained({ kind: 'unknown', atMs, members: [this.#leader], text: messages.leaderReplaced });
-    const isTrouble =
-      finding !== undefined && kind === 'troubleFound' && findingImpact(finding) === 'members';
-    if (!this.#hasBeenHealthy || !(isTrouble || symptomEvents.has(kind))) return;
+    const isAlert =
+      finding !== undefined && kind === released.event.alertRaised && findingImpact(finding) === 'members';
+    if (!this.#hasBeenHealthy || !(isAlert || symptomEvents.has(kind))) return;
     const { engine } = this.#source.view();
     if (finding === undefined)
       this.#addUnexplained({ kind: 'symptom', atMs, members: [], text: () => eventText(event, engine) });

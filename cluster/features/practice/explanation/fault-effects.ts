@@ -3,6 +3,7 @@
 import type { Fault } from '../../../api/faults/faults.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { durationText } from '../../../base/duration-text.ts';
+import { released } from '../../../base/released-names.ts';
 import { sizeText } from '../../../base/size-text.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { clientRecoveryMessages } from '../../../i18n/messages/client-recovery.en.ts';
@@ -52,9 +53,9 @@ export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayT
       return messages.willCrash({ who });
     case 'partition':
       return messages.isolated({ who, count });
-    case 'cutOneWay':
+    case released.fault.oneWayPartition:
       return (fault.direction === 'to' ? messages.cannotReceive : messages.cannotSend)({ who });
-    case 'cutPartly':
+    case released.fault.partialPartition:
       return messages.partlyCut({ who });
     case 'delayLinks':
       return messages.slowLinks({ who, delay: durationText(fault.delayMs) });
@@ -76,11 +77,11 @@ export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayT
       return messages.slowDisk({ who, delay: durationText(fault.delayMs) });
     case 'writeErrors':
       return (fault.how === 'full' ? messages.diskFull : messages.diskFailing)({ who });
-    case 'tearTail':
+    case released.fault.tornWrite:
       return messages.tornWrite({ who });
     case 'flipBits':
       return (fault.part.endsWith('Epoch') ? messages.wrongEpoch : messages.corrupted)({ who });
-    case 'lieAboutSync':
+    case released.fault.ignoreFsync:
       return messages.ignoresFsync({ who });
     case 'deleteFiles':
       return deletions[fault.what]({ who });
@@ -90,11 +91,13 @@ export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayT
       return fault.what === 'property' || fault.what === 'systemProperty'
         ? messages.wrongProperty({ who, name: fault.name, value: String(fault.value) })
         : misconfigurations[fault.what]({ who });
-    case 'misuseMembership':
-      return (fault.how === 'twice' ? messages.addedTwice : messages.addedUnreachable)({ who });
-    case 'zombie':
+    case released.fault.addInvalidMember:
+      return (
+        fault.how === released.invalidMember.duplicate ? messages.addedTwice : messages.addedUnreachable
+      )({ who });
+    case released.fault.startRemovedMember:
       return messages.removedRunning({ who });
-    case 'spoilApply':
+    case released.fault.disruptApply:
       return (fault.how === 'stall' ? messages.applyStalled : messages.applySkipped)({ who });
     case 'load':
       return loads[fault.how]({

@@ -4,18 +4,28 @@ import type { EngineName } from '../../../api/engine/engines.ts';
 import { eventText } from '../../../api/history/events.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { hexId } from '../../../base/ids.ts';
+import { released } from '../../../base/released-names.ts';
 import { asSentence, type DisplayText } from '../../../i18n/message.ts';
 import { explanationMessages as messages } from '../../../i18n/messages/explanation.en.ts';
 
-const dataEvents: readonly TimelineEvent['kind'][] = ['tailCut', 'repaired', 'fenced', 'treeRestored'];
+const dataEvents: readonly TimelineEvent['kind'][] = [
+  released.event.logTruncated,
+  'repaired',
+  'fenced',
+  'treeRestored',
+];
 
 /** Null for any other event. */
 export function repairText(event: TimelineEvent, engine: EngineName): DisplayText | null {
   const { kind, member, facts } = event;
-  if (dataEvents.includes(kind) || (kind === 'troubleFound' && event.finding?.kind === 'directoryRefused'))
+  if (
+    dataEvents.includes(kind) ||
+    (kind === released.event.alertRaised && event.finding?.kind === 'directoryRefused')
+  )
     return asSentence(eventText(event, engine));
   if (kind === 'changeFinished' && facts['change'] === 'replace') return messages.replaced({ member });
-  if (kind === 'refoundingFinished') return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });
+  if (kind === released.event.rebuildFinished)
+    return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });
   if (kind !== 'recoveryFinished') return null;
   return engine === 'zookeeper'
     ? messages.combined({ zxid: hexId(String(facts['zxid'])) })

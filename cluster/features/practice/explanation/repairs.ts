@@ -1,9 +1,10 @@
 /** The repairs of a failure: who has made each one, and its texts. */
 
-import type { FaultRecord, SiteRepair } from '../../../api/faults/faults.ts';
+import type { ComponentRepair, FaultRecord } from '../../../api/faults/faults.ts';
 import type { LaneMark, RepairActor } from '../../../api/history/lanes.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import { durationText } from '../../../base/duration-text.ts';
+import { released } from '../../../base/released-names.ts';
 import { faultCatalogue } from '../../../engine/fault-injection/catalogue.ts';
 import { asTitle, type DisplayText, termText } from '../../../i18n/message.ts';
 import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
@@ -67,14 +68,14 @@ export class RepairActors {
   }
 }
 
-const siteActions: Readonly<Record<SiteRepair['what'], MemberAction>> = {
+const componentActions: Readonly<Record<ComponentRepair['what'], MemberAction>> = {
   links: messages.repairedLinks,
   clientLinks: messages.repairedClientLinks,
   disk: messages.repairedDisk,
   clock: messages.repairedClock,
   configuration: messages.corrected,
   load: messages.stoppedLoad,
-  strays: messages.stoppedStrays,
+  [released.component.removedMembers]: messages.stoppedStrays,
 };
 
 export function faultRepair(
@@ -92,7 +93,7 @@ export function faultRepair(
       action: messages.undidFault({ fault }),
       label: messages.undoneLabel,
     };
-  const action = client ? messages.repairedClient({ client: client.name }) : siteActions[site];
+  const action = client ? messages.repairedClient({ client: client.name }) : componentActions[site];
   return { atMs, members, by, action };
 }
 

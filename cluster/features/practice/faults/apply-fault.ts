@@ -2,6 +2,7 @@
 
 import type { ApiError } from '../../../api/errors.ts';
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { actOnClient } from './client-actions.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -23,7 +24,7 @@ export async function applyFault(
       );
     case 'pause':
       return forEachTarget(context, handle, async (member) => pauseProcess(context, handle, member));
-    case 'tearTail':
+    case released.fault.tornWrite:
     case 'flipBits':
     case 'deleteFiles':
       return injectFileFault(context, handle, fault);
@@ -31,9 +32,11 @@ export async function applyFault(
       return forEachTarget(context, handle, (member) =>
         context.engine.misconfigure(context, handle, { member, fault }),
       );
-    case 'misuseMembership':
-      return fault.how === 'twice' ? addTwice(context, handle) : addUnreachable(context, handle);
-    case 'zombie':
+    case released.fault.addInvalidMember:
+      return fault.how === released.invalidMember.duplicate
+        ? addTwice(context, handle)
+        : addUnreachable(context, handle);
+    case released.fault.startRemovedMember:
       return startRemovedMembers(context, handle);
     case 'load':
       return context.loads.start(handle, { load: fault, servers: connectStringOf(context, handle) });
@@ -42,8 +45,8 @@ export async function applyFault(
     case 'starve':
     case 'crashAt':
     case 'partition':
-    case 'cutOneWay':
-    case 'cutPartly':
+    case released.fault.oneWayPartition:
+    case released.fault.partialPartition:
     case 'delayLinks':
     case 'unreliableLinks':
     case 'throttleLinks':
@@ -51,9 +54,9 @@ export async function applyFault(
     case 'clientLinks':
     case 'slowDisk':
     case 'writeErrors':
-    case 'lieAboutSync':
+    case released.fault.ignoreFsync:
     case 'skewClock':
-    case 'spoilApply':
+    case released.fault.disruptApply:
       return ok(null);
     default:
       return unreachable(fault);

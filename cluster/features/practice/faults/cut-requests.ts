@@ -2,12 +2,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DirectedLink } from '../../../api/faults/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../../api/faults/faults.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { faultsMessages } from '../../../i18n/messages/faults.en.ts';
 import type { FaultEntry } from './fault-entry.ts';
 
-const cutKinds: readonly FaultKind[] = ['partition', 'cutOneWay', 'cutPartly'];
+const cutKinds: readonly FaultKind[] = [
+  'partition',
+  released.fault.oneWayPartition,
+  released.fault.partialPartition,
+];
 
 export function isCut({ record }: FaultEntry): boolean {
   return cutKinds.includes(record.request.fault.kind);
@@ -27,7 +32,7 @@ export function cutRequests(
     receivers.map((id) => {
       const peers = members.filter((other) => links.some(({ from, to }) => from === other && to === id));
       return faultRequest.parse({
-        fault: { kind: 'cutOneWay', direction: 'to', peers: peers.join(',') },
+        fault: { kind: released.fault.oneWayPartition, direction: 'to', peers: peers.join(',') },
         target: String(id),
       });
     }),

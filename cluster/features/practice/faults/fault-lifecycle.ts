@@ -1,6 +1,7 @@
 /** Takes a planned fault through injection, propagation to the members, expiry and undo. */
 import type { ApiError } from '../../../api/errors.ts';
 import type { FaultRecord } from '../../../api/faults/faults.ts';
+import { released } from '../../../base/released-names.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
@@ -160,7 +161,7 @@ export class FaultLifecycle {
       this.#emit(
         reason === undefined
           ? faultEvent('faultHealed', record)
-          : faultEvent('faultStuck', record, { reason }),
+          : faultEvent(released.event.healFailed, record, { reason }),
       );
     }
     return stuck;
@@ -173,7 +174,7 @@ export class FaultLifecycle {
     const timers =
       endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle], 'timedOut'))];
     const { fault } = request;
-    if (fault.kind === 'lieAboutSync' && fault.powerCutAfterMs !== null)
+    if (fault.kind === released.fault.ignoreFsync && fault.powerCutAfterMs !== null)
       timers.push(after(fault.powerCutAfterMs, () => this.#cutPower(handle)));
     this.#timers.set(handle.id, timers);
   }
@@ -222,13 +223,13 @@ async function cutPower(
     if (!outcome.ok) handle.log(faultsMessages.powerCutFailed({ reason: outcome.error.what }));
   handle.markRepaired(affected.map(({ id }) => id));
   await propagate();
-  if (fault.kind !== 'lieAboutSync' || fault.leave === 'down') return;
+  if (fault.kind !== released.fault.ignoreFsync || fault.leave === 'down') return;
   await Promise.all(affected.map((member) => restartAfterInjection(handle, member)));
 }
 
 /** Timeline events for faults. */
 function faultEvent(
-  kind: 'faultInjected' | 'faultHealed' | 'faultStuck',
+  kind: 'faultInjected' | 'faultHealed' | typeof released.event.healFailed,
   { id, members, request }: FaultRecord,
   extraFacts: NewEvent['facts'] = {},
 ): NewEvent {

@@ -13,7 +13,8 @@ import type {
   ScheduleView,
 } from '../../../api/faults/fault-plans.ts';
 import { faultRefusal } from '../../../api/faults/fault-support.ts';
-import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../../api/faults/faults.ts';
+import type { ComponentRepair, FaultRecord, FaultRequest, HealReport } from '../../../api/faults/faults.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
@@ -39,7 +40,7 @@ import { sidesToIsolate } from './partition.ts';
 import { type PlanInput, planFault } from './plan-fault.ts';
 import { raftFaults } from './raft-faults.ts';
 import { type RemovedMemberOptions, RemovedMemberProcesses } from './removed-member-processes.ts';
-import { repairSite } from './repair-site.ts';
+import { repairComponent } from './repair-component.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
 import { checkHealReport, verifyHealed } from './verify-healed.ts';
 import { zooKeeperFaults } from './zookeeper/zookeeper-faults.ts';
@@ -86,7 +87,7 @@ export class FaultService {
       backgroundTasks: this.#backgroundTasks,
       emit: (event) => {
         const record = this.#journal.get(String(event.facts['id']))?.record;
-        if (record !== undefined && event.kind !== 'faultStuck')
+        if (record !== undefined && event.kind !== released.event.healFailed)
           options.faultChanged(record, this.#lifecycle.endingOf(record.id));
         this.#emitUnlessDrill(event);
       },
@@ -246,10 +247,10 @@ export class FaultService {
     return report.ok ? checkHealReport(report.value) : report;
   }
 
-  async repair(request: SiteRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
+  async repair(request: ComponentRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
     const handles = this.#lifecycle.openFaults;
     this.#repairsRunning += 1;
-    const result = await repairSite(this.#context, {
+    const result = await repairComponent(this.#context, {
       request,
       handles,
       propagate: () => this.#lifecycle.propagate(),

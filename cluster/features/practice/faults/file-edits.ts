@@ -17,6 +17,7 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { displayText } from '../../../api/display-text.ts';
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { makeFolder } from '../../../control/supervisor/make-folder.ts';
 
 const byte = z.number().int().min(0).max(255);
@@ -48,7 +49,7 @@ export const plannedEdits = z.object({ edits: z.array(fileEdit), problem: displa
 
 /** The kind of damage to a Raft member's files. The exact location is chosen at random. */
 export const fileDamage = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('tearTail') }),
+  z.object({ kind: z.literal(released.fault.tornWrite) }),
   z.object({
     kind: z.literal('flipBits'),
     part: z.enum(['log', 'newestSnapshot', 'hardState', 'anywhere']),

@@ -1,6 +1,7 @@
 /** File faults: stops the member, damages or removes its files, and starts it again. */
 
 import type { Outcome } from '../../../api/errors.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { invalidInput } from '../../../control/supervisor/failures.ts';
 import type { Member } from '../../../control/supervisor/member.ts';
@@ -20,7 +21,7 @@ export async function injectFileFault(
 ): Outcome<null> {
   const moved = handle.members.find((id) => context.engine.usesDataDirectory?.(context, id, fault) === false);
   if (moved !== undefined) return fail(invalidInput(zookeeperFaultsMessages.otherFolders({ id: moved })));
-  const how = fault.kind === 'tearTail' ? 'kill' : 'stop';
+  const how = fault.kind === released.fault.tornWrite ? 'kill' : 'stop';
   const wereRunning: Member[] = [];
   const stopped = await forEachTarget(context, handle, async (member) => {
     const outcome = await terminateProcess(context, handle, { member, how });

@@ -2,8 +2,10 @@
  * Undoes journalled faults while no member is running: at shutdown, or at startup after the previous
  * supervisor was killed.
  */
+
 import { standardFaultKind } from '../../../api/aliases.ts';
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { memberFolders } from '../../../control/supervisor/data-folder.ts';
 import { terminateOrphan } from '../../../control/supervisor/process-record.ts';
 import { errorText, LocalizedError } from '../../../i18n/error.ts';
@@ -90,7 +92,7 @@ async function undoOffline(
       return faultsMessages.configurationRestored;
     case 'permissions':
       return restorePermissions(context.ensembleStore.path, step);
-    case 'endZombie':
+    case released.undoStep.stopRemovedMember:
       if ((await terminateOrphan(handle.foldersOf(step.member).processFile)) === null)
         return faultsMessages.zombieStopped;
       throw new LocalizedError(faultsMessages.processMayBeRunning);

@@ -5,6 +5,7 @@ import { standardFaultKind } from '../../../api/aliases.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { faultRefusal } from '../../../api/faults/fault-support.ts';
 import type { FaultRecord, FaultRequest, FaultTarget } from '../../../api/faults/faults.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { invalidInput } from '../../../control/supervisor/failures.ts';
@@ -50,7 +51,11 @@ export function planFault(
   if (candidates.members.length === 0) return fail(noArchive([]));
   const members = resolveTarget(client === undefined ? target : 'all', candidates, random.fork('target'));
   if (!members.ok)
-    return fail(fault.kind === 'zombie' ? noArchive(candidates.members) : invalidInput(members.error));
+    return fail(
+      fault.kind === released.fault.startRemovedMember
+        ? noArchive(candidates.members)
+        : invalidInput(members.error),
+    );
   const peers = peersOf(fault, candidates, random.fork('peers'));
   if (!peers.ok) return fail(invalidInput(peers.error));
   const chance = random.fork('chance');
@@ -90,7 +95,7 @@ function candidatesFor(
   { memberProcesses, ensembleStore, view }: FaultContext,
   kind: FaultRequest['fault']['kind'],
 ): TargetCandidates {
-  if (kind === 'zombie') {
+  if (kind === released.fault.startRemovedMember) {
     const members = [...archivedMembers(ensembleStore.path, ensembleStore.record).keys()].sort(
       (left, right) => left - right,
     );

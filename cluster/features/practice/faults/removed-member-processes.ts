@@ -1,9 +1,10 @@
-/** The `zombie` fault (F23): runs a removed member on its old data and configuration, to exercise fencing. */
+/** The fault `startRemovedMember`: runs a removed member on its old data and configuration, to exercise fencing. */
 
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { embeddedLauncher } from '../../../control/supervisor/embedded-driver.ts';
 import type { EnsembleRecord, Tombstone } from '../../../control/supervisor/ensemble-file.ts';
@@ -56,7 +57,7 @@ export class RemovedMemberProcesses {
     const archives = archivedMembers(ensembleStore.path, ensembleStore.record);
     const archived = archives.get(id);
     if (archived === undefined) return fail(noArchive([...archives.keys()]));
-    const recorded = handle.addUndoStep({ kind: 'endZombie', member: id });
+    const recorded = handle.addUndoStep({ kind: released.undoStep.stopRemovedMember, member: id });
     if (!recorded.ok) return recorded;
     const folders = handle.foldersOf(id);
     const ports = await planPorts([archived.place?.clientPort ?? 0, archived.place?.peerPort ?? 0]);

@@ -1,5 +1,7 @@
 /** Detects faults that ended without a heal command, for example because an operator restarted the member. */
+
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { isInEffect } from '../../../engine/fault-injection/effective-faults.ts';
 import type { FaultContext } from './fault-context.ts';
 import { activeFaultOf, type FaultEntry, metadataOf, type UndoStep } from './fault-entry.ts';
@@ -30,7 +32,7 @@ function isStepObsolete(
   { memberProcesses, ensembleStore, removedMembers }: Dependencies,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },
 ): boolean {
-  if (step.kind === 'endZombie') return !removedMembers.isRunning(fault, step.member);
+  if (step.kind === released.undoStep.stopRemovedMember) return !removedMembers.isRunning(fault, step.member);
   const member = memberProcesses.get(step.member);
   if (member === null) return !['endLoad', 'clearLoad'].includes(step.kind);
   const isUp = member.state.kind === 'up';

@@ -4,6 +4,7 @@ import { readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Member } from '../../../control/supervisor/member.ts';
 import type { MemberProcesses } from '../../../control/supervisor/member-processes.ts';
@@ -25,7 +26,7 @@ type UndoResult = Promise<Result<DisplayText | null, ApiError>>;
 /** Files are restored before members start. Steps that require a quorum run last. */
 const phases: readonly (readonly UndoStep['kind'][])[] = [
   ['resume', 'endLoad', 'permissions'],
-  ['endZombie', 'correct', 'configurationFile', 'files'],
+  [released.undoStep.stopRemovedMember, 'correct', 'configurationFile', 'files'],
   ['start'],
   ['takeOut', 'clearLoad'],
 ];
@@ -74,7 +75,7 @@ export function undoStep(context: FaultContext, handle: FaultHandle, step: UndoS
       return Promise.resolve(ok(restorePermissions(context.ensembleStore.path, step)));
     case 'takeOut':
       return removeAddedMember(context, step.member);
-    case 'endZombie':
+    case released.undoStep.stopRemovedMember:
       return context.removedMembers.stop(handle, step.member).then(() => ok(faultsMessages.zombieStopped));
     case 'endLoad':
       return context.loads

@@ -2,6 +2,8 @@
  * Health rule for wall-clock skew. Report latency makes a clock appear to be behind, so the rule uses the
  * largest recent offset, which belongs to the fastest report.
  */
+
+import { released } from '../../../base/released-names.ts';
 import type { HealthRule } from './rule.ts';
 
 const offsetMinMs = 1_000;
@@ -32,6 +34,6 @@ export const clockSkewRule: HealthRule<Samples> = {
       // Clear the finding as soon as the clock is corrected.
       const isSkewedNow = Math.abs(recent.at(-1)?.offsetMs ?? 0) >= offsetMinMs;
       const isSkewed = recent.length >= samplesMin && isSkewedNow && Math.abs(offsetMs) >= offsetMinMs;
-      return isSkewed ? [{ kind: 'clockOff', member: id, offsetMs }] : [];
+      return isSkewed ? [{ kind: released.finding.clockSkew, member: id, offsetMs }] : [];
     }),
 };

@@ -2,6 +2,8 @@
  * Health rule that detects the sudden, usually accidental, deletion of a subtree. Draining a queue also
  * deletes many znodes, so the number of parent znodes must drop as well.
  */
+
+import { released } from '../../../base/released-names.ts';
 import type { HealthRule } from './rule.ts';
 
 /** One client needs several seconds to delete a large subtree. */
@@ -48,7 +50,9 @@ export const massDeletionRule: HealthRule<State> = {
     return { recent, lost: updateDeletion(before.lost, now) ?? detectDeletion(recent, now), clearingMs };
   },
   reasons: ({ leader }, { lost }) =>
-    leader === null || lost === null ? [] : [{ kind: 'znodesGone', before: lost.znodes, left: lost.left }],
+    leader === null || lost === null
+      ? []
+      : [{ kind: released.finding.znodesDeleted, before: lost.znodes, left: lost.left }],
 };
 
 /** The parent count must recover too: unrelated writes add znodes, but rarely parents. */

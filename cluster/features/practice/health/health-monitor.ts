@@ -10,6 +10,7 @@ import {
   runbookPageOf,
 } from '../../../api/findings/findings.ts';
 import type { Health } from '../../../api/findings/health.ts';
+import { released } from '../../../base/released-names.ts';
 import type { NewEvent } from '../../../control/supervisor/timeline.ts';
 import { buildHealthContext, type HealthContext, type ObservedState } from './context.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './debounce.ts';
@@ -123,7 +124,7 @@ export class HealthMonitor {
           page: runbookPageOf(reason, this.#engine),
         };
         const subject = others.length === 0 ? member : null;
-        return { kind: 'troubleFound', level: 'warn', member: subject, facts, finding: reason };
+        return { kind: released.event.alertRaised, level: 'warn', member: subject, facts, finding: reason };
       });
     return [...this.#levelEvents(health, elapsedMs), ...findingEvents];
   }

@@ -1,5 +1,6 @@
 /** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '../../../api/findings/health.ts';
+import { released } from '../../../base/released-names.ts';
 import type { HealthContext } from './context.ts';
 import { type HealthRule, statelessRule } from './rule.ts';
 
@@ -17,7 +18,7 @@ export const membershipRule = statelessRule((context) => {
   if (changing !== null || unfinished !== null) return reasons;
   if (voters.size % 2 === 0) reasons.push({ kind: 'evenVoters', voters: voters.size });
   for (const { id, standing } of members)
-    if (standing === 'learner') reasons.push({ kind: 'learnerWaits', member: id });
+    if (standing === 'learner') reasons.push({ kind: released.finding.learnerNotPromoted, member: id });
   return reasons;
 });
 
@@ -40,7 +41,11 @@ export const removedMemberRule: HealthRule<ChangeTimes> = {
           heardBy.set(contact.id, [...(heardBy.get(contact.id) ?? []), id]);
       }
     }
-    return [...heardBy].map(([member, peers]) => ({ kind: 'removedKnocks', member, heardBy: peers }));
+    return [...heardBy].map(([member, peers]) => ({
+      kind: released.finding.removedMemberRunning,
+      member,
+      heardBy: peers,
+    }));
   },
 };
 

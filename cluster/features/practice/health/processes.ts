@@ -1,6 +1,7 @@
 /** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
 import type { MemberView, ProcessState } from '../../../api/ensemble/ensemble.ts';
 import type { HealthReason } from '../../../api/findings/health.ts';
+import { released } from '../../../base/released-names.ts';
 import type { HealthContext } from './context.ts';
 import type { HealthRule } from './rule.ts';
 
@@ -17,7 +18,7 @@ const directoryProblems = new Map<string, Extract<HealthReason, { kind: 'directo
   ['corrupt', 'damaged'],
   ['foreign', 'foreign'],
   ['olderCopy', 'outdated'],
-  ['removedSeat', 'givenUp'],
+  [released.exitReason.removedMember, 'givenUp'],
 ]);
 
 interface ProcessHistory {
@@ -71,7 +72,7 @@ function reasonOf(
       : [{ kind: 'directoryRefused', member: id, problem: 'elsewhere', words, configured }];
   }
   // A joining member does not affect quorum and may not have started yet.
-  const isJoining = standing === 'making' || standing === 'joining';
+  const isJoining = standing === released.memberState.creating || standing === 'joining';
   if (isJoining && (process.kind === 'stopped' || process.kind === 'starting')) return [];
   switch (process.kind) {
     case 'paused':
@@ -80,7 +81,14 @@ function reasonOf(
       const silentMs = reportedAtMs === null ? 0 : nowMs - Math.max(reportedAtMs, history?.resumedMs ?? 0);
       if (silentMs <= reportTimeoutMs) return [];
       const role = leader?.id === id ? { isLeader: true } : { wasLeader: true };
-      return [{ kind: 'memberSilent', member: id, silentMs, ...(member.report?.role === 'leader' && role) }];
+      return [
+        {
+          kind: released.finding.memberUnresponsive,
+          member: id,
+          silentMs,
+          ...(member.report?.role === 'leader' && role),
+        },
+      ];
     }
     case 'crashed':
       return [crashFinding(id, process, history?.crashesMs ?? [])];

@@ -5,6 +5,7 @@
 
 import type { MemberView } from '../../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { clearUnfinishedMember } from '../../../control/supervisor/data-folder.ts';
 import type { ChangeRecord } from '../../../control/supervisor/ensemble-file.ts';
@@ -34,7 +35,7 @@ export async function createDirectory(environment: ChangeEnvironment, change: Ch
   const recorded = await recordMember(ensembleStore, change);
   if (!recorded.ok) return recorded;
   const process = memberProcesses.get(member) ?? memberProcesses.register(member);
-  if (ensembleStore.member(member)?.standing === 'making') {
+  if (ensembleStore.member(member)?.standing === released.memberState.creating) {
     clearUnfinishedMember(ensembleStore.path, ensembleStore.record, member);
     memberProcesses.allowDirectoryCreation(member);
   }
@@ -52,7 +53,9 @@ export async function createDirectory(environment: ChangeEnvironment, change: Ch
  * exists; a member that cannot start, for example because its port is in use, is shown as crashed.
  */
 function mayJoinWhileDown(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
-  return place !== null && !promote && ensembleStore.member(member)?.standing !== 'making';
+  return (
+    place !== null && !promote && ensembleStore.member(member)?.standing !== released.memberState.creating
+  );
 }
 
 /** Ports and incarnation are durable before anything uses them. */
@@ -83,7 +86,7 @@ async function recordMember(
     peerPort,
     adminPort,
     incarnation: newIncarnation,
-    standing: 'making',
+    standing: released.memberState.creating,
     ...(requested?.announced === undefined ? {} : { announced: requested.announced }),
   } as const;
   const sorted = [...members, entry].sort((left, right) => left.id - right.id);

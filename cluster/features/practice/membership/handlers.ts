@@ -1,4 +1,6 @@
 /** Command handlers for membership changes. */
+
+import { released } from '../../../base/released-names.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import type { MembershipService } from './membership-service.ts';
 
@@ -7,8 +9,8 @@ export function membershipHandlers(
 ) {
   return {
     'change.plan': async ({ change }) => changes.plan(change),
-    'change.begin': ({ change }) => changes.beginSoon(change),
+    [released.command.changeStart]: ({ change }) => changes.beginSoon(change),
     'change.continue': async () => changes.resume(),
-    'change.abandon': async () => changes.abandon(),
+    [released.command.changeAbort]: async () => changes.abandon(),
   } satisfies Handlers;
 }

@@ -1,6 +1,7 @@
 /** Reconciles each member's recorded status (`standing`) with the committed membership. */
 import type { MembershipStatus } from '../../../api/ensemble/membership.ts';
 import { removedMembersMax } from '../../../base/membership.ts';
+import { released } from '../../../base/released-names.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '../../../control/supervisor/ensemble-file.ts';
 import { includesIdentity, type LeaderView } from './leader-view.ts';
 
@@ -28,7 +29,8 @@ export function reconcileMemberStatuses(
   return isSame ? null : { members, removed: withTombstones(record.removed, tombstones) };
 
   function statusOf(member: MemberRecord): MembershipStatus {
-    if (member.standing === 'making' || member.standing === 'lost') return member.standing;
+    if (member.standing === released.memberState.creating || member.standing === 'lost')
+      return member.standing;
     if (includesIdentity(membership.voters, member)) return 'voter';
     if (includesIdentity(membership.learners, member)) return 'learner';
     return includesIdentity(membership.removed, member) ? 'lost' : member.standing;

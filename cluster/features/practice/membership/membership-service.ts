@@ -8,6 +8,7 @@ import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '../.
 import { ensembleChange } from '../../../api/ensemble/changes.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { unreachable } from '../../../base/assert.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ChangeRecord } from '../../../control/supervisor/ensemble-file.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
@@ -139,7 +140,7 @@ export class MembershipService {
     const saved = this.#options.ensembleStore.update({ change });
     if (!saved.ok) return fail(recordSaveFailed(saved.error));
     this.#setCurrent(change);
-    this.#emit(change, 'changeBegun');
+    this.#emit(change, released.event.changeStarted);
     const earlier = this.#running ?? Promise.resolve();
     this.#running = earlier
       .then(() => this.#run(change))
@@ -194,7 +195,7 @@ export class MembershipService {
     switch (step) {
       case 'handOver':
         return transferLeadership(this.#options, change);
-      case 'removeSeat':
+      case released.changeStep.removeMember:
         return removeFromMembership(this.#options, change);
       case 'stopProcess':
         return stopProcess(this.#options, change);
@@ -242,7 +243,12 @@ export class MembershipService {
 
   #emit(
     { kind, member, step, error, state }: ChangeRecord,
-    event: 'changeBegun' | 'changeFinished' | 'changeFailed' | 'changeInterrupted' | 'changeAbandoned',
+    event:
+      | typeof released.event.changeStarted
+      | 'changeFinished'
+      | 'changeFailed'
+      | 'changeInterrupted'
+      | 'changeAbandoned',
   ): void {
     const level = state === 'failed' ? 'error' : state === 'interrupted' ? 'warn' : 'info';
     const facts = { change: kind, step, reason: error?.what ?? null };

@@ -12,6 +12,7 @@ import type { ApiError } from '../../../api/errors.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { ensembleMembersMax } from '../../../base/limits.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { released } from '../../../base/released-names.ts';
 import { archiveName, memberFolders } from '../../../control/supervisor/data-folder.ts';
 import type {
   ChangeRecord,
@@ -176,7 +177,7 @@ function validateQuorum({ change }: Proposal, leaderView: LeaderView): ApiError[
 function factsOf(step: ChangeStep, { change, context }: Proposal): PlannedStep['facts'] {
   const { member, oldIncarnation, archive } = change;
   switch (step) {
-    case 'removeSeat':
+    case released.changeStep.removeMember:
       return { member, incarnation: (oldIncarnation ?? 0).toString(16), ...votersLeft(change, context) };
     case 'archive':
       return { member, from: memberFolders(context.path, member).data, to: archive ?? '' };

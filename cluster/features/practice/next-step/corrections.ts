@@ -2,6 +2,7 @@
 
 import { dirname, join, relative, sep } from 'node:path';
 import { shellQuote } from '../../../base/command-text.ts';
+import { released } from '../../../base/released-names.ts';
 import { defaultConfiguration, listedServers } from '../../../control/drivers/zookeeper/configuration.ts';
 import { findMisplacedData } from '../../../control/drivers/zookeeper/misplaced-data.ts';
 import {
@@ -23,7 +24,7 @@ import { call, stopCalls } from './steps.ts';
 /** An embedded member has no configuration file, so one command corrects the setting and starts it. */
 export function memberCorrection(member: number, { what }: Misconfiguration): Correction {
   const repair = { what: 'configuration', member } as const;
-  const calls = [call('site.repair', repair, { kind: 'repair', ...repair })];
+  const calls = [call(released.command.componentRepair, repair, { kind: 'repair', ...repair })];
   return { settings: termText(what), calls, hasOwnHistory: false };
 }
 

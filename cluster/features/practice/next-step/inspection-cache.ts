@@ -26,7 +26,7 @@ interface Fingerprint {
 
 /** A failed inspection is repeated after this time. */
 const retryMs = 5_000;
-const untroubled = 'running';
+const unimpaired = 'running';
 
 export class InspectionCache {
   readonly #source: Source;
@@ -83,7 +83,7 @@ export class InspectionCache {
       const [before, current, directory] = [of.members.get(id), now.members.get(id), directories.get(id)];
       if (before === undefined || current === undefined || directory === undefined) return null;
       if (before.launches === current.launches && before.files === current.files) continue;
-      const wasStarted = current.files === untroubled && current.launches === before.launches + 1;
+      const wasStarted = current.files === unimpaired && current.launches === before.launches + 1;
       if (!wasStarted || !(isWorking || directory.state === 'usable')) return null;
       directories.set(id, { ...directory, state: 'usable', problem: null });
     }
@@ -96,11 +96,11 @@ export class InspectionCache {
     const launchesOf = (id: number) => memberProcesses.get(id)?.launches ?? 0;
     const filesOf = ({ id, view, findings, needsRestart, correction }: MemberFacts) => {
       if (!('pid' in view.process)) return `${view.standing} ${filesChangedAtMs(path, id)}`;
-      const troubles = findings.filter(({ kind }) => kind === 'directoryRefused' || kind === 'memberFenced');
+      const faults = findings.filter(({ kind }) => kind === 'directoryRefused' || kind === 'memberFenced');
       const mustRestart = needsRestart || correction !== null;
       // A member that has found entries missing at its start may not lead, whatever an earlier inspection has found.
       const states = [...(mustRestart ? ['restart'] : []), ...(view.report?.repairing ? ['repairing'] : [])];
-      return [untroubled, ...troubles.map(({ kind }) => kind), ...states].join();
+      return [unimpaired, ...faults.map(({ kind }) => kind), ...states].join();
     };
     const ends = ensemble.members.map(({ id, report }) => [launchesOf(id), report?.last]);
     return {

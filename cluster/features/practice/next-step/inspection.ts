@@ -10,6 +10,7 @@ import type { RecoverySurvey, ServerDirectory, SurveyedMember } from '../../../a
 import { startAgain } from '../../../api/recovery/start-again.ts';
 import { hexId } from '../../../base/ids.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { released } from '../../../base/released-names.ts';
 import { ok } from '../../../base/result.ts';
 import { isSystemError } from '../../../control/jobs/file-errors.ts';
 import { memberFolders } from '../../../control/supervisor/data-folder.ts';
@@ -27,7 +28,12 @@ export interface InspectionSource extends Pick<ChangeEnvironment, 'ensembleStore
 }
 
 /** The errors with which a member rejects the content of its data directory. */
-const dataErrors: ReadonlySet<string | null> = new Set(['corrupt', 'missing', 'olderCopy', 'removedSeat']);
+const dataErrors: ReadonlySet<string | null> = new Set([
+  'corrupt',
+  'missing',
+  'olderCopy',
+  released.exitReason.removedMember,
+]);
 
 export async function inspectDirectories(
   source: InspectionSource,
@@ -203,7 +209,11 @@ async function planRebuild({ recovery, ensembleStore }: InspectionSource): Promi
       why: messages.rebuildWhy,
       preview: [messages.installs({ znodes, zxid: hexId(zxid) }), messages.rebuildLoses({ backup })],
       calls: [
-        call('recovery.refound', { backup, epoch: 'new', plan }, `rebuild ${backup} --confirm ${plan}`),
+        call(
+          released.command.recoveryRebuild,
+          { backup, epoch: 'new', plan },
+          `rebuild ${backup} --confirm ${plan}`,
+        ),
       ],
     });
   }

@@ -6,6 +6,7 @@ import type { Finding } from '../../../api/findings/health.ts';
 import type { TimelineEvent } from '../../../api/history/timeline.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { released } from '../../../base/released-names.ts';
 import type { BackgroundTasks } from '../../../control/supervisor/background-tasks.ts';
 import type { ChangeEnvironment } from '../../../control/supervisor/environment.ts';
 import { isInEffect } from '../../../engine/fault-injection/effective-faults.ts';
@@ -28,10 +29,12 @@ interface Environment extends ChangeEnvironment, InspectionSource {
 }
 
 /** After each of these events, the members get time to settle. */
-const changeEvents = /^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|refounding)/;
+const changeEvents = new RegExp(
+  `^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|${released.rebuild.operation})`,
+);
 
 const notWorking: ReadonlySet<Finding['kind']> = new Set([
-  'memberSilent',
+  released.finding.memberUnresponsive,
   'memberLagging',
   'memberRepairing',
   'memberNotServing',
@@ -171,7 +174,7 @@ export class NextStepService {
     const { memberProcesses, hidesFaults } = this.#environment;
     const member = memberProcesses.get(id);
     if (process.kind === 'paused' || (!hidesFaults && member?.isSuspendedExternally)) return 'suspended';
-    const isJoining = standing === 'making' || standing === 'joining';
+    const isJoining = standing === released.memberState.creating || standing === 'joining';
     const isChanging = change?.member === id && change.state !== 'done' && change.state !== 'abandoned';
     if (isChanging && (change.state === 'running' || isJoining)) return 'changing';
     if (member?.isDown) return 'down';
@@ -241,9 +244,11 @@ function componentOf(entry: FaultEntry, ensemble: EnsembleView): Component | nul
   // The znodes of a stopped load can be deleted only with a quorum.
   const pending = entry.owed.filter(
     ({ kind }) =>
-      kind === 'endZombie' || kind === 'endLoad' || (kind === 'clearLoad' && isEnsembleServing(ensemble)),
+      kind === released.undoStep.stopRemovedMember ||
+      kind === 'endLoad' ||
+      (kind === 'clearLoad' && isEnsembleServing(ensemble)),
   );
-  if (what === 'load' || what === 'strays')
+  if (what === 'load' || what === released.component.removedMembers)
     return pending.length === 0 ? null : { what, members: [...new Set(pending.map(({ member }) => member))] };
   const ids = ensemble.members.map(({ id }) => id);
   const members = affectedMembers(entry).filter((id) => ids.includes(id));

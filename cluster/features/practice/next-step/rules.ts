@@ -10,6 +10,7 @@ import type { Finding } from '../../../api/findings/health.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { startAgain } from '../../../api/recovery/start-again.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { released } from '../../../base/released-names.ts';
 import { asSentence, type DisplayText, joinText } from '../../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../../i18n/messages/next-step.en.ts';
 import type { Component, Directory, EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
@@ -192,7 +193,7 @@ const dataFindings: ReadonlySet<Finding['kind']> = new Set([
   'memberNotServing',
   'diverged',
   'treesDiffer',
-  'diskTrouble',
+  released.finding.diskError,
   'voterUnknown',
 ]);
 
@@ -376,7 +377,7 @@ function replaceData(
 function restartStuck(situation: Inspected): readonly NextStep[] {
   const isUndecided = ({ findings }: MemberFacts) =>
     situation.quietMs >= patienceMs &&
-    findings.some(({ kind }) => kind === 'diverged' || kind === 'diskTrouble');
+    findings.some(({ kind }) => kind === 'diverged' || kind === released.finding.diskError);
   const hasOwnProblem = ({ findings }: MemberFacts) =>
     Number(findings.some((finding) => findingImpact(finding) === 'members'));
   return situation.members

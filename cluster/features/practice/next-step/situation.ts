@@ -1,7 +1,7 @@
 /** The facts from which the next step is chosen. */
 
 import type { EnsembleView, MemberView } from '../../../api/ensemble/ensemble.ts';
-import type { SiteRepair } from '../../../api/faults/faults.ts';
+import type { ComponentRepair } from '../../../api/faults/faults.ts';
 import type { Finding } from '../../../api/findings/health.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
@@ -21,7 +21,7 @@ export interface EnsembleSituation {
 }
 
 export interface Component {
-  readonly what: Exclude<SiteRepair['what'], 'configuration'>;
+  readonly what: Exclude<ComponentRepair['what'], 'configuration'>;
   /** The name of the client, if the fault affects only one. */
   readonly client?: DisplayText | undefined;
   readonly members: readonly number[];

@@ -4,6 +4,7 @@ import type { CommandInput, CommandName } from '../../../api/commands.ts';
 import { commandsFor, type FindingAction } from '../../../api/findings/actions.ts';
 import type { NextStep } from '../../../api/recovery/next-step.ts';
 import { shellQuote } from '../../../base/command-text.ts';
+import { released } from '../../../base/released-names.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { nextStepMessages as messages } from '../../../i18n/messages/next-step.en.ts';
 import type { Component, MemberFacts } from './situation.ts';
@@ -47,7 +48,7 @@ export function campaign(member: number): NextStep {
 
 export function changeMembership(kind: 'replace' | 'remove', member: number, why: DisplayText): NextStep {
   const change = { kind, member };
-  const calls = [call('change.begin', { change }, change)];
+  const calls = [call(released.command.changeStart, { change }, change)];
   return step(kind, { member, title: messages[kind]({ member }), why, calls });
 }
 
@@ -66,7 +67,7 @@ const componentTexts = {
   disk: [messages.repairDisk, messages.repairDiskWhy],
   clock: [messages.repairClock, messages.repairClockWhy],
   load: [messages.repairLoad, messages.repairLoadWhy],
-  strays: [messages.repairStrays, messages.repairStraysWhy],
+  [released.component.removedMembers]: [messages.repairStrays, messages.repairStraysWhy],
 } as const satisfies Record<Component['what'], unknown>;
 
 export function repair({ what, members, client }: Component): NextStep {
@@ -76,7 +77,7 @@ export function repair({ what, members, client }: Component): NextStep {
     member,
     title: client === undefined ? title({ who: nameMembers(members) }) : messages.repairClient({ client }),
     why: client === undefined ? why : messages.repairClientWhy,
-    calls: [call('site.repair', { what, member }, { kind: 'repair', what, member })],
+    calls: [call(released.command.componentRepair, { what, member }, { kind: 'repair', what, member })],
   });
 }
 

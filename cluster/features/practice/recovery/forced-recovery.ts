@@ -7,6 +7,7 @@
 import type { ApiError } from '../../../api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../../api/recovery/recovery.ts';
 import type { PermittedRollback } from '../../../api/workload/workload.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { deleteBootRecord } from '../../../control/supervisor/boot-record.ts';
 import { memberFolders } from '../../../control/supervisor/data-folder.ts';
@@ -37,7 +38,7 @@ export async function forceQuorumRecovery(
   if (plan?.id !== id) return fail(refusedRecovery(refusals[0] ?? recoveryErrors.planOutdated({ id })));
   const { event } = environment;
   const member = plan.survivor;
-  event({ kind: 'recoveryBegun', level: 'warn', member, facts: { plan: id } });
+  event({ kind: released.event.recoveryStarted, level: 'warn', member, facts: { plan: id } });
   const fromMs = Date.now();
   const outcome = await execute(environment, plan);
   if (outcome.ok) {

@@ -1,6 +1,7 @@
 /** Command handlers for manual recovery and the archive. */
 
 import { epochOf } from '../../../api/history/log-ranges.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { Handlers } from '../../../control/console-server/handlers.ts';
 import { copiesErrors } from '../../../i18n/messages/copies.en.ts';
@@ -10,11 +11,11 @@ const notOpen = async () => fail(copiesErrors.notOpen());
 
 export function recoveryHandlers(recovery: RecoveryService) {
   return {
-    'recovery.survey': () => recovery.survey(),
+    [released.command.recoveryInspect]: () => recovery.survey(),
     'recovery.plan': ({ survivor }) => recovery.plan(survivor),
-    'recovery.planRefounding': (request) => recovery.planRebuild(request),
-    'recovery.refound': (request) => recovery.rebuild(request),
-    'directory.act': (action) => recovery.editDirectory(action),
+    [released.command.recoveryPlanRebuild]: (request) => recovery.planRebuild(request),
+    [released.command.recoveryRebuild]: (request) => recovery.rebuild(request),
+    [released.command.directoryModify]: (action) => recovery.editDirectory(action),
     'recovery.read': async () => ok([...recovery.confirmations]),
     'recovery.vouch': async (confirmation) => ok(recovery.setConfirmation(confirmation)),
     'recovery.run': ({ plan }) => recovery.run(plan),

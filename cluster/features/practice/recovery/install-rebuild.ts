@@ -10,6 +10,7 @@
 
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { deleteBootRecord } from '../../../control/supervisor/boot-record.ts';
 import {
@@ -34,7 +35,10 @@ export interface RebuildFolders {
 }
 
 export function rebuildFolders(path: string): RebuildFolders {
-  return { draft: join(path, 'refounding.draft'), ready: join(path, 'refounding') };
+  return {
+    draft: join(path, `${released.rebuild.operation}.draft`),
+    ready: join(path, released.rebuild.operation),
+  };
 }
 
 export function commitRebuild(path: string, record: EnsembleRecord): void {

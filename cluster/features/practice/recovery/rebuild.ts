@@ -3,6 +3,7 @@
 import type { MemberView } from '../../../api/ensemble/ensemble.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import type { RebuildSource, RebuildSummary } from '../../../api/recovery/recovery.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { nextChangeOrPoll } from '../../../control/supervisor/environment.ts';
 import { recordSaveFailed } from '../../../control/supervisor/failures.ts';
@@ -33,14 +34,24 @@ export async function rebuildEnsemble(environment: RecoveryEnvironment, request:
   if (!preview.ok) return preview;
   if (preview.value.plan !== request.plan) return fail(refusedRecovery(rebuildPlanChanged(request.plan)));
   const { event } = environment;
-  event({ kind: 'refoundingBegun', level: 'warn', member: null, facts: { zxid: preview.value.zxid } });
+  event({
+    kind: released.event.rebuildStarted,
+    level: 'warn',
+    member: null,
+    facts: { zxid: preview.value.zxid },
+  });
   const outcome = await execute(environment, request);
   if (outcome.ok) {
     const { zxid, znodes, term } = outcome.value;
-    event({ kind: 'refoundingFinished', level: 'info', member: null, facts: { zxid, znodes, term } });
+    event({
+      kind: released.event.rebuildFinished,
+      level: 'info',
+      member: null,
+      facts: { zxid, znodes, term },
+    });
   } else {
     const facts = { reason: outcome.error.what };
-    event({ kind: 'refoundingFailed', level: 'error', member: null, facts });
+    event({ kind: released.event.rebuildFailed, level: 'error', member: null, facts });
   }
   return outcome;
 }

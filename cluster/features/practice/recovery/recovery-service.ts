@@ -13,6 +13,7 @@ import {
   type RecoveryPreview,
   type RecoverySurvey,
 } from '../../../api/recovery/recovery.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { JobInput } from '../../../control/jobs/jobs.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
@@ -119,7 +120,7 @@ export class RecoveryService {
   /** Reports that startup completed a rebuild left unfinished by the previous supervisor. */
   reportResumedRebuild(): void {
     const facts = { interrupted: true };
-    this.#environment.event({ kind: 'refoundingFinished', level: 'warn', member: null, facts });
+    this.#environment.event({ kind: released.event.rebuildFinished, level: 'warn', member: null, facts });
   }
 
   /** Drills only: simulates a manual, possibly destructive, edit of a member's files. */

@@ -110,7 +110,7 @@ export function joinEqual<Span extends TimeRange>(spans: readonly Span[]): reado
 
 /**
  * Reduces a lane to the limit of the API. Spans that are short and close together become the worst of them, so that
- * no trouble disappears. A long span keeps its exact ends.
+ * no failure disappears. A long span keeps its exact ends.
  */
 export function limitSpans<Span extends TimeRange>(
   spans: readonly Span[],

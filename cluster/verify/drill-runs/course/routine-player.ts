@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Diagnosis } from '../../../api/drills/drills.ts';
 import { epochOf } from '../../../api/history/log-ranges.ts';
+import { released } from '../../../base/released-names.ts';
 import type { RepairName } from '../../../drills/course/routine.ts';
 import {
   type Examined,
@@ -71,22 +72,22 @@ async function removeCause(failed: Examined, { shell: leader, listed }: Examined
   const { shell, errors } = failed;
   if (errors.includes('CRC check failed')) {
     await shell.type('moveDatabase');
-    return diagnosisOf('damagedLog', [failed]);
+    return diagnosisOf(released.cause.corruptLog, [failed]);
   }
   if (errors.includes('Too many connections')) {
     const limit = /^maxClientCnxns=.*/m;
     const usual = requireMatch(await leader.type('conf'), limit);
     shell.edit('conf/zoo.cfg', (text) => text.replace(limit, usual));
-    return diagnosisOf('wrongConfiguration', [failed], 'maxClientCnxns');
+    return diagnosisOf(released.cause.misconfiguration, [failed], 'maxClientCnxns');
   }
-  if (correctMyid(failed)) return diagnosisOf('wrongConfiguration', [failed], 'myid');
+  if (correctMyid(failed)) return diagnosisOf(released.cause.misconfiguration, [failed], 'myid');
   if (String(failed.listed) !== String(listed)) {
     shell.edit('conf/zoo.cfg', (text) =>
       text.replace(/^[# ]*((server\.\d+)=.*)/gm, (_, line, name) => (listed.includes(name) ? line : '')),
     );
-    return diagnosisOf('wrongConfiguration', [failed], 'server.N');
+    return diagnosisOf(released.cause.misconfiguration, [failed], 'server.N');
   }
-  if (!errors.includes('OutOfMemoryError')) return diagnosisOf('processEnded', [failed]);
+  if (!errors.includes('OutOfMemoryError')) return diagnosisOf(released.cause.processTerminated, [failed]);
   const flags = requireMatch(handover, /(?<=flag\s+under `)[^`]+/);
   for (const name of requireMatch(await leader.type('list', { ZNODE: flags }), /(?<=^\[).*(?=\]$)/m).split(
     ', ',
@@ -118,13 +119,13 @@ async function restartEach({ servers, muster }: PlayerContext): Promise<Diagnosi
   }
   return withoutLog.length > 0
     ? diagnosisOf('filesDeleted', withoutLog)
-    : diagnosisOf('wrongConfiguration', misconfigured, 'myid');
+    : diagnosisOf(released.cause.misconfiguration, misconfigured, 'myid');
 }
 
 async function combineLogs({ servers, reference, muster }: PlayerContext): Promise<Diagnosis> {
   const recover = ['recover', '--survivor', String(reference.shell.id)];
   await muster(...recover, '--confirm', requireMatch(await muster(...recover), /(?<=--confirm )\w+/));
-  return diagnosisOf('damagedLog', servers);
+  return diagnosisOf(released.cause.corruptLog, servers);
 }
 
 async function restoreQuorum({ reference: newest, failed: older }: PlayerContext): Promise<Diagnosis> {

@@ -4,6 +4,7 @@ import { useId, useState } from 'react';
 import type { Diagnosis, DrillRunView } from '../../../../cluster/api/drills/drills.ts';
 import { mistakePrices } from '../../../../cluster/api/drills/drills.ts';
 import { type IncidentCause, incidentCause } from '../../../../cluster/api/drills/incident-causes.ts';
+import { released } from '../../../../cluster/base/released-names.ts';
 import { readAnswer } from '../../../../cluster/drills/answers/read-answer.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
@@ -33,7 +34,7 @@ export function DiagnosisForm({
   const [cause, setCause] = useState<IncidentCause | null>(null);
   const [setting, setSetting] = useState('');
   const answer = solved ?? (cause === null ? null : { cause, members: [...members] });
-  const asksSetting = solved !== null || cause === 'wrongConfiguration';
+  const asksSetting = solved !== null || cause === released.cause.misconfiguration;
   const namedSetting = asksSetting ? setting.trim() : '';
   const isComplete = answer !== null && (solved === null || namedSetting !== '');
   const offered = run.causes ?? incidentCause.options;

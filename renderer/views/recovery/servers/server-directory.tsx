@@ -10,7 +10,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { useOperate } from '../../commands/use-operate.ts';
 import { useQuery } from '../../commands/use-query.ts';
-import { conditionLabels, conditionOf } from '../../members/member-state.ts';
+import { conditionLabels, conditionOf } from '../../member-display/member-state.ts';
 import { ProcessTag } from '../../overview/member-tags.tsx';
 import { FailureText } from '../../text/failure-text.tsx';
 import { ServerText } from '../../text/server-text.tsx';

@@ -11,7 +11,7 @@ import { Panel } from '../../../ui/panel.tsx';
 import { Tabs } from '../../../ui/tabs.tsx';
 import { useOperations } from '../../context/operations-context.tsx';
 import { OpenCopiesPanel } from '../../copies/open-copies.tsx';
-import { MemberTabLabel } from '../../members/member-tab-label.tsx';
+import { MemberTabLabel } from '../../member-display/member-tab-label.tsx';
 import { useNextStep } from '../../next-step/use-next-step.ts';
 import { IncidentOffer, selectOffersIncident } from '../incident-offer.tsx';
 import { RepairsPanel } from '../repairs-panel.tsx';

@@ -3,6 +3,7 @@ import { ScrollText, Undo2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { EncodedBytes } from '../../../../cluster/api/bytes.ts';
 import type { PastChange, ZnodeHistory } from '../../../../cluster/api/tree/znode-commands.ts';
+import { released } from '../../../../cluster/base/released-names.ts';
 import { decompressData } from '../../../bridge/compression.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { contentBytes, detectContent } from '../../../format/value-content.ts';
@@ -197,11 +198,13 @@ function usePastContent(version: PastVersion | null): PastContent {
     if (version === null || version.isMissing) settle({ kind: 'read', content: null });
     else if (version.data !== null) void decodeContent(version.data).then(settle);
     else
-      void sendCommand('znode.past', { path: version.path, zxid: version.zxid }).then(async (response) => {
-        if (!response.ok) return settle({ kind: 'failed', failure: response.error });
-        if (response.value === null) return settle({ kind: 'read', content: null });
-        settle(await decodeContent(response.value.data));
-      });
+      void sendCommand(released.command.znodeGetAt, { path: version.path, zxid: version.zxid }).then(
+        async (response) => {
+          if (!response.ok) return settle({ kind: 'failed', failure: response.error });
+          if (response.value === null) return settle({ kind: 'read', content: null });
+          settle(await decodeContent(response.value.data));
+        },
+      );
     return () => {
       isCurrent = false;
     };

@@ -76,8 +76,8 @@ it('restores the ports and the faults after the process is killed', async () => 
   await eventually('another process runs', () => (proxyPid() ?? killed) !== killed);
   const silenceMs = async (id: number) =>
     (await proxies.linksOf(id))[0]?.heardMsAgo ?? Number.POSITIVE_INFINITY;
-  const isCutOneWay = async () => (await silenceMs(2)) > (await silenceMs(1)) + 500;
-  await expect.poll(isCutOneWay, { timeout: 30_000 }).toBe(true);
+  const isOneWayPartition = async () => (await silenceMs(2)) > (await silenceMs(1)) + 500;
+  await expect.poll(isOneWayPartition, { timeout: 30_000 }).toBe(true);
   expect(exchangeWhileBlocked()).toBe('imok');
 });
 

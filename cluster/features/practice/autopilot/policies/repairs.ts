@@ -11,6 +11,7 @@ import {
 } from '../../../../api/findings/findings.ts';
 import type { Finding } from '../../../../api/findings/health.ts';
 import type { NextStep } from '../../../../api/recovery/next-step.ts';
+import { released } from '../../../../base/released-names.ts';
 import { autopilotMessages as messages } from '../../../../i18n/messages/autopilot.en.ts';
 import {
   type Advice,
@@ -36,16 +37,31 @@ const permissions: readonly Permission[] = [
   // A start has its own backoff.
   { policy: 'restartCrashed', findings: ['memberDown', 'crashLoop'], steps: ['start'], delayMs: 0 },
   // A member that another process has suspended is only silent. It has the step `resume` once the signal is confirmed.
-  { policy: 'resumePaused', findings: ['memberPaused', 'memberSilent'], steps: ['resume'], delayMs: 2_000 },
+  {
+    policy: 'resumePaused',
+    findings: ['memberPaused', released.finding.memberUnresponsive],
+    steps: ['resume'],
+    delayMs: 2_000,
+  },
   { policy: 'restartStalled', findings: ['applyStalled'], steps: ['restart', 'resume'], delayMs: 5_000 },
-  { policy: 'restartStalled', findings: ['memberSilent'], steps: ['restart', 'resume'], delayMs: 20_000 },
+  {
+    policy: 'restartStalled',
+    findings: [released.finding.memberUnresponsive],
+    steps: ['restart', 'resume'],
+    delayMs: 20_000,
+  },
   {
     policy: 'replaceLost',
     findings: ['directoryRefused', 'memberLost', 'memberDown', 'crashLoop'],
     steps: ['replace'],
     delayMs: 10_000,
   },
-  { policy: 'mendDiverged', findings: ['memberFenced', 'diverged'], steps: ['replace'], delayMs: 3_000 },
+  {
+    policy: released.policy.replaceDiverged,
+    findings: ['memberFenced', 'diverged'],
+    steps: ['replace'],
+    delayMs: 3_000,
+  },
 ];
 
 const startsMax = 6;
@@ -105,7 +121,8 @@ export function isHandled(
     context.memberSteps.some(({ kind, member }) => member === id && kind === repair);
   return permissions.some((permission) => {
     // No inspection and no quorum can turn a silent member into a suspended one.
-    const isResumeOnly = finding.kind === 'memberSilent' && permission.policy === 'resumePaused';
+    const isResumeOnly =
+      finding.kind === released.finding.memberUnresponsive && permission.policy === 'resumePaused';
     const own = permittedFindings(permission, context).find((it) => it === finding);
     if (own === undefined || !enabled.has(permission.policy)) return false;
     return (isPending && !isResumeOnly) || permission.steps.some((repair) => hasStep(own.member, repair));

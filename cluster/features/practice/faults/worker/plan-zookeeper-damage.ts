@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Fault, FaultOf } from '../../../../api/faults/faults.ts';
 import { assert } from '../../../../base/assert.ts';
+import { released } from '../../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../../../base/seeded-random.ts';
 import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
@@ -49,8 +50,8 @@ function planDamage(
   { random, version }: { readonly random: SeededRandom; readonly version: string },
 ): Planned {
   if (!existsSync(join(data, databaseFolder))) return fail(messages.missingFile({ file: databaseFolder }));
-  if (fault.kind === 'tearTail')
-    return fault.how === 'logHeader' ? addLogWithoutHeader(data, version) : tearTail(data, random);
+  if (fault.kind === released.fault.tornWrite)
+    return fault.how === 'logHeader' ? addLogWithoutHeader(data, version) : tearLastWrite(data, random);
   if (fault.kind === 'flipBits') return flipBits(data, fault, random);
   assert(fault.kind === 'deleteFiles', 'not a file fault', { kind: fault.kind });
   if (fault.what === 'database') return ok([{ kind: 'remove', file: databaseFolder }]);
@@ -78,7 +79,7 @@ function newestTransactions(data: string): Result<readonly Transaction[], Displa
   return fail(messages.noTransaction);
 }
 
-function tearTail(data: string, random: SeededRandom): Planned {
+function tearLastWrite(data: string, random: SeededRandom): Planned {
   const transactions = newestTransactions(data);
   if (!transactions.ok) return transactions;
   return ok(

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { HealProbe } from '../../../../api/faults/faults.ts';
+import { released } from '../../../../base/released-names.ts';
 import { ServerDirectory } from '../../../../control/drivers/zookeeper/server-directory.ts';
 import type { Member } from '../../../../control/supervisor/member.ts';
 import { zookeeperFaultsMessages } from '../../../../i18n/messages/zookeeper-faults.en.ts';
@@ -33,7 +34,7 @@ export const zooKeeperFaults: EngineFaults = {
 
 function changesLogs(fault: FileFault): boolean {
   if (fault.kind === 'flipBits') return fault.part === 'log' || fault.part === 'anywhere';
-  return fault.kind === 'tearTail' || fault.what !== 'snapshots';
+  return fault.kind === released.fault.tornWrite || fault.what !== 'snapshots';
 }
 
 /** A server serves requests only after it has joined a quorum and synchronized with the leader. */

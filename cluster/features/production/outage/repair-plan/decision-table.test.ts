@@ -115,7 +115,7 @@ const cases: Readonly<Record<Decision, Case>> = {
   unknownBeforeStop: ['blocked:', [{ ...leader, ...damaged }, follower, {}]],
   forceSnapshots: ['evidence: saveTree1 checkSpace1 snapshot1', [{ ...leader, ...unsaved }], standalone],
   stopQuorum: ['blocked:', [{ ...leader, ...damaged }, follower, stopped]],
-  stopStrays: ['blocked:', [leader, follower, { ...leader, isConfiguredStandalone: true }]],
+  stopStandalones: ['blocked:', [leader, follower, { ...leader, isConfiguredStandalone: true }]],
   stopSplitBrain: ['blocked:', [leader, follower, leader]],
   unknownList: ['blocked:', [stopped, stopped], { topology: 'unknown' }],
   unknownState: ['evidence:', [follower, stopped]],
@@ -196,7 +196,7 @@ async function confirmed(situation: RepairSituation, kind?: string) {
 
 it.each([
   ['stopQuorum', 'evidence: saveTree1 stop3 stop2 stop1'],
-  ['stopStrays', 'evidence: stop3'],
+  ['stopStandalones', 'evidence: stop3'],
   ['stopSplitBrain', 'evidence: stop2 stop1 stop3'],
 ] as const)('carries out %s once it is confirmed', async (name, expected) => {
   expect(outline(await confirmed(situationOf(cases[name])))).toBe(expected);
@@ -210,7 +210,7 @@ it.each([
   expect(outline(await confirmed(situation, kind))).toBe(expected);
 });
 
-it.each(['chooseInQuorum', 'stopQuorum', 'stopStrays', 'unreachableMemory'] as const)(
+it.each(['chooseInQuorum', 'stopQuorum', 'stopStandalones', 'unreachableMemory'] as const)(
   'gives %s another id in another ensemble',
   async (name) => {
     const own = situationOf(cases[name]);

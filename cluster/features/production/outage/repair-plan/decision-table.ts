@@ -19,7 +19,7 @@ import {
   askForFiles,
   correctFolders,
   stopAll,
-  stopStrays,
+  stopStandalones,
   withoutRepair,
 } from './procedures/gather-evidence.ts';
 import { restart } from './procedures/prepare-member.ts';
@@ -212,10 +212,10 @@ export const decisionTable = {
       return stopAll(facts, survivesRepair ? messages.quorumBehind : messages.tooFewIntact);
     },
   }),
-  stopStrays: {
+  stopStandalones: {
     reason: 'A server that runs standalone by mistake can be stopped without interrupting the quorum.',
-    when: ({ leaders, strays }) => leaders.length > 1 && leaders.length - strays.length === 1,
-    repair: stopStrays,
+    when: ({ leaders, standalones }) => leaders.length > 1 && leaders.length - standalones.length === 1,
+    repair: stopStandalones,
   },
   stopSplitBrain: {
     reason: 'Each leader accepts writes that the others never see.',

@@ -79,7 +79,7 @@ export async function computeFacts(situation: RepairSituation) {
       faults.some((fault) => needsRepair(fault, situation)) ||
       (earlier !== null && verificationFailures(situation).length > 0),
     /** The leaders whose configuration lists no servers. */
-    strays: leaders.filter(({ isConfiguredStandalone }) => isConfiguredStandalone),
+    standalones: leaders.filter(({ isConfiguredStandalone }) => isConfiguredStandalone),
     /** A full disk leaves invalid snapshots, and with `autopurge` a start then deletes the valid ones. */
     hasDataFault: members.some((member) =>
       member.faults.some((it) => it.needsData || it.cause === 'diskFull'),

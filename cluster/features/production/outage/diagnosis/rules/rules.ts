@@ -4,6 +4,7 @@
  */
 
 import type { OutageCause } from '../../../../../api/outage/outage-causes.ts';
+import { released } from '../../../../../base/released-names.ts';
 import {
   diagnosisMessages as messages,
   diagnosisSteps as texts,
@@ -153,7 +154,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   deletedFiles: {
     signatures: [],
     deduce: deletedFiles,
-    explains: ['damagedLog', 'damagedSnapshot', 'missingSnapshot'],
+    explains: [released.cause.corruptLog, released.cause.corruptSnapshot, 'missingSnapshot'],
     what: messages.deletedFiles,
     needsData: true,
     drill: 'Z21',
@@ -185,8 +186,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       'permissionDenied',
       'missingMyid',
       'emptyTransactionLog',
-      'damagedLog',
-      'damagedSnapshot',
+      released.cause.corruptLog,
+      released.cause.corruptSnapshot,
       'missingSnapshot',
       'inconsistentEpochs',
     ],
@@ -227,7 +228,13 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         alternative: messages.orFullVolume,
       }),
     ],
-    explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
+    explains: [
+      'launchFailed',
+      'missingMyid',
+      'invalidConfiguration',
+      released.cause.corruptSnapshot,
+      'missingSnapshot',
+    ],
     refine: refineAccess,
     isRepaired: hasNewPermissions,
     what: messages.permissionDenied,
@@ -255,7 +262,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         steps: (situation) => [step(texts.raiseMemoryLimit(settingOf(situation, 'heap')))],
       }),
     ],
-    explains: ['damagedSnapshot', 'diskSlow'],
+    explains: [released.cause.corruptSnapshot, 'diskSlow'],
     what: messages.outOfMemory,
     steps: (situation) => [raiseHeap(situation), step(texts.findGrowth, 'muster du --dir COPY')],
     drill: 'Z15',
@@ -375,12 +382,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
     ],
     deduce: emptyLogs,
-    explains: ['damagedLog'],
+    explains: [released.cause.corruptLog],
     what: messages.emptyTransactionLog,
     needsData: true,
     drill: 'Z13',
   },
-  damagedLog: {
+  [released.cause.corruptLog]: {
     signatures: [
       ...atStartup('CRC check failed', { isGeneric: true }),
       ...atStartup(['has invalid magic number', 'Failed to process transaction type'], { isGeneric: true }),
@@ -397,7 +404,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     needsData: true,
     drill: 'Z01',
   },
-  damagedSnapshot: {
+  [released.cause.corruptSnapshot]: {
     signatures: [
       ...atStartup('Not able to find valid snapshots'),
       ...atStartup(

@@ -1,6 +1,7 @@
 /** The servers that a plan must consider: those in the evidence, and those that only a server list names. */
 
 import { majorityOf } from '../../../../../base/majority.ts';
+import { released } from '../../../../../base/released-names.ts';
 import { unknownReasons } from '../../../../../zookeeper-files/input/data-state.ts';
 import { hasStoppedAll } from '../../repair-plan/plan.ts';
 import type { Site } from '../../repair-plan/site.ts';
@@ -96,7 +97,7 @@ function isIntact(data: ServerData | null, findings: readonly RankedFinding[]): 
   return !findings.some(
     ({ cause, consequenceOf }) =>
       (cause === 'incompleteTree' && data.shortfall === undefined) ||
-      (['damagedLog', 'damagedSnapshot', 'missingSnapshot'].includes(cause) &&
+      ([released.cause.corruptLog, released.cause.corruptSnapshot, 'missingSnapshot'].includes(cause) &&
         consequenceOf === null &&
         !isExplained),
   );

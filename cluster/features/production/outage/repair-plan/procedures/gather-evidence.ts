@@ -74,11 +74,16 @@ export function stopAll(
   };
 }
 
-export function stopStrays(facts: Facts): Repair {
-  const { strays } = facts;
-  const texts = [messages.stopStandalone({ servers: memberNames(strays) })];
-  const id = confirmationId(facts, ...texts, ...strays.map(({ site }) => site.pid));
-  return { kind: 'evidence', reasons: [], actions: act('stop', strays), loss: { id, texts, ranges: [] } };
+export function stopStandalones(facts: Facts): Repair {
+  const { standalones } = facts;
+  const texts = [messages.stopStandalone({ servers: memberNames(standalones) })];
+  const id = confirmationId(facts, ...texts, ...standalones.map(({ site }) => site.pid));
+  return {
+    kind: 'evidence',
+    reasons: [],
+    actions: act('stop', standalones),
+    loss: { id, texts, ranges: [] },
+  };
 }
 
 export const askForFiles = (facts: Facts): Repair =>

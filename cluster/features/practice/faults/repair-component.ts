@@ -1,10 +1,11 @@
 /**
- * Implements `site.repair`, which simulates an on-site repair of a cable, disk, clock or configuration. The
+ * Implements `component.repair`, which simulates an on-site repair of a cable, disk, clock or configuration. The
  * operator names a component and does not need to know which fault was injected.
  */
 
 import type { ApiError } from '../../../api/errors.ts';
-import type { SiteRepair } from '../../../api/faults/faults.ts';
+import type { ComponentRepair } from '../../../api/faults/faults.ts';
+import { released } from '../../../base/released-names.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { MemberFaults } from '../../../engine/fault-injection/member-faults.ts';
 import { type DisplayText, termText } from '../../../i18n/message.ts';
@@ -19,7 +20,10 @@ import { startMember, undoStep } from './undo.ts';
 
 /** Each component's display name and its `MemberFaults` fields. */
 const components: Readonly<
-  Record<SiteRepair['what'], { readonly name: DisplayText; readonly parts: readonly (keyof MemberFaults)[] }>
+  Record<
+    ComponentRepair['what'],
+    { readonly name: DisplayText; readonly parts: readonly (keyof MemberFaults)[] }
+  >
 > = {
   links: { name: termText('links'), parts: ['links'] },
   clientLinks: { name: faultsMessages.clientLinks, parts: ['clients', 'sessions'] },
@@ -27,18 +31,18 @@ const components: Readonly<
   clock: { name: termText('clock'), parts: ['clock'] },
   configuration: { name: termText('configuration'), parts: [] },
   load: { name: termText('load'), parts: [] },
-  strays: { name: faultsMessages.strayProcess, parts: [] },
+  [released.component.removedMembers]: { name: faultsMessages.strayProcess, parts: [] },
 };
 
 interface Repair {
-  readonly request: SiteRepair;
+  readonly request: ComponentRepair;
   readonly handles: readonly FaultHandle[];
   /** Sends the updated faults to the members. */
   readonly propagate: () => Promise<void>;
 }
 
 /** Returns the repaired components without revealing the faults. */
-export async function repairSite(
+export async function repairComponent(
   context: FaultContext,
   { request: { what, member, client }, handles, propagate }: Repair,
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
@@ -49,7 +53,7 @@ export async function repairSite(
   // A stray process can have the ID of a removed member.
   const all = new Set([
     ...memberProcesses.ids,
-    ...(what === 'strays' ? matching.flatMap(({ members }) => members) : []),
+    ...(what === released.component.removedMembers ? matching.flatMap(({ members }) => members) : []),
   ]);
   if (member !== null && !all.has(member)) return fail(supervisorErrors.unknownMember({ member }));
   const ids = member === null ? [...all] : [member];
@@ -73,10 +77,10 @@ export async function repairSite(
 async function repairDirectly(
   context: FaultContext,
   handle: FaultHandle,
-  { what, ids }: { readonly what: SiteRepair['what']; readonly ids: readonly number[] },
+  { what, ids }: { readonly what: ComponentRepair['what']; readonly ids: readonly number[] },
 ): Promise<Result<readonly number[], ApiError>> {
   if (what === 'configuration') return restoreConfigurations(context, handle, ids);
-  if (what === 'strays') return stopStrays(context, handle, ids);
+  if (what === released.component.removedMembers) return stopRemovedMembers(context, handle, ids);
   if (what !== 'load' || !handle.members.some((id) => ids.includes(id))) return ok([]);
   return ok((await stopLoad(context, handle)) ? handle.members : []);
 }
@@ -113,15 +117,17 @@ async function restoreConfigurations(
 }
 
 /** Returns the member IDs of the stopped processes. */
-async function stopStrays(
+async function stopRemovedMembers(
   { removedMembers }: FaultContext,
   handle: FaultHandle,
   ids: readonly number[],
 ): Promise<Result<readonly number[], ApiError>> {
-  const strays = handle.entry.owed.filter(({ kind, member }) => kind === 'endZombie' && ids.includes(member));
-  for (const step of strays) {
+  const running = handle.entry.owed.filter(
+    ({ kind, member }) => kind === released.undoStep.stopRemovedMember && ids.includes(member),
+  );
+  for (const step of running) {
     await removedMembers.stop(handle, step.member);
     handle.removeUndoSteps(step);
   }
-  return ok(strays.map(({ member }) => member));
+  return ok(running.map(({ member }) => member));
 }

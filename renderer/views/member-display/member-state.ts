@@ -2,6 +2,7 @@
 import { engineTerms, unresponsiveAfterMs } from '../../../cluster/api/engine/engine-terms.ts';
 import type { EngineName } from '../../../cluster/api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
+import { released } from '../../../cluster/base/released-names.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export type MemberCondition =
@@ -43,7 +44,7 @@ export function livenessReferenceTime(
   nowMs: number,
 ): number {
   const newestMs = Math.max(0, ...members.map(({ reportedAtMs }) => reportedAtMs ?? 0));
-  const isConfirmed = health.reasons.some(({ kind }) => kind === 'memberSilent');
+  const isConfirmed = health.reasons.some(({ kind }) => kind === released.finding.memberUnresponsive);
   return isConfirmed || nowMs - newestMs > deliveryLagMaxMs
     ? nowMs
     : Math.min(nowMs, newestMs + unresponsiveAfterMs - reportSpreadMaxMs);
