@@ -1,5 +1,5 @@
 /** The time axis of a lane chart with its marks, whose lines cross the lanes. */
-import { memo } from 'react';
+import { Fragment, memo } from 'react';
 import { classNames } from '../class-names.ts';
 import type { Tone } from '../tag.tsx';
 import {
@@ -50,10 +50,13 @@ export const LaneAxis = memo(function LaneAxis(props: {
       ))}
       {marks.map(({ mark, x, label }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: several marks can have the same time and text.
-        <span key={index} title={mark.text} data-mark={mark.atMs} className={tones[mark.tone]}>
+        <Fragment key={index}>
           <span
+            title={mark.text}
+            data-mark={mark.atMs}
             className={classNames(
               'absolute z-2 w-px bg-current',
+              tones[mark.tone],
               label === null ? 'top-6' : label.row === 0 ? 'top-0.5' : 'top-4.5',
               mark.isMinor ? (label === null ? 'h-2' : label.row === 0 ? 'h-7.5' : 'h-3.5') : 'bottom-0',
             )}
@@ -61,8 +64,11 @@ export const LaneAxis = memo(function LaneAxis(props: {
           />
           {label !== null && (
             <span
+              title={mark.text}
+              data-mark={mark.atMs}
               className={classNames(
                 'absolute z-3 flex items-center gap-1 bg-surface px-1 whitespace-nowrap',
+                tones[mark.tone],
                 label.row === 0 ? 'top-0' : 'top-4',
                 !mark.isMinor && 'font-semibold',
               )}
@@ -72,7 +78,7 @@ export const LaneAxis = memo(function LaneAxis(props: {
               {mark.label}
             </span>
           )}
-        </span>
+        </Fragment>
       ))}
     </>
   );

@@ -62,6 +62,7 @@ export interface PlacedMark {
 /** A label goes to the right or the left of its mark, in the first of two rows that has room. */
 export function placeMarks(scale: Scale, marks: readonly Mark[]): readonly PlacedMark[] {
   const placed: PlacedMark[] = [];
+  const labels: NonNullable<PlacedMark['label']>[] = [];
   const visible = marks.filter(({ atMs }) => atMs >= scale.fromMs && atMs <= scale.toMs);
   for (const mark of visible.toSorted((a, b) => Number(a.isMinor) - Number(b.isMinor))) {
     const x = positionOf(scale, mark.atMs);
@@ -72,8 +73,9 @@ export function placeMarks(scale: Scale, marks: readonly Mark[]): readonly Place
       (box) =>
         box.left >= 0 &&
         box.left + width <= scale.width &&
-        !placed.some((other) => other.label?.row === box.row && overlaps(other.label, box)),
+        !labels.some((other) => other.row === box.row && overlaps(other, box)),
     );
+    if (label !== undefined) labels.push(label);
     placed.push({ mark, x, label: label ?? null });
   }
   return placed.sort((a, b) => a.x - b.x);
