@@ -74,8 +74,9 @@ const softLineBreak = /(?<=\S)\n *(?=[^\s#*\d])/g;
 /** Wraps the prose. A diagram keeps its lines, and is indented in place of its fences. */
 export function wrapPage(text: string): string {
   return text
-    .split(/\n\n```text\n([^`]*)\n```\n\n/)
+    .split(/\n\n```text\n([^`]*)\n```(?:\n\n|\n?$)/)
     .map((part, index) => (index % 2 === 0 ? wrapProse(part) : part.replace(/^(?=.)/gm, '    ')))
+    .filter((part) => part !== '')
     .join('\n\n');
 }
 

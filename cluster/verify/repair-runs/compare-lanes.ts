@@ -108,7 +108,8 @@ function checkWrites(parts: readonly Lanes[], { record, hasOtherWriters }: Evide
     ...inState('stopped').map(
       (span): Check => [
         `no write was both sent and acknowledged from ${textOf(span)}`,
-        !writes.some((write) => within(span, write, 0)),
+        // A stop ends with an acknowledgement, whose time the lane rounds to a millisecond.
+        !writes.some((write) => within({ ...span, toMs: span.toMs - 1 }, write, 0)),
       ],
     ),
     ...(hasOtherWriters ? [] : inState('acknowledged')).map(
