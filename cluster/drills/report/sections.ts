@@ -47,12 +47,14 @@ export function renderTimeline(
     const description = html`<span class="${kind === 'ensemble' ? 'plain' : ''}">${withCode(textIn(text, language))}${command}</span>`;
     return html`<li><span>${mark}</span><time>${labels.offset(atMs)}</time>${description}</li>`;
   });
-  const { recoveredMs } = report.moments;
-  const steps = events.filter(({ number: marker, atMs }) => marker > 0 && atMs <= (recoveredMs ?? -1));
-  const last = steps.findLast(({ isAction }) => isAction);
+  const lastStepBefore = (endMs: number | null) =>
+    events.findLast(({ isAction, number: marker, atMs }) => isAction && marker > 0 && atMs <= (endMs ?? -1));
+  const { mitigatedMs, recoveredMs } = report.moments;
+  const [restoring, last] = [mitigatedMs, recoveredMs].map(lastStepBefore);
   const notes = [
     labels.timesSinceFault,
-    ...(last === undefined ? [] : [labels.lastStep({ number: last.number })]),
+    ...(restoring === undefined ? [] : [labels.restoringStep({ number: restoring.number })]),
+    ...(last === undefined || last === restoring ? [] : [labels.lastStep({ number: last.number })]),
     ...(hasLanes && events.some(({ member }) => member) ? [labels.commandTicks] : []),
   ];
   return {

@@ -186,7 +186,7 @@ function describeLogEnds(members: readonly SurveyedMember[]): string | null {
     return directoryState(directory) === 'missing' ? '-' : null;
   });
   if (ends.includes(null) || new Set(ends).size === 1) return null;
-  return members.map(({ member }, index) => `[${member}] ${ends[index]}`).join('  ');
+  return members.map(({ member }, index) => `[${member}] ${ends[index]}`).join(', ');
 }
 
 function unassistedObservation(observation: Observation): Observation {

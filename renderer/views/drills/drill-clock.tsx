@@ -17,7 +17,9 @@ export function DrillClock() {
   const ownRun = useSelect(selectOwnRun);
   const launchedRun = useSelect(selectLaunchedRun);
   if (ownRun !== null) return <TimerButton run={ownRun} />;
-  return launchedRun === null ? null : <ContinueButton run={launchedRun} />;
+  return launchedRun === null || launchedRun.checked !== undefined ? null : (
+    <ContinueButton run={launchedRun} />
+  );
 }
 
 function TimerButton({ run }: { readonly run: DrillRunView }) {
