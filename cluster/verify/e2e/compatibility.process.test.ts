@@ -89,6 +89,14 @@ const releases = [
     formula: 6,
     score: /100 \/ 100/,
   },
+  {
+    release: '51c3623f',
+    backup: '2027-01-03T072400.875Z-200000004.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'my-drill-pbhsuo',
+    formula: 6,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -101,6 +109,7 @@ const homes = {
   '943dcd8e': createHome(),
   '6eb4712a': createHome(),
   f26603d9: createHome(),
+  '51c3623f': createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -349,10 +358,43 @@ forRelease('f26603d9', () => {
     const { code, stdout } = await home.run(['wal', 'export', '--dir', directory]);
     expect([code, String(stdout)]).toEqual([0, expect.stringContaining('/archived')]);
   });
+});
+
+forRelease('51c3623f', () => {
+  const home = homes['51c3623f'];
+
+  it('opens undo files of format 2, which recognize their cluster at any address', async () => {
+    const address = `127.0.0.1:${instances['51c3623f'].ready.members[1]?.clientPort}`;
+    const values: string[] = [];
+    for (const id of ['20270103-072439-bdea', '20270103-072415-cfd6']) {
+      const undo = ['undo', id, '--connection', address];
+      const preview = await home.json(...undo, '--dry-run');
+      await home.json(...undo, '--allow-writes', address, '--confirm', String(preview['id']));
+      values.push(await readText(home, '/flags'));
+    }
+    expect([...values, await readText(home, '/flags/checkout')]).toEqual(['off', 'on', '群']);
+  });
+
+  it('opens a fault journal with the fault of one client, and ends that fault', async () => {
+    const client = await openConsole(instances['51c3623f']);
+    expect(await client.command('fault.list', {})).toMatchObject({
+      value: [{ id: 'f2', state: 'healed', client: { name: 'orders/worker-1' } }],
+    });
+  });
+
+  it("opens a recording with the account of the clients' fault", async () => {
+    const client = await openConsole(instances['51c3623f']);
+    const listed = await client.command('explanation.list', { run: 'my-drill-pbhsuo' });
+    expect(JSON.stringify(listed)).toContain('Some clients could no longer reach members 1, 2, 3');
+  });
+});
+
+forReleases([{ release: 'f26603d9' }, { release: '51c3623f' }] as const, ({ release }) => {
+  const home = homes[release];
 
   it('opens the progress in the course, which the console receives', async () => {
     const { settings } = readJson(home.folder, 'preferences.json');
-    const { url, token } = consoleAddress(instances.f26603d9);
+    const { url, token } = consoleAddress(instances[release]);
     const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
     expect(await (await fetch(`${url}preferences`, request)).json()).toMatchObject({ settings });
   });

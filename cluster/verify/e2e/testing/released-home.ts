@@ -12,6 +12,8 @@
  * phase was declined.
  * The home of version 0.6.0 has an ensemble that `muster reset` archived, an answer to every lesson of the course, and
  * the undo file of `muster rm -r /flags`. Its connection `staging` led to the home's own ensemble.
+ * Version 0.7.0 was killed while a fault of one client was active. Its home has the undo files of `muster set` and
+ * `muster rm -r` on `/flags`, an answer to every lesson, and the recording of a drill that cut off the clients.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
@@ -26,7 +28,8 @@ export type Release =
   | '55281a1b'
   | '943dcd8e'
   | '6eb4712a'
-  | 'f26603d9';
+  | 'f26603d9'
+  | '51c3623f';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
