@@ -82,12 +82,6 @@ function openAnotherInstance(): void {
   });
 }
 
-/** A utility process takes its V8 options from this switch of the app. Its `execArgv` does not reach V8. */
-function passV8Options(): void {
-  const options = [...childNodeOptions, app.commandLine.getSwitchValue('js-flags')];
-  app.commandLine.appendSwitch('js-flags', options.join(' ').trim());
-}
-
 async function runCommand(args: readonly string[]): Promise<void> {
   selectProfile('cli');
   app.dock?.hide();
@@ -153,10 +147,11 @@ async function runWindow(options: UpOptions): Promise<void> {
 
 async function main(): Promise<void> {
   ignoreClosedOutput();
-  passV8Options();
   runtime.spawn = createUtilitySpawn(({ modulePath, args }) =>
     utilityProcess.fork(modulePath, [...args], {
       stdio: ['ignore', 'pipe', 'pipe'],
+      // A utility process takes V8's options only in this switch of Chromium.
+      execArgv: [`--js-flags=${childNodeOptions.join(' ')}`],
       serviceName: 'Muster member',
     }),
   );
