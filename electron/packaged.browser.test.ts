@@ -170,6 +170,11 @@ describe('the running app', () => {
     return page;
   }
 
+  it("starts the members with V8's options", () => {
+    const pids = app.members.map(({ pid }) => pid);
+    expect(app.descendants('--js-flags=--min-semi-space-size')).toEqual(expect.arrayContaining(pids));
+  });
+
   it('reopens the console after a renderer crash, while the members keep running', async () => {
     const renderers = () => app.descendants('--type=renderer');
     await muster('create', '/before-crash', 'kept');

@@ -71,5 +71,8 @@ function startShell(script: string, env: Readonly<Record<string, string>>) {
 
 async function killTree(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null) return;
-  await once(spawn('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore' }), 'exit');
+  const taskkill = spawn('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore' });
+  const [code] = await once(taskkill, 'exit');
+  // The process would otherwise act in later rounds, and keep Muster from exiting.
+  if (code !== 0) child.kill('SIGKILL');
 }
