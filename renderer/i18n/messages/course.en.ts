@@ -1,4 +1,4 @@
-/** English messages for the course, the start of a drill, and its task, evidence and causes. */
+/** English messages for the course, the start of a drill, and the parts of its panel that load with it. */
 export const en = {
   'course.next': 'Next step',
   'course.position': '{track}, step {step} of {total}',
@@ -50,6 +50,42 @@ export const en = {
     'The drill runs in a temporary ensemble with its own console. Your ensemble is not affected, and only the report is kept.',
   'start.download': 'Download Apache ZooKeeper',
   'start.checkAgain': 'Check again',
+
+  'drillPanel.cannotPass': 'This run can no longer be passed.',
+  'drillPanel.cannotPassHelp': 'Continue for practice, or give up to see the debrief.',
+  'drillPanel.diagnosisMissing': 'The ensemble has recovered. Submit the correct diagnosis to pass.',
+  'drillPanel.timeLeft': '{time} left',
+  'phase.preparing.help': 'Creating the drill ensemble and starting the workload. The timer has not started.',
+  'phase.steady.help': 'Verifying that the ensemble is healthy. The timer starts next.',
+  'phase.running.help': 'A fault may occur at any time.',
+  'phase.running.alerted': 'The incident is not over yet.',
+  'phase.holding.help': 'The ensemble has recovered and must stay healthy for another {time}.',
+  'phase.holding.complete': 'The ensemble is stable.',
+  'phase.debriefing.help':
+    'Verifying the acknowledged writes. After a recovery, Muster also restarts every member.',
+  'phase.finished.help': 'The report is ready.',
+
+  'drillPanel.symptoms': 'Alert and user reports',
+  'drillPanel.noSymptoms': 'No alert or reports yet.',
+  'drillPanel.alert': 'Alert',
+  'drillPanel.resolved': 'Resolved',
+  'drillPanel.declareHelp': 'A false alarm costs 2 points.',
+  'drillPanel.declaredEarly': 'You declared it before the first symptom.',
+  'drillPanel.declared': 'Declared at {time}',
+  'hints.left': '{left} left',
+  'hints.none': 'No hints left.',
+  'abort.prompt': 'Abort the drill? It will not be scored, and its ensemble will be deleted.',
+  'abort.confirm': 'Abort',
+  'abort.cancel': 'Continue',
+  'giveUp.start': 'Give up',
+  'giveUp.prompt': 'Give up? The run is scored as failed, and the debrief shows the cause and the solution.',
+  'giveUp.confirm': 'Show debrief',
+  'drillOutcome.passed': 'Passed with {total} of 100 points.',
+  'drillOutcome.recoveredUnsafely': 'Recovered, but unsafely: {total} of 100 points.',
+  'drillOutcome.failed': 'Failed with {total} of 100 points.',
+  'drillOutcome.aborted': 'The drill was aborted and its ensemble deleted.',
+  'drillOutcome.terminal': 'Open the full report from the terminal that started the drill:',
+  'drillOutcome.openingReport': 'Opening the report…',
 
   'task.title': 'Task',
   'task.goal': 'Find the root cause and restore full health without losing acknowledged writes.',

@@ -10,8 +10,8 @@ import { ErrorBoundary, SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useCan } from '../capabilities/use-can.ts';
 import { useOperations } from '../context/operations-context.tsx';
-import { EndedDrillBanner } from '../drills/active-drill-banner.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
+import { selectEndedRun } from '../drills/run-selectors.ts';
 import { ConnectionBanner } from './connection-state.tsx';
 import { EnsembleStripe } from './ensemble-badge.tsx';
 import { FrameShortcuts } from './frame-shortcuts.tsx';
@@ -46,6 +46,9 @@ const CopiesScreen = lazy(async () => ({
 const ReadOnlyServerBanner = lazy(async () => ({
   default: (await import('../connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
 }));
+const EndedDrillBanner = lazy(async () => ({
+  default: (await import('../drills/active-drill-banner.tsx')).EndedDrillBanner,
+}));
 
 const selectIsRehearsal = ({ run }: AppState) => run.facts?.purpose === 'rehearsal';
 
@@ -57,6 +60,7 @@ export function Frame() {
   const showsFiles = useSelect(selectShowsFiles);
   const terminal = useSelect((state) => state.frame.terminal);
   const isRehearsal = useSelect(selectIsRehearsal);
+  const hasEndedDrill = useSelect((state) => selectEndedRun(state) !== null);
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -81,7 +85,7 @@ export function Frame() {
         <div className="flex min-w-0 grow flex-col">
           <ErrorBoundary className="shrink-0 border-b border-line">
             <ConnectionBanner />
-            <EndedDrillBanner />
+            {hasEndedDrill && <EndedDrillBanner />}
             {session?.kind === 'connected' && session.isReadOnly && (
               <ReadOnlyServerBanner server={session.server} />
             )}

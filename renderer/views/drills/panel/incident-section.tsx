@@ -3,7 +3,6 @@ import { BellOff, BellRing, Siren } from 'lucide-react';
 import { useState } from 'react';
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
-import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useCourseTranslate } from '../../../i18n/use-course-translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
@@ -50,7 +49,7 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
 }
 
 function Alert({ run: { alert, isAlertResolved } }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const localText = useLocalText();
   if (alert === null) return null;
   const Icon = isAlertResolved ? BellOff : BellRing;
@@ -67,7 +66,7 @@ function Alert({ run: { alert, isAlertResolved } }: { readonly run: DrillRunView
 
 /** A declaration before the first symptom may be a false alarm, so the button returns when the alert fires. */
 function DeclareButton({ run }: { readonly run: DrillRunView }) {
-  const t = useTranslate();
+  const t = useCourseTranslate();
   const { state, send } = useCommand('drill.declare');
   const [hasFollowedAlert, setHasFollowedAlert] = useState(false);
   const { declaredMs, alarmedMs, breachedMs, locatedMs } = run.moments;
