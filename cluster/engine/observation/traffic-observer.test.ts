@@ -17,7 +17,12 @@ import { watchBits } from './watched-paths.ts';
 import { WriteCursor, writeKinds } from './write-records.ts';
 
 /** A connection with the session 7, whose packets arrive in chunks of `chunkBytes`. */
-function connect({ chunkBytes = 1_000, handshakeMs = 0, role = 'application' as ClientRole } = {}) {
+function connect({
+  chunkBytes = 1_000,
+  handshakeMs = 0,
+  role = 'application' as ClientRole,
+  granted = {},
+} = {}) {
   const clock = { nowMs: 1_000 };
   const reports: TrafficReport[] = [];
   const traffic = new TrafficObserver({
@@ -42,22 +47,31 @@ function connect({ chunkBytes = 1_000, handshakeMs = 0, role = 'application' as 
       sessionId: sessionId(7),
       password: new Uint8Array(16),
       readOnly: false,
+      ...granted,
     }),
   );
   let xid = 0;
+  const send = (request: ClientRequest) => {
+    xid += 1;
+    const writer = new ByteWriter();
+    appendRequest(writer, { xid, request });
+    deliver('fromClient', writer.finish());
+    return xid;
+  };
+  const answer = (id: number, response: ResponseBody) =>
+    deliver('toClient', encodeReply({ xid: id, zxid: zxid(2 ** 32 + id), response }));
   return {
     clock,
     connection,
     traffic,
     reports,
     deliver,
+    send,
+    answer,
     exchange(request: ClientRequest, response: ResponseBody, latencyMs = 0) {
-      xid += 1;
-      const writer = new ByteWriter();
-      appendRequest(writer, { xid, request });
-      deliver('fromClient', writer.finish());
+      const id = send(request);
       clock.nowMs += latencyMs;
-      deliver('toClient', encodeReply({ xid, zxid: zxid(2 ** 32 + xid), response }));
+      answer(id, response);
     },
     state() {
       traffic.flush();
@@ -259,4 +273,131 @@ it('marks a watch that the client has checked, until it is set again', () => {
   expect(state()?.watchChanges).toEqual([['/a', watchBits.persistent | watchBits.checked]]);
   watch();
   expect(state()?.watchChanges).toEqual([['/a', watchBits.persistent]]);
+});
+
+it.each([
+  ['a refused session', { granted: { timeoutMs: 0 } }],
+  ['a read-only session', { granted: { readOnly: true } }],
+  ['a connection that is closed before its client has confirmed it', { handshakeMs: 2_000 }],
+])('never reports %s', (_, options) => {
+  const { connection, exchange, state } = connect(options);
+  if ('granted' in options) exchange(lock, locked);
+  connection.closed();
+  exchange(lock, locked);
+  expect([state(), connection.hasPendingRequests]).toEqual([undefined, false]);
+});
+
+it('ignores a four-letter word, and knows a client from its handshake', () => {
+  const { traffic, connection, state } = connect({ role: 'console' });
+  const word = traffic.observe('other');
+  word.fromClient(encodeUtf8('ruok'));
+  expect(word.toClient(encodeUtf8('imok'))).toBe(4);
+  expect([word, connection, connect().connection].map((it) => [it.sessionId, it.isApplication])).toEqual([
+    [null, false],
+    ['7', false],
+    ['7', true],
+  ]);
+  expect(state()).toMatchObject({ role: 'console', closedAtMs: null, isClosing: false });
+});
+
+it('reports a request once it is overdue, and reports nothing twice', () => {
+  const { send, answer, state, clock, reports } = connect();
+  const id = send(remove);
+  clock.nowMs += 100;
+  expect(state()).toMatchObject({ waiting: null });
+  clock.nowMs += 100;
+  expect(state()).toMatchObject({ waiting: { fromMs: 1_000 } });
+  state();
+  expect(reports).toHaveLength(2);
+  answer(id + 1, missing);
+  expect(state()).toMatchObject({ waiting: { fromMs: 1_000 } });
+  answer(id, missing);
+  expect(state()).toMatchObject({ waiting: null, waited: { fromMs: 1_000, toMs: 1_200 } });
+});
+
+it('keeps the longest wait of requests that overlap', () => {
+  const { send, answer, exchange, state, clock } = connect();
+  const ids = [send(remove), send(remove)];
+  clock.nowMs += 900;
+  for (const id of ids) answer(id, { kind: 'deleted' });
+  exchange(remove, missing, 300);
+  expect(state()).toMatchObject({ writes: 2, waiting: null, waited: { fromMs: 1_000, toMs: 1_900 } });
+});
+
+it.each<ClientRequest>([
+  { kind: 'auth', scheme: 'digest', credential: encodeUtf8('a:b') },
+  { kind: 'sasl', token: new Uint8Array() },
+])('lets no reply wait behind $kind', (request) => {
+  const { send, exchange, state } = connect();
+  send(request);
+  exchange(remove, { kind: 'deleted' });
+  expect(state()).toMatchObject({ writes: 1 });
+});
+
+it.each([
+  ['the close', [], 1_500, false],
+  ['an unanswered request', [remove], 1_000, false],
+  ['the request that ends its session', [{ kind: 'closeSession' } as const], 1_000, true],
+])('lets the client of a closed connection wait since %s', (_, requests, fromMs, isClosing) => {
+  const { connection, send, answer, state, clock } = connect();
+  const ids = requests.map(send);
+  clock.nowMs += 500;
+  connection.closed();
+  clock.nowMs += 500;
+  connection.closed();
+  for (const id of ids) answer(id, { kind: 'deleted' });
+  expect(state()).toMatchObject({ closedAtMs: 1_500, waiting: { fromMs }, isClosing, writes: 0 });
+  expect(connection.hasPendingRequests).toBe(false);
+});
+
+it.each([[[]], [['/persistent']]])(
+  'restores the watches of a reconnection before its reply, with %j',
+  (persistent) => {
+    const { send, state } = connect();
+    const paths = { data: ['/data'], exist: [], child: [], persistent, persistentRecursive: [] };
+    send({ kind: 'setWatches', relativeZxid: zxid(0), ...paths });
+    expect(state()?.watches.paths).toEqual(['/data', ...persistent]);
+  },
+);
+
+it.each(['application', 'console'] as const)(
+  'follows only the reads that set a watch, for the role %s',
+  (role) => {
+    const { exchange, state } = connect({ role });
+    const stat = createStore().stat('/');
+    assert(stat !== null);
+    for (const watch of [true, false]) {
+      exchange({ kind: 'exists', path: `/missing-${watch}`, watch }, missing);
+      exchange({ kind: 'exists', path: `/denied-${watch}`, watch }, { kind: 'error', error: 'noAuth' });
+      exchange({ kind: 'exists', path: `/present-${watch}`, watch }, { kind: 'stat', stat });
+      exchange(
+        { kind: 'getChildren', path: `/parent-${watch}`, watch, withStat: true },
+        { kind: 'children', names: [], stat },
+      );
+    }
+    const changes = [
+      ['/missing-true', watchBits.creation],
+      ['/present-true', watchBits.change],
+      ['/parent-true', watchBits.children],
+    ];
+    expect(state()).toMatchObject({
+      watches: { count: 3 },
+      watchChanges: role === 'application' ? changes : [],
+    });
+  },
+);
+
+it.each([
+  [7, 'worker-a'],
+  [8, null],
+])('names a client after its first lock that follows %i other ephemeral znodes', (count, label) => {
+  const { exchange, state } = connect();
+  const other = { ...lock, path: '/services/orders', data: encodeUtf8('other') };
+  for (let index = 0; index < count; index += 1) {
+    exchange({ ...other, mode: 'persistent' }, { ...locked, path: other.path });
+    exchange({ ...other, mode: 'ephemeral' }, { ...locked, path: other.path });
+  }
+  exchange(lock, locked);
+  exchange({ ...lock, data: other.data }, locked);
+  expect(state()?.label).toBe(label);
 });
