@@ -79,7 +79,9 @@ it('wraps pages between words and preserves paragraphs and lists', () => {
   for (const [name, text] of pages) {
     const wrapped = wrapPage(text.trimEnd());
     expect(Math.max(...wrapped.split('\n').map((line) => line.length)), name).toBeLessThanOrEqual(80);
-    const withoutFences = text.trimEnd().replace(/^```.*\n/gm, '');
+    const withoutFences = text
+      .replace(/^```.*\n([\s\S]*?)^```\n/gm, (_, block: string) => block.replace(/^(?=.)/gm, '    '))
+      .trimEnd();
     expect(wrapped.split(/\s+/), name).toEqual(withoutFences.split(/\s+/));
     expect(wrapped.match(marks), name).toEqual(withoutFences.match(marks));
   }
