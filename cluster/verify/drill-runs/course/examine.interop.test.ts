@@ -90,7 +90,9 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     ];
     const shown = await serverWith({ '../../log/zookeeper.log': log.join('') }).type('warnings');
     expect(shown.split('\n')).toEqual(
-      ['channel to 5', 'channel to 4', ':50089 as it has seen', 'LEADING'].map(expect.stringContaining),
+      ['channel to 5', 'channel to 4', ':50089 as it has seen', 'LEADING'].map((part) =>
+        expect.stringContaining(part),
+      ),
     );
   });
 
