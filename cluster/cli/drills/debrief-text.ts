@@ -8,23 +8,36 @@ import { reportLabels } from '../../drills/report/labels.ts';
 import { evidenceRows, zookeeperParagraphs } from '../../drills/report/lessons.ts';
 import { runbookPagesFor } from '../../drills/report/runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from '../../drills/report/score-rows.ts';
-import { takeawaysOf, verdictLines } from '../../drills/report/takeaways.ts';
+import {
+  incidentTakeaways,
+  type Takeaway,
+  takeawaysOf,
+  verdictLines,
+} from '../../drills/report/takeaways.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
 import { table } from '../shared/table.ts';
 import { displayWidth, textWidth, wrap } from '../shared/wrap.ts';
 
 type Language = RenderContext['language'];
 
+function takeawayLines({ title, lead, excerpt, detail }: Takeaway): readonly Line[] {
+  return [lead, excerpt === null ? '' : `> ${excerpt}`, detail]
+    .filter((text) => text !== '')
+    .map((text, index) => [index === 0 ? title : '', text]);
+}
+
+/** What happened and the decisive clue, for a run that is still being verified. */
+export function provisionalDebrief(report: DrillReport, language: Language): string {
+  const takeaways = incidentTakeaways(report, { language, labels: reportLabels[language] });
+  return paragraphs([hangingLines(takeaways.flatMap(takeawayLines))]);
+}
+
 /** The verdicts, the takeaways and the result. It is kept short, so that its start stays on the screen. */
 export function debriefSummary(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
   const labels = reportLabels[language];
   const takeaways = takeawaysOf(report, { language, labels });
   const labelled = [
-    ...takeaways.flatMap(({ title, lead, excerpt, detail }) =>
-      [lead, excerpt === null ? '' : `> ${excerpt}`, detail]
-        .filter((text) => text !== '')
-        .map((text, index): Line => [index === 0 ? title : '', text]),
-    ),
+    ...takeaways.flatMap(takeawayLines),
     ...runbookPagesFor(report).map(
       (page, index): Line => [index === 0 ? labels.runbook : '', `muster runbook ${page}`],
     ),

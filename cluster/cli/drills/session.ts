@@ -5,9 +5,11 @@ import { unavailableReason } from '../../api/engine/engine-capabilities.ts';
 import { byImplementation, type EngineName } from '../../api/engine/engines.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { RunningInstance } from '../../app/instance.ts';
+import { evaluateRun } from '../../drills/scoring/evaluate-run.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
+import { provisionalDebrief } from './debrief-text.ts';
 import { confirmDiagnosis, type DiagnosisInput, promptDiagnosis } from './diagnosis-prompt.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';
@@ -60,6 +62,13 @@ export async function runInteractively(
     print: (line) => terminal.print(line),
     printsActions: false,
   });
+  const stopListening = run.onChange(() => {
+    const record = run.provisionalRecord();
+    if (record === null) return;
+    stopListening();
+    const provisional = evaluateRun(record);
+    if (provisional.injectedAtMs !== null) terminal.print(`\n${provisionalDebrief(provisional, 'en')}`);
+  });
   let isExecuting = false;
   const timer = setInterval(() => {
     if (!isExecuting) printer.printNextStep();
@@ -90,6 +99,7 @@ export async function runInteractively(
     return await ended;
   } finally {
     clearInterval(timer);
+    stopListening();
     for (const [name, value] of savedEnvironment) {
       if (value === undefined) delete process.env[name];
       else process.env[name] = value;

@@ -90,7 +90,7 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
     await output('member', 'replace', member);
     const [live, debrief] = String((await running).stdout).split('The drill has ended');
     expect(live).not.toMatch(/damaged|corrupt/i);
-    expect(debrief).toMatch(/What happened.*Decisive clue.*Next time.*: passed/s);
+    expect(debrief).toMatch(/What happened.*Decisive clue.*The service is back.*Next time.*: passed/s);
     expect(await output('drill', 'report', '--format', 'text')).toMatch(
       /-10 +The doctor.*Reference solution:.*Evidence:.*On Apache ZooKeeper:/s,
     );
