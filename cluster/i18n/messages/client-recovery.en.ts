@@ -5,7 +5,7 @@ import { defineMessages } from '../message.ts';
 export const clientRecoveryMessages = defineMessages('clientRecovery', {
   disconnect: 'the connection of {client} was dropped',
   cut: '{client} was cut off from every member',
-  expire: 'the session of {client} was expired',
+  expire: 'an expiry was forced on {client}',
   loseReply: 'a fault was set to discard the reply to the next write of {client}',
   loseReplyIn: 'a fault was set to discard the reply to the next write of {client} in {path}',
   replyLost: 'The write to {path} was applied. {client} lost its connection instead of receiving the reply.',

@@ -39,9 +39,6 @@ export const laneMessages = defineMessages('lanes', {
   timer: 'Timer {action}',
   outside: 'Another process {action}',
   expiry: { one: 'Session expired', other: '{count} sessions expired' },
-  expired: {
-    one: 'The session of {clients} expired.',
-    other: 'The sessions of {clients} expired.',
-  },
+  expired: 'Expired: {clients}.',
   truncation: 'Log truncated',
 });

@@ -40,6 +40,6 @@ export const lanes: Translation<typeof laneMessages> = {
   timer: '定时器{action}',
   outside: '外部进程{action}',
   expiry: '{count} 个会话过期',
-  expired: '{clients} 的会话已过期。',
+  expired: '已过期：{clients}。',
   truncation: '日志截断',
 };

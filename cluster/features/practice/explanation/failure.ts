@@ -354,7 +354,7 @@ function expiryMarks(sessions: readonly ObservedSession[]): readonly LaneMark[] 
     atMs,
     members: [],
     label: laneMessages.expiry({ count: names.length }),
-    text: laneMessages.expired({ count: names.length, clients: shortList(names) }),
+    text: laneMessages.expired({ clients: shortList(names) }),
     by: null,
   }));
 }
