@@ -151,7 +151,7 @@ function Cell(props: {
   if (run === undefined) return <span className={size} />;
   const colour = termColour(run.term);
   const isDiverged = diverged !== null && from >= diverged.from;
-  const filled = { background: `color-mix(in srgb, ${colour} 76%, black)`, color: 'white' };
+  const filled = { background: `linear-gradient(#0004, #0004) ${colour}`, color: 'white' };
   const outlined = { border: `1.5px ${isDiverged ? 'dashed var(--bad)' : `solid ${colour}`}` };
   return (
     <span
