@@ -52,7 +52,7 @@ export const en = {
   'faults.target.named': 'Specific members',
   'faults.allPeers': 'All others',
   'faults.duration': 'Duration',
-  'faults.forever': 'Until repaired',
+  'faults.forever': 'Until undone',
   'faults.probability': 'Probability per member',
   'faults.probabilityHelp': '100% affects every target',
   'faults.seed': 'Seed',

@@ -91,7 +91,13 @@ export function Frame() {
             )}
             <ScreenTabs />
           </ErrorBoundary>
-          <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
+          {/* Text for screen readers is positioned absolutely. Without `relative`, it would make the window scroll. */}
+          <main
+            ref={main}
+            id="main"
+            tabIndex={-1}
+            className="relative min-h-0 grow overflow-auto focus:outline-none"
+          >
             <CurrentScreen />
           </main>
           <ErrorBoundary className="shrink-0 border-t border-line">
