@@ -9,6 +9,9 @@ export function isApplication(profile: string): profile is ApplicationName {
   return applicationName.safeParse(profile).success;
 }
 
+/** The znode below which the application keeps all its state. */
+export const applicationRoot = (profile: string): string => `/muster-${profile}`;
+
 export const applicationTitles = { kafka: 'Kafka 3.9.1', hdfs: 'HDFS 3.4.1' } as const;
 
 export const applicationProcessName = z.enum([

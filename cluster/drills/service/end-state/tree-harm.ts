@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { encodedBytes } from '../../../api/bytes.ts';
 import { type FaultRecord, fault } from '../../../api/faults/faults.ts';
+import { applicationRoot } from '../../../api/workload/applications.ts';
 import { escapeControls } from '../../../base/command-text.ts';
 import { ancestorsOf, isWithin, nameOf, parentPath } from '../../../base/path.ts';
 import { openAcl } from '../../../client/client.ts';
@@ -169,7 +170,7 @@ class ZnodeRules {
     this.#comparison = comparison;
     this.#clientRoots = [
       ...[...before.keys()].filter((path) => nameOf(path) === workloadMarker).map(parentPath),
-      `/muster-${drill.workload.profile}`,
+      applicationRoot(drill.workload.profile),
     ];
     this.#expiring = commandsIn(drill.preparation)
       .filter(({ command, input }) => command === 'znode.create' && fieldOf(input, 'mode') !== 'persistent')

@@ -161,11 +161,11 @@ export class SessionHistory {
     // The locks are judged before any znode is removed, because a contender that expires with the holder never held it.
     const lossOf = this.ephemerals.losses();
     for (const { session, kind, atMs } of open) {
-      const { isClosing, watches } = session.connection;
-      session.end = isClosing
+      const isClosed = kind === 'closed' || session.connection.isClosing;
+      session.end = isClosed
         ? { kind: 'closed', atMs, loss: null }
-        : { kind, atMs, loss: lossOf(session.id, watches) };
-      if (isClosing) continue;
+        : { kind, atMs, loss: lossOf(session.id, session.connection.watches) };
+      if (isClosed) continue;
       this.#noteLostConnection(session);
       session.unserved = sinceCut(session, session.unserved ?? this.#silenceOf(session.member));
     }

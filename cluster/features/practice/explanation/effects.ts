@@ -18,6 +18,7 @@ import type { ExplanationSource } from './explanation-source.ts';
 import type { Failure } from './failure.ts';
 import { LossCheck } from './loss-check.ts';
 import { repairText, verdictText } from './repair-text.ts';
+import { closeStoppedApplications } from './stopped-applications.ts';
 
 /** A member that shuts down disconnects its clients up to this long before its exit is reported. */
 const earlyDisconnectMs = 1_500;
@@ -182,6 +183,7 @@ export class Effects {
   update(view: EnsembleView): void {
     const open = this.#failures.open();
     if (open !== null && view.health.level !== 'healthy') this.clients.recovery.markDisturbed();
+    closeStoppedApplications(this.clients.sessions, this.#source.workload());
     this.clients.update(view);
     this.#addDeletion(view);
     const latest = this.#failures.all().at(-1);

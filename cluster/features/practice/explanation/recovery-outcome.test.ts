@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FaultRecord, faultRequest } from '../../../api/faults/faults.ts';
+import { workloadRequest } from '../../../api/workload/workload.ts';
 import { watchBits } from '../../../engine/observation/watched-paths.ts';
 import { Scene } from './testing/scene.ts';
 
@@ -68,6 +69,21 @@ describe('a lost ephemeral znode', () => {
     for (const [i, path] of paths.entries()) create(connect(scene, i + 1), i + 1, path);
     expect(await expire(connect(scene, 2, { [paths[0] ?? '']: 'change' }), 1)).toHaveLength(count);
   });
+
+  it.each([
+    { state: 'running', profile: 'kafka', lost: ['/app/a', '/muster-kafka/a'] },
+    { state: 'running', profile: 'hdfs', lost: ['/app/a', '/muster-hdfs/a'] },
+    { state: 'off', profile: 'kafka', lost: ['/app/a'] },
+  ] as const)(
+    'is not held against an application that Muster has stopped: $profile $state',
+    async ({ state, profile, lost }) => {
+      const scene = new Scene();
+      scene.workload = { ...scene.workload, state, request: workloadRequest.parse({ profile }) };
+      for (const [i, root] of ['/app', '/muster-kafka', '/muster-hdfs'].entries())
+        create(connect(scene, i + 1), i + 1, `${root}/a`);
+      expect(await expire(scene, 1, 2, 3)).toEqual(lost.map((path) => `ephemeral ${path}`));
+    },
+  );
 
   it('is not held against a client that is cut off, another subtree or a dismissed failure', async () => {
     const scene = create(connect(new Scene(), 1), 1, '/a/b');

@@ -10,6 +10,7 @@ import {
   type ApplicationProcessState,
   type ApplicationVerdict,
   type ApplicationView,
+  applicationRoot,
   isReadyState,
 } from '../../../../api/workload/applications.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
@@ -65,7 +66,7 @@ export class Application {
   constructor(runtime: ApplicationRuntime, options: ApplicationOptions) {
     this.#runtime = runtime;
     this.#options = options;
-    this.#root = `/muster-${runtime.name}`;
+    this.#root = applicationRoot(runtime.name);
     const names = [...runtime.driver.servers.map(({ name }) => name), 'client' as const];
     this.#processes = names.map((name) => ({ name, state: 'stopped', jvm: null, startedAtMs: 0 }));
     this.#published = this.view();
