@@ -48,7 +48,7 @@ export const applicationErrors = defineErrors('application', {
     code: 'refused',
     reason: 'jarsMissing',
     what: '{title} has not been downloaded.',
-    todo: 'Run `muster workload download {name}`, or select the profile in the Workload panel of the console and choose Download.',
+    todo: 'Run `muster workload download {name}`, or choose Download in the console. Try again when the download has finished.',
   },
   unknownProcess: {
     code: 'refused',

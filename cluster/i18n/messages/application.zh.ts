@@ -40,7 +40,7 @@ export const application: Translation<typeof applicationMessages> &
   },
   jarsMissing: {
     what: '尚未下载 {title}。',
-    todo: '请运行 `muster workload download {name}`，或在控制台的“工作负载”面板中选择该场景并点击“下载”。',
+    todo: '请运行 `muster workload download {name}`，或在控制台中点击“下载”。下载完成后请重试。',
   },
   unknownProcess: {
     what: '此工作负载没有名为 {name} 的进程。',

@@ -96,7 +96,7 @@ export const explanation: Translation<typeof explanationMessages> = {
   oneLeader: '不会有两个都能提交的领导者。成员 {old} 一被隔离就不足法定人数，其余成员选出了成员 {leader}。',
   minorityStops: '不足法定人数的一方分不清其他成员是宕机还是失联。对方可能仍在写入，所以这一方必须拒绝写入。',
   majoritySuffices:
-    '不用等。{total} 个投票成员中有 {majority} 个落盘即可提交，只有连在慢成员上的客户端会变慢。',
+    '不会。{total} 个投票成员中有 {majority} 个落盘即可提交，只有连在慢成员上的客户端会变慢。',
 
   receivedDiff: '领导者只向成员 {member} 发送了它缺少的部分（DIFF）。',
   receivedSnapshot: '成员 {member} 用领导者的快照替换了自己的数据（SNAP）。',

@@ -47,7 +47,7 @@ export function TrafficChoice({ isBusy }: { readonly isBusy: boolean }) {
         </Select>
       </label>
       <div className="order-last w-full empty:hidden">
-        {isApplication(profile) && !isRunning && <JarDownload key={profile} profile={profile} />}
+        {isApplication(profile) && <JarDownload key={profile} profile={profile} />}
         <CommandError state={state} className="px-1.5 text-xs" />
       </div>
     </>

@@ -193,7 +193,9 @@ export function JarDownload({ profile }: { readonly profile: ApplicationName }) 
       {jars.state === 'downloading' || download.state.kind === 'running' ? (
         <>
           <p>{progress}</p>
-          <ProgressBar label={progress} done={null} />
+          <div className="min-w-24 grow">
+            <ProgressBar label={progress} done={null} />
+          </div>
           <Button changes onClick={() => void cancel.send({})}>
             {t('common.cancel')}
           </Button>
