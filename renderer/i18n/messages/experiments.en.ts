@@ -113,6 +113,8 @@ export const en = {
   'strips.key@zookeeper': 'The number is the epoch. An outlined transaction is not known to be committed.',
   'strips.diverged': { one: '{count} entry diverges', other: '{count} entries diverge' },
   'strips.discarded': { one: '{count} entry discarded', other: '{count} entries discarded' },
+  'strips.unstored': '{count} not on disk',
+  'strips.unapplied': '{count} not applied',
   'strips.text': 'The log ends at {last} in {term}, and is committed up to {commit}.',
   'lanes.title': 'Timeline',
   'lanes.tabs': 'Timeline and tables',

@@ -104,6 +104,8 @@ export const zh = {
   'strips.key@zookeeper': '数字为 epoch，空心表示尚未确认提交',
   'strips.diverged': '{count} 条已分叉',
   'strips.discarded': '已截断 {count} 条',
+  'strips.unstored': '{count} 条未落盘',
+  'strips.unapplied': '{count} 条未应用',
   'strips.text': '日志末尾为 {last}（{term}），已提交至 {commit}。',
   'lanes.title': '时间线',
   'lanes.tabs': '时间线与表格',

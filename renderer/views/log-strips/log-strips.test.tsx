@@ -13,9 +13,13 @@ beforeEach(() => {
   scripted = new ScriptedConsole();
 });
 
-async function open(change: { readonly unassisted?: true } = {}): Promise<void> {
+async function open(change: { readonly unassisted?: true } = {}, positions = {}): Promise<void> {
   const current = {
+    last: 900,
+    persisted: 900,
     commit: 900,
+    applied: 900,
+    ...positions,
     logTerms: [
       { term: 2, from: 1, to: 100 },
       { term: 3, from: 101, to: 900 },
@@ -54,6 +58,14 @@ it('says how many entries a member has discarded', async () => {
   ]);
   await open();
   expect(screen.getByText('5 entries discarded').getAttribute('data-index')).toBe('101');
+});
+
+it.each([
+  [{ persisted: 400, applied: 400 }, '500 not on disk'],
+  [{ applied: 300 }, '600 not applied'],
+])('says what a member with a complete log has yet to do: %o', async (positions, note) => {
+  await open({}, positions);
+  expect(screen.getAllByText(note)).toHaveLength(2);
 });
 
 it('is withheld in an unassisted drill', async () => {

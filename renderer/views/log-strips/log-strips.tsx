@@ -1,5 +1,7 @@
 /** The ends of the members' logs as strips that are coloured by term. A click opens that place in the log. */
 import { type MouseEvent, useRef } from 'react';
+import type { EngineName } from '../../../cluster/api/engine/engines.ts';
+import { entriesBetween, reportedValue } from '../../../cluster/api/engine/reported-values.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble/ensemble.ts';
 import type { IndexRange } from '../../../cluster/api/history/log.ts';
 import { countBelow, countIndexes, mergeRanges } from '../../../cluster/api/history/log-ranges.ts';
@@ -26,7 +28,7 @@ const logOf = ({ report }: MemberView): StripLog => ({
   commit: report?.commit ?? 0,
 });
 
-export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble: EnsembleView }) {
+export function LogStrips({ ensemble: { engine, members, leader } }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const { navigate } = useOperations();
   const frame = useRef<HTMLDivElement>(null);
@@ -64,6 +66,7 @@ export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble
             <Strip
               key={member.id}
               member={member}
+              engine={engine}
               columns={columns}
               leaderLog={leaderLog}
               discarded={isPast ? undefined : discarded?.find((change) => change.member === member.id)}
@@ -78,6 +81,7 @@ export function LogStrips({ ensemble: { members, leader } }: { readonly ensemble
 
 function Strip(props: {
   readonly member: MemberView;
+  readonly engine: EngineName;
   readonly columns: readonly Column[];
   readonly leaderLog: StripLog | undefined;
   /** What the member has discarded in the latest failure. */
@@ -86,18 +90,27 @@ function Strip(props: {
 }) {
   const t = useTranslate();
   const formatIndex = useFormatIndex();
-  const { member, columns, leaderLog, discarded } = props;
+  const { member, engine, columns, leaderLog, discarded } = props;
   const log = logOf(member);
   const last = log.runs.at(-1);
   const diverged = divergenceOf(log, leaderLog);
   const leaderRanges = mergeRanges(leaderLog?.runs ?? []);
   const behind = countIndexes(leaderRanges) - countBelow(leaderRanges, (last?.to ?? 0) + 1);
   const isRunning = isCurrent(conditionOf(member, null));
+  const position = (field: 'last' | 'persisted' | 'commit' | 'applied') =>
+    member.report && reportedValue(engine, member.report, field);
+  const unstored = entriesBetween(engine, position('persisted'), position('last')) ?? 0;
+  const unapplied = entriesBetween(engine, position('applied'), position('commit')) ?? 0;
   const notes = [
     last === undefined && { text: t('common.unknown'), color: 'text-ink-3' },
     diverged && { text: t('strips.diverged', { count: countIndexes([diverged]) }), color: 'text-bad' },
     behind > (isRunning ? lagWarningThreshold : 0) && {
       text: t('overview.behind', { count: behind }),
+      color: 'text-warn',
+    },
+    unstored > lagWarningThreshold && { text: t('strips.unstored', { count: unstored }), color: 'text-warn' },
+    unapplied > lagWarningThreshold && {
+      text: t('strips.unapplied', { count: unapplied }),
       color: 'text-warn',
     },
     discarded && {

@@ -12,13 +12,11 @@ import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectMembers, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
 import { conditionLabels, conditionOf, isCurrent } from '../member-display/member-state.ts';
 import { useAge } from '../text/use-age.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { useLogFormat } from './use-log-format.ts';
-
-/** Smaller lags are normal, because some entries are always in flight. */
-const lagWarningThreshold = 100;
 
 export function LogHeader(props: { readonly columns: string; readonly height: number }) {
   const t = useTranslate();
