@@ -5,6 +5,7 @@ export const explanationMessages = defineMessages('explanation', {
   member: 'member {member}',
   leader: 'the leader (member {member})',
   members: 'members {members} and {last}',
+  sameMembers: 'the same members',
   leaderAmong: '{member} (the leader)',
   term: 'term {term}',
   ballot: 'ballot {term}',
@@ -18,8 +19,8 @@ export const explanationMessages = defineMessages('explanation', {
   ended: 'the process of {who} ended unexpectedly',
   failed: '{who} went down with an error ({reason})',
   stopped: { one: '{who} was shut down', other: '{who} were shut down' },
-  paused: { one: '{who} was suspended', other: '{who} were suspended' },
-  pausedBySignal: { one: '{who} was suspended with SIGSTOP', other: '{who} were suspended with SIGSTOP' },
+  paused: { one: '{who} was paused', other: '{who} were paused' },
+  pausedBySignal: { one: '{who} was paused with SIGSTOP', other: '{who} were paused with SIGSTOP' },
   suspended: 'the process of {who} was suspended by a signal',
   isolated: {
     one: '{who} was cut off from the other members',
@@ -125,7 +126,7 @@ export const explanationMessages = defineMessages('explanation', {
     'Of the {total} writes acknowledged since the traffic started, {unverified} could not be verified.',
 
   downTitle: 'Down',
-  pausedTitle: 'Suspended',
+  pausedTitle: 'Paused',
   faultTitle: 'Fault',
   healedTitle: 'Fault ended',
   startedTitle: 'Started',

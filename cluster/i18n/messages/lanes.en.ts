@@ -29,7 +29,7 @@ export const laneMessages = defineMessages('lanes', {
   killed: '{who} killed',
   down: '{who} down',
   stopped: '{who} shut down',
-  paused: '{who} suspended',
+  paused: '{who} paused',
   cutOff: '{who} cut off',
   fault: '{fault}: {who}',
   failure: 'Failure',

@@ -30,7 +30,7 @@ export const lanes: Translation<typeof laneMessages> = {
   killed: '{who}被杀',
   down: '{who}宕机',
   stopped: '{who}已停止',
-  paused: '{who}被挂起',
+  paused: '{who}被暂停',
   cutOff: '{who}被隔离',
   fault: '{fault}：{who}',
   failure: '故障',

@@ -147,10 +147,14 @@ export function headlineOf(causes: readonly Cause[]): DisplayText {
   const [first = [], ...later] = [...new Set(named.map(effectOf))].map((effect) =>
     named.filter((cause) => effectOf(cause) === effect),
   );
+  const membersIn = (group: readonly Cause[]) =>
+    [...new Set(group.flatMap((cause) => cause.members))].sort((a, b) => a - b);
   const phraseOf = (group: readonly Cause[]) => {
-    const members = [...new Set(group.flatMap((cause) => cause.members))].sort((a, b) => a - b);
+    const members = membersIn(group);
     const leaders = group.filter(hitsLeader).map(({ leader = null }) => leader);
-    return group[0]?.text({ who: nameMembers(members, leaders), count: members.length }) ?? '';
+    const isRepeated = group !== first && members.length > 1 && members.join() === membersIn(first).join();
+    const who = isRepeated ? messages.sameMembers : nameMembers(members, leaders);
+    return group[0]?.text({ who, count: members.length }) ?? '';
   };
   const sentenceOf = (cause: DisplayText) => titleOf(messages.cause({ cause }), first[0]);
   const second = later.find((group) => group.some(hitsLeader)) ?? later[0];

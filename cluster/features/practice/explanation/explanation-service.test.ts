@@ -106,7 +106,7 @@ describe('the explanation of a failure', () => {
     scene.set([{ process: { kind: 'up', pid: 7 }, ageMs: 400 }, ledIn(3), follows], 'degraded');
     scene.event('leaderElected', 2, { term: 3 }).run(5);
     scene.event('troubleFound', 1, {}, { finding: { kind: 'memberSilent', member: 1, silentMs: 5_000 } });
-    expect(scene.texts.map(([cause]) => cause)).toEqual(['The leader (member 1) was suspended.']);
+    expect(scene.texts.map(([cause]) => cause)).toEqual(['The leader (member 1) was paused.']);
     expect(String(scene.account?.events[0]?.text)).toBe(
       'The process of the leader (member 1) was suspended by a signal.',
     );

@@ -8,9 +8,11 @@ import type {
   TimeToHealth,
 } from '../../../api/history/explanations.ts';
 import type { LaneMark, TimeRange } from '../../../api/history/lanes.ts';
+import { durationText } from '../../../base/duration-text.ts';
 import type { RecordedStep } from '../../../engine/observation/observed-step.ts';
 import { type DisplayText, joinText } from '../../../i18n/message.ts';
 import { laneMessages } from '../../../i18n/messages/lanes.en.ts';
+import { repairMessages } from '../../../i18n/messages/repair.en.ts';
 import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 import type { LocalLanes } from '../lanes/local-lanes.ts';
@@ -213,7 +215,7 @@ export class Failure {
           sessionsLost: this.clients.ended.length,
           losses: [...losses, ...this.clients.lossTexts, ...missing],
           workload: now.workload,
-          repair: summarizeRepairs(this.repairs.events, atMs),
+          repair: summarizeRepairs(this.repairs.events, atMs) ?? this.#describeUnaidedRecovery(),
           timeToHealth: this.timeToHealth,
           comparison: now.comparison,
         },
@@ -231,6 +233,13 @@ export class Failure {
           this.data.deletions.some((it) => it.state === 'unknown'),
       },
     };
+  }
+
+  /** For example, a member that restarts with a corrupt log gets the entries from the leader. */
+  #describeUnaidedRecovery(): DisplayText | null {
+    const hitMembers = this.#causes.some(({ members }) => members.length > 0);
+    if (this.endedAtMs === null || !hitMembers || this.#losses > 0) return null;
+    return repairMessages.unaided({ duration: durationText(this.endedAtMs - this.atMs) });
   }
 
   #orderedEvents(): readonly AccountEvent[] {

@@ -115,6 +115,22 @@ describe('the lanes of the members and the writes', () => {
     expect(scene.lanes().members[1]).toBe('0 follower 2, 1000 unknown');
   });
 
+  it('show a member that lags as catching up only while it advances', () => {
+    const reasons = [{ kind: 'memberLagging', member: 2, behind: 500, sinceMs: 0 } as const];
+    const scene = healthy();
+    scene.view = { ...scene.view, health: { ...scene.view.health, reasons } };
+    for (const applied of [1, 2, 2, 2, 2, 3, 4]) {
+      const members = scene.view.members.map((it) =>
+        it.id === 2 && it.report ? { ...it, report: { ...it.report, persisted: 9, applied } } : it,
+      );
+      scene.view = { ...scene.view, members };
+      scene.run(1);
+    }
+    expect(scene.lanes().members[1]).toBe(
+      '0 follower 2, 1000 follower 2 catchingUp, 4000 follower 2 impaired, 6000 follower 2 catchingUp',
+    );
+  });
+
   it('reveal neither a cut, a suspension, a mark nor a client during a drill', () => {
     const scene = isolateLeader(healthy({ isDrill: true }).client(1, 1).run(1));
     scene.suspendedPid = 7;

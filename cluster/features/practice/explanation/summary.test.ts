@@ -33,6 +33,14 @@ describe('the summary of a failure', () => {
     expect(inChinese(summaryOf(scene)?.headline ?? '')).toBe('成员 1（领导者）、2、3 被杀掉。');
   });
 
+  it('does not repeat the members of a second cause', () => {
+    const scene = new Scene().event('memberPaused', 2).event('memberPaused', 3);
+    scene.event('memberKilled', 2).event('memberKilled', 3);
+    expect(String(summaryOf(scene)?.headline)).toBe(
+      'Members 2 and 3 were paused, and the same members were killed.',
+    );
+  });
+
   it('keeps the leader when it leaves out a cause, and keeps an error message out of the headline', () => {
     const scene = new Scene().fault(slowDisk, 2).event('memberPaused', 3);
     scene.event('memberCrashed', 1, { reason: 'java.io.IOException: Unreasonable length' });
@@ -48,7 +56,7 @@ describe('the summary of a failure', () => {
     scene.suspendedPid = 7;
     scene.set([leads, suspended, suspended], 'healthy').run(2).event('leaderLost', 1).run(18);
     expect(scene.texts[0]?.slice(0, 2)).toEqual([
-      'Members 2 and 3 were suspended.',
+      'Members 2 and 3 were paused.',
       'Writes have been stopped for 20 s. 1 of 3 voters can respond, and a write needs 2.',
     ]);
     scene.suspendedPid = 0;
@@ -76,6 +84,11 @@ describe('the summary of a failure', () => {
   ] as const)('says who has ended a fault that was %s', (ending, expected) => {
     const scene = new Scene().fault(slowDisk, 2).run(2).fault(slowDisk, 2, 'healed', ending);
     expect(String(summaryOf(scene)?.repair)).toBe(expected);
+  });
+
+  it('says when the ensemble has recovered without a repair', () => {
+    const scene = new Scene().fault(slowDisk, 2).run(2).fault(slowDisk, 2, 'healed', 'resolved').run(2);
+    expect(String(summaryOf(scene)?.repair)).toMatch(/^The ensemble recovered by itself after \d s\.$/);
   });
 
   it('compares a repair by hand with one of the same causes by the autopilot', () => {

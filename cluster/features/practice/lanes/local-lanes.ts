@@ -17,6 +17,8 @@ import { reportAgeMaxMs } from '../health/context.ts';
 const gapMsMin = 2_500;
 /** A leader that has work and commits nothing for this long has stopped, although it has a quorum. */
 const stallMsMin = 1_000;
+/** A member that lags and stores or applies nothing for this long is not catching up. */
+const progressMsMax = 2_000;
 
 const absent: ReadonlySet<MemberState['state']> = new Set(['down', 'starting', 'paused']);
 const isReported = ({ state }: MemberState) => state !== 'unknown' && !absent.has(state);
@@ -26,6 +28,8 @@ export class LocalLanes {
   readonly #isSuspended: (pid: number) => boolean;
   /** The members that have been away, with the leader's commit index at their return. Null until they follow it. */
   readonly #returning = new Map<number, number | null>();
+  /** The last entry that each member has stored and applied, and since when. */
+  readonly #progress = new Map<number, { readonly position: number | null; readonly sinceMs: number }>();
   /** The position at which the leader has had uncommitted work since `sinceMs`. */
   #pending: { readonly position: string; readonly sinceMs: number } | null = null;
   /** The term of a leader whose process has ended, until writes are possible again. */
@@ -88,8 +92,10 @@ export class LocalLanes {
     const { id, process, reportedAtMs } = member;
     const now = (value: MemberState) => ({ value, sinceMs: atMs });
     const before = this.lanes.stateOf(id);
-    if (before !== null && (absent.has(before.state) || before.condition === 'cutOff'))
+    if (before !== null && (absent.has(before.state) || before.condition === 'cutOff')) {
       this.#returning.set(id, null);
+      this.#progress.delete(id);
+    }
     if (!('pid' in process)) return now({ ...unknownMember, state: 'down' });
     if (process.kind === 'paused') return now({ ...unknownMember, state: 'paused' });
     if (process.kind === 'starting' || reportedAtMs === null)
@@ -107,7 +113,7 @@ export class LocalLanes {
   #observeRole(member: MemberView, view: EnsembleView, atMs: number) {
     const { id } = member;
     const role = roleOf(member);
-    const condition = this.#conditionOf(member, view);
+    const condition = this.#conditionOf(member, view, atMs);
     // A ZooKeeper follower leaves its role as soon as the leader's connection closes, but answers a poll later.
     if (role.term === null || (view.engine === 'zookeeper' && role.term === this.#endedTerm))
       return { value: { state: 'electing' as const, term: null, condition }, sinceMs: atMs };
@@ -119,24 +125,34 @@ export class LocalLanes {
     return { value: { ...role, condition }, sinceMs: isNew ? Math.min(atMs, provenMs ?? atMs) : atMs };
   }
 
-  #conditionOf(member: MemberView, view: EnsembleView): MemberState['condition'] {
+  #conditionOf(member: MemberView, view: EnsembleView, atMs: number): MemberState['condition'] {
     const { id, report } = member;
     if (isCutOff(member, view)) return 'cutOff';
-    const commit = view.members.find((other) => other.id === view.leader)?.report?.commit;
+    const { commit, followers } = view.members.find((other) => other.id === view.leader)?.report ?? {};
+    const receivesSnapshot = followers?.some((it) => it.id === id && it.mode === 'snapshot');
+    const behind = this.#isAdvancing(member, atMs) || receivesSnapshot ? 'catchingUp' : 'impaired';
     if (this.#returning.has(id) && commit !== undefined && report?.leader === view.leader) {
       const target = this.#returning.get(id) ?? commit;
       this.#returning.set(id, target);
-      if (report.commit < target) return 'catchingUp';
+      if (report.commit < target) return behind;
       this.#returning.delete(id);
     }
     const findings = view.health.reasons.filter((finding) => findingImpact(finding) === 'members');
     const own = findings.filter((finding) => 'member' in finding && finding.member === id);
-    if (own.some(({ kind }) => kind === 'memberLagging' || kind === 'memberRepairing')) return 'catchingUp';
+    if (own.some(({ kind }) => kind === 'memberLagging' || kind === 'memberRepairing')) return behind;
     // The faulty links of one member also name each of its peers.
     const links = findings.filter((finding) => !('member' in finding)).map(membersOf);
     const faulty = links.filter((ends) => ends.length > 0);
     const common = faulty[0]?.filter((end) => faulty.every((ends) => ends.includes(end))) ?? [];
     return own.length > 0 || (common.length > 0 ? common : faulty.flat()).includes(id) ? 'impaired' : null;
+  }
+
+  #isAdvancing({ id, report }: MemberView, atMs: number): boolean {
+    const position = report && Math.min(report.persisted, report.applied);
+    const known = this.#progress.get(id);
+    if (known !== undefined && known.position === position) return atMs - known.sinceMs < progressMsMax;
+    this.#progress.set(id, { position, sinceMs: atMs });
+    return true;
   }
 
   /** A ZooKeeper server does not report its uncommitted transactions, but its outstanding requests. */
