@@ -115,6 +115,7 @@ export const en = {
   'strips.discarded': { one: '{count} entry discarded', other: '{count} entries discarded' },
   'strips.unstored': '{count} not on disk',
   'strips.unapplied': '{count} not applied',
+  'strips.earlier': 'Earlier entries are in a snapshot, or are left out.',
   'strips.text': 'The log ends at {last} in {term}, and is committed up to {commit}.',
   'lanes.title': 'Timeline',
   'lanes.tabs': 'Timeline and tables',

@@ -106,6 +106,7 @@ export const zh = {
   'strips.discarded': '已截断 {count} 条',
   'strips.unstored': '{count} 条未落盘',
   'strips.unapplied': '{count} 条未应用',
+  'strips.earlier': '更早的条目在快照中，或未显示。',
   'strips.text': '日志末尾为 {last}（{term}），已提交至 {commit}。',
   'lanes.title': '时间线',
   'lanes.tabs': '时间线与表格',

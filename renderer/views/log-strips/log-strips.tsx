@@ -156,11 +156,18 @@ function Cell(props: {
   readonly log: StripLog;
   readonly diverged: IndexRange | null;
 }) {
+  const t = useTranslate();
   const formatIndex = useFormatIndex();
   const { member, column, log, diverged } = props;
   const { from, to } = column;
   const run = runAt(log, from);
   const size = 'mr-0.5 flex w-4.5 items-center justify-center rounded-xs text-[0.625rem] font-semibold';
+  if (to < (log.runs[0]?.from ?? 0))
+    return (
+      <span title={t('strips.earlier')} className={size}>
+        <span className="h-0.5 w-full bg-line-strong" />
+      </span>
+    );
   if (run === undefined) return <span className={size} />;
   const colour = termColour(run.term);
   const isDiverged = diverged !== null && from >= diverged.from;

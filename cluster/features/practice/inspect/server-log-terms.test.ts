@@ -4,9 +4,14 @@ import { ok } from '../../../base/result.ts';
 import { sampleMembers } from '../../../control/supervisor/testing/sample-ensemble.ts';
 import { ServerLogTerms } from './server-log-terms.ts';
 
-it('reads the files once, and extends the current epoch to the reported zxid', async () => {
-  const first = { from: epochZxids + 1, to: epochZxids + 9 };
-  const ranges = [first, { from: 2 * epochZxids + 5, to: 2 * epochZxids + 6 }];
+const first = { from: epochZxids + 1, to: epochZxids + 9 };
+
+it.each([
+  { title: 'a continuous log', start: 1, earlier: [{ term: 1, ...first }] },
+  { title: 'a log with a gap, without what precedes the gap', start: 5, earlier: [] },
+])('reads the files once, and extends the current epoch of $title', async ({ start, earlier }) => {
+  const from = 2 * epochZxids + start;
+  const ranges = [first, { from, to: 2 * epochZxids + 6 }];
   const reads: Promise<void>[] = [];
   const terms = new ServerLogTerms({
     storage: { readLog: async () => ok({ files: { ranges } } as never) },
@@ -18,9 +23,6 @@ it('reads the files once, and extends the current epoch to the reported zxid', a
     )[0];
   expect(termsAt(6)).toBeUndefined();
   await Promise.all(reads);
-  expect(termsAt(20)).toEqual([
-    { term: 1, ...first },
-    { term: 2, from: 2 * epochZxids + 5, to: 2 * epochZxids + 20 },
-  ]);
+  expect(termsAt(20)).toEqual([...earlier, { term: 2, from, to: 2 * epochZxids + 20 }]);
   expect(reads).toHaveLength(1);
 });

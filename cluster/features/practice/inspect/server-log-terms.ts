@@ -33,7 +33,7 @@ export class ServerLogTerms {
     const from = stored.findLast((range) => range.to >= first)?.to ?? first;
     const isGrowing =
       member.process.kind === 'up' && report.serving && epochOf(to) === report.term && from <= to;
-    const logTerms = mergeRanges(isGrowing ? [...stored, { from, to }] : stored)
+    const logTerms = sinceLastGap(mergeRanges(isGrowing ? [...stored, { from, to }] : stored))
       .slice(-logTermsMax)
       .map((range) => ({ term: epochOf(range.from), ...range }));
     return { ...member, report: { ...report, logTerms } };
@@ -52,4 +52,10 @@ export class ServerLogTerms {
     });
     return log.ranges;
   }
+}
+
+/** A snapshot from the leader leaves a gap in the log. The files before it can hold transactions that it has replaced. */
+function sinceLastGap(ranges: readonly IndexRange[]): readonly IndexRange[] {
+  const start = ranges.findLastIndex(({ from }) => from % epochZxids > 1);
+  return ranges.slice(Math.max(0, start));
 }
