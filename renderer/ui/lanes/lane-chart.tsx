@@ -54,6 +54,7 @@ export function LaneChart(props: {
   const scale = useMemo(() => ({ fromMs, toMs, width, rem }), [fromMs, toMs, width, rem]);
   useWheel(track, scale, zoom);
   const cursorMs = cursor?.atMs ?? null;
+  const hasCursor = cursorMs !== null && cursorMs >= fromMs && cursorMs <= toMs;
   return (
     <figure aria-label={props.label} className="flex grow gap-2 text-2xs">
       <div aria-hidden className="flex w-[clamp(4.5rem,11%,10rem)] shrink-0 flex-col pt-8.5">
@@ -67,12 +68,14 @@ export function LaneChart(props: {
         <div aria-hidden className="flex grow flex-col overflow-x-clip pt-8.5">
           <LaneAxis scale={scale} marks={data.marks} originMs={props.originMs} clock={clock} />
           <LaneRows scale={scale} {...data} />
-          {cursorMs !== null && cursorMs >= fromMs && cursorMs <= toMs && (
-            <span
-              className="absolute top-6 bottom-0 z-4 -ml-px w-0.5 bg-ink before:absolute before:-left-1 before:size-2.5 before:rounded-full before:bg-ink"
-              style={{ left: positionOf(scale, cursorMs) }}
-            />
-          )}
+          {/* The cursor stays mounted and moves by a transform, so that the lanes need no new layout. */}
+          <span
+            className="pointer-events-none absolute top-6 bottom-0 left-0 z-4 -ml-px w-0.5 bg-ink before:absolute before:-left-1 before:size-2.5 before:rounded-full before:bg-ink"
+            style={{
+              opacity: hasCursor ? 1 : 0,
+              transform: `translateX(${hasCursor ? positionOf(scale, cursorMs) : 0}px)`,
+            }}
+          />
         </div>
       </div>
       <TextForm data={data} clock={clock} />
@@ -85,6 +88,8 @@ function sliderProps(scale: Scale, { label, text, atMs, onSeek }: LaneCursor, zo
   const nowMs = Math.min(toMs, Math.max(fromMs, atMs ?? toMs));
   const timeOf = ({ clientX, currentTarget }: PointerEvent) =>
     timeAt(scale, clientX - currentTarget.getBoundingClientRect().left);
+  // The browser lays the page out in the task of a pointer event, so the rendering gets a task of its own.
+  const seekSoon = (targetMs: number) => setTimeout(() => onSeek(targetMs));
 
   function moveTo(targetMs: number): void {
     const beyondMs = Math.min(0, targetMs - fromMs) + Math.max(0, targetMs - toMs);
@@ -127,10 +132,10 @@ function sliderProps(scale: Scale, { label, text, atMs, onSeek }: LaneCursor, zo
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       const mark = (event.target as Element).closest('[data-mark]')?.getAttribute('data-mark');
-      onSeek(mark ? Number(mark) : timeOf(event));
+      seekSoon(mark ? Number(mark) : timeOf(event));
     },
     onPointerMove(event: PointerEvent) {
-      if (event.currentTarget.hasPointerCapture(event.pointerId)) onSeek(timeOf(event));
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) seekSoon(timeOf(event));
     },
   };
 }

@@ -36,7 +36,7 @@ export function EnsembleLanes(props: {
     return <Message kind="failed" title={t('lanes.failed')} detail={<FailureText failure={failure} />} />;
   if (!data || range === null) return <Message kind="waiting" title={t('app.loading')} />;
   return (
-    <div className="flex min-h-0 grow flex-col overflow-y-auto px-3 pt-1 pb-2">
+    <div className="flex min-h-0 grow flex-col overflow-y-auto px-3 pt-1 pb-2 contain-strict">
       <LaneChart
         label={t('lanes.title')}
         data={data}

@@ -1,5 +1,5 @@
 /** Reads the lanes of a failure or of the recent past, and keeps the range to which the user has zoomed. */
-import { startTransition, useEffect, useMemo, useState } from 'react';
+import { startTransition, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { FailureExplanation } from '../../../cluster/api/history/explanations.ts';
 import type { Lanes, TimeRange } from '../../../cluster/api/history/lanes.ts';
 import { selectIsPractice } from '../../store/selectors.ts';
@@ -48,7 +48,8 @@ export function useLanes(options: {
     { failure: id, fromMs: asked?.fromMs ?? warningMs, toMs: asked?.toMs ?? null, clients: 4 },
     { everyMs: isOpenEnded || period === 'failure' ? pollMs[period] : null, isEnabled },
   );
-  const lanes = useLastKnown(query.last?.value);
+  // A full response takes a frame to validate, and another one to draw.
+  const lanes = useDeferredValue(useLastKnown(query.last?.value));
   const reachesPresent = lanes === undefined || lanes.toMs >= lanes.recorded.toMs;
   if (reachesPresent !== isOpenEnded) setOpenEnded(reachesPresent);
   const lastEvent = useSelect(({ timeline }) => (isEnabled && period !== 'failure' ? timeline.last : 0));

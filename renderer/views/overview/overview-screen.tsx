@@ -1,5 +1,5 @@
 /** The Overview screen: the experiments, the ring, the account of a failure and the timeline. Live or in replay. */
-import { lazy, Suspense, useEffect } from 'react';
+import { lazy, Suspense, useDeferredValue, useEffect } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { lastInstance } from '../../store/connection.ts';
 import {
@@ -60,7 +60,8 @@ function Overview() {
   const isAboveTerminal = useSelect(({ frame }) => isDrill && frame.terminal !== null);
   // An unassisted drill withholds the link states, so its ring would only repeat the table.
   const isUnassisted = useSelect(selectIsUnassisted);
-  const pastMs = replay.atMs === null ? null : (replay.shownAtMs ?? replay.atMs);
+  // The start and the end of a replay replace two panels, which takes too long for the task that draws the ring.
+  const pastMs = useDeferredValue(replay.atMs === null ? null : (replay.shownAtMs ?? replay.atMs));
   const hasRing = pastMs !== null || !(isUnassisted || isAboveTerminal);
   const liveAside = isPractice ? <OutcomePanel {...account} /> : isDrill && <LazyWorkloadPanel />;
   return (
