@@ -146,13 +146,15 @@ it('restores the full tree after confirmation and backs up the previous state', 
   expect(refused).toMatchObject({ ok: false, error: { facts: { reason: 'notConfirmed' } } });
   const { id } = await unwrap(backups.restorer.plan(request));
   let writes = 0;
-  const backgroundWrites = (async () => {
+  const writeUntilStopped = async () => {
     while ((await client.setData({ path: '/kept', data: encodeUtf8(`new ${writes}`) })).ok) {
       writes += 1;
       // The pause leaves CPU time for the restore.
       await sleep(5);
     }
-  })();
+  };
+  // On a busy machine, one writer completes only a few requests before the members stop.
+  const backgroundWrites = Promise.all(Array.from({ length: 4 }, writeUntilStopped));
   const { before, beforeZxid, zxid } = await unwrap(backups.restorer.restore({ ...request, confirm: id }));
   await backgroundWrites;
   expect(writes).toBeGreaterThan(10);
