@@ -265,6 +265,20 @@ it('reports each request of a traced connection, and loses the reply to the firs
   expect(connection.toClient(Uint8Array.of(0))).toBe(0);
 });
 
+it('loses no reply to a refused write, and follows nothing after a lost reply', () => {
+  const { connection, exchange, send, deliver, state } = connect();
+  exchange({ kind: 'exists', path: '/a', watch: true }, { kind: 'error', error: 'noNode' });
+  connection.gate = { isTraced: false, withholds: ({ writtenPaths }) => writtenPaths.length > 0 };
+  exchange(remove, { kind: 'error', error: 'noNode' });
+  expect(state()).toMatchObject({ lostReply: null, watchChanges: [['/a', watchBits.creation]] });
+  const reply = encodeReply({ xid: send(remove), zxid: zxid(1), response: { kind: 'deleted' } });
+  deliver(
+    'toClient',
+    Uint8Array.of(...reply, ...encodeWatchEvent({ kind: 'nodeCreated', path: '/a' }, null)),
+  );
+  expect(state()).toMatchObject({ lostReply: expect.any(Uint8Array), watchChanges: [] });
+});
+
 it('marks a watch that the client has checked, until it is set again', () => {
   const { exchange, state } = connect();
   const watch = () => exchange({ kind: 'addWatch', path: '/a', mode: 'persistent' }, { kind: 'watchAdded' });
