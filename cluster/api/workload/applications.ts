@@ -9,7 +9,7 @@ export function isApplication(profile: string): profile is ApplicationName {
   return applicationName.safeParse(profile).success;
 }
 
-/** The znode below which the application keeps all its state. */
+/** Returns the root znode of the application that a workload profile runs. */
 export const applicationRoot = (profile: string): string => `/muster-${profile}`;
 
 export const applicationTitles = { kafka: 'Kafka 3.9.1', hdfs: 'HDFS 3.4.1' } as const;

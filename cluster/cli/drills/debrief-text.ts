@@ -26,7 +26,7 @@ function takeawayLines({ title, lead, excerpt, detail }: Takeaway): readonly Lin
     .map((text, index) => [index === 0 ? title : '', text]);
 }
 
-/** What happened and the decisive clue, for a run that is still being verified. */
+/** Formats the cause and the decisive clue of a run whose verification is in progress. */
 export function provisionalDebrief(report: DrillReport, language: Language): string {
   const takeaways = incidentTakeaways(report, { language, labels: reportLabels[language] });
   return paragraphs([hangingLines(takeaways.flatMap(takeawayLines))]);

@@ -153,7 +153,7 @@ it('restores the full tree after confirmation and backs up the previous state', 
       await sleep(5);
     }
   };
-  // On a busy machine, one writer completes only a few requests before the members stop.
+  // Concurrent writers are needed to complete more than ten writes before the restore stops the members.
   const backgroundWrites = Promise.all(Array.from({ length: 4 }, writeUntilStopped));
   const { before, beforeZxid, zxid } = await unwrap(backups.restorer.restore({ ...request, confirm: id }));
   await backgroundWrites;

@@ -68,7 +68,7 @@ export function LaneChart(props: {
         <div aria-hidden className="flex grow flex-col overflow-x-clip pt-8.5">
           <LaneAxis scale={scale} marks={data.marks} originMs={props.originMs} clock={clock} />
           <LaneRows scale={scale} {...data} />
-          {/* The cursor stays mounted and moves by a transform, so that the lanes need no new layout. */}
+          {/* The cursor is always mounted and is positioned with a transform, which avoids a reflow. */}
           <span
             className="pointer-events-none absolute top-6 bottom-0 left-0 z-4 -ml-px w-0.5 bg-ink before:absolute before:-left-1 before:size-2.5 before:rounded-full before:bg-ink"
             style={{
@@ -88,7 +88,7 @@ function sliderProps(scale: Scale, { label, text, atMs, onSeek }: LaneCursor, zo
   const nowMs = Math.min(toMs, Math.max(fromMs, atMs ?? toMs));
   const timeOf = ({ clientX, currentTarget }: PointerEvent) =>
     timeAt(scale, clientX - currentTarget.getBoundingClientRect().left);
-  // The browser lays the page out in the task of a pointer event, so the rendering gets a task of its own.
+  // A pointer event forces a reflow. The seek is deferred so that rendering runs in a separate task.
   const seekSoon = (targetMs: number) => setTimeout(() => onSeek(targetMs));
 
   function moveTo(targetMs: number): void {

@@ -91,7 +91,7 @@ export function Frame() {
             )}
             <ScreenTabs />
           </ErrorBoundary>
-          {/* Text for screen readers is positioned absolutely. Without `relative`, it would make the window scroll. */}
+          {/* `relative` keeps absolutely positioned screen reader text from overflowing the window. */}
           <main
             ref={main}
             id="main"

@@ -48,7 +48,7 @@ export function useLanes(options: {
     { failure: id, fromMs: asked?.fromMs ?? warningMs, toMs: asked?.toMs ?? null, clients: 4 },
     { everyMs: isOpenEnded || period === 'failure' ? pollMs[period] : null, isEnabled },
   );
-  // A full response takes a frame to validate, and another one to draw.
+  // Rendering is deferred so that it does not run in the same task as the validation of a large response.
   const lanes = useDeferredValue(useLastKnown(query.last?.value));
   const reachesPresent = lanes === undefined || lanes.toMs >= lanes.recorded.toMs;
   if (reachesPresent !== isOpenEnded) setOpenEnded(reachesPresent);

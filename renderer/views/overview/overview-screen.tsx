@@ -60,7 +60,7 @@ function Overview() {
   const isAboveTerminal = useSelect(({ frame }) => isDrill && frame.terminal !== null);
   // An unassisted drill withholds the link states, so its ring would only repeat the table.
   const isUnassisted = useSelect(selectIsUnassisted);
-  // The start and the end of a replay replace two panels, which takes too long for the task that draws the ring.
+  // Entering or leaving a replay replaces two panels. That update is deferred to avoid a long task.
   const pastMs = useDeferredValue(replay.atMs === null ? null : (replay.shownAtMs ?? replay.atMs));
   const hasRing = pastMs !== null || !(isUnassisted || isAboveTerminal);
   const liveAside = isPractice ? <OutcomePanel {...account} /> : isDrill && <LazyWorkloadPanel />;

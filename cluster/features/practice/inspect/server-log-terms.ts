@@ -54,7 +54,7 @@ export class ServerLogTerms {
   }
 }
 
-/** A snapshot from the leader leaves a gap in the log. The files before it can hold transactions that it has replaced. */
+/** SNAP synchronization leaves a gap in the log. Older log files can still contain discarded transactions. */
 function sinceLastGap(ranges: readonly IndexRange[]): readonly IndexRange[] {
   const start = ranges.findLastIndex(({ from }) => from % epochZxids > 1);
   return ranges.slice(Math.max(0, start));

@@ -17,7 +17,7 @@ import { reportAgeMaxMs } from '../health/context.ts';
 const gapMsMin = 2_500;
 /** A leader that has work and commits nothing for this long has stopped, although it has a quorum. */
 const stallMsMin = 1_000;
-/** A member that lags and stores or applies nothing for this long is not catching up. */
+/** A lagging member is reported as impaired if it makes no progress for this duration. */
 const progressMsMax = 2_000;
 
 const absent: ReadonlySet<MemberState['state']> = new Set(['down', 'starting', 'paused']);
@@ -28,7 +28,7 @@ export class LocalLanes {
   readonly #isSuspended: (pid: number) => boolean;
   /** The members that have been away, with the leader's commit index at their return. Null until they follow it. */
   readonly #returning = new Map<number, number | null>();
-  /** The last entry that each member has stored and applied, and since when. */
+  /** The highest index that each member has both persisted and applied, and the time of its last change. */
   readonly #progress = new Map<number, { readonly position: number | null; readonly sinceMs: number }>();
   /** The position at which the leader has had uncommitted work since `sinceMs`. */
   #pending: { readonly position: string; readonly sinceMs: number } | null = null;
