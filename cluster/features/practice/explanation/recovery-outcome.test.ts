@@ -85,6 +85,19 @@ describe('a lost ephemeral znode', () => {
     },
   );
 
+  it.each(['/muster-kafka/controller', '/muster-hdfs'])(
+    'is outstanding for a client that also watches %s of a stopped application',
+    async (watched) => {
+      const scene = create(connect(new Scene(), 1, { [watched]: 'change' }), 1, '/app/a');
+      expect(await expire(scene, 1)).toContain('ephemeral /app/a');
+    },
+  );
+
+  it('keeps the session of a connected client that watches only a stopped application', () => {
+    const scene = connect(new Scene(), 1, { '/muster-kafka': 'creation' }).run(1);
+    expect(check(scene).present.sessions).toBe(1);
+  });
+
   it('is not held against a client that is cut off, another subtree or a dismissed failure', async () => {
     const scene = create(connect(new Scene(), 1), 1, '/a/b');
     const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '/a/b' });

@@ -1,21 +1,24 @@
-/** Muster ends Kafka and HDFS with SIGKILL when their workload stops. The expiry of their sessions is no failure. */
+/** Excludes the sessions of a stopped Kafka or HDFS workload from failure reports. Muster stops both with SIGKILL. */
 
 import { applicationName, applicationRoot } from '../../../api/workload/applications.ts';
 import type { WorkloadView } from '../../../api/workload/workload.ts';
 import { isWithin } from '../../../base/path.ts';
-import type { SessionHistory } from '../client-history/session-history.ts';
+import type { ObservedSession, SessionHistory } from '../client-history/session-history.ts';
 
-/** Records the disconnected sessions of each application that is not running as closed. */
+/** Marks a disconnected session as closed if all its watches and ephemeral znodes belong to a stopped application. */
 export function closeStoppedApplications(sessions: SessionHistory, { state, request }: WorkloadView): void {
   const running = state === 'running' ? request?.profile : null;
   const roots = applicationName.options.filter((name) => name !== running).map(applicationRoot);
+  const isStoppedPath = (path: string) => roots.some((root) => isWithin(path, root));
+  const isStopped = ({ id, watched }: ObservedSession) => {
+    // Checking one path first avoids copying the paths of unrelated sessions at every update.
+    const [first = sessions.ephemerals.pathsOf(id, 1)[0]] = watched.keys();
+    if (first === undefined || !isStoppedPath(first)) return false;
+    return [...watched.keys(), ...sessions.ephemerals.pathsOf(id)].every(isStoppedPath);
+  };
   const ends = sessions.live.flatMap((session) => {
     const atMs = session.connection.closedAtMs;
-    if (atMs === null) return [];
-    // These applications use only their own subtree, so one path identifies a session.
-    const [path = sessions.ephemerals.pathsOf(session.id)[0]] = session.watched.keys();
-    const isStopped = path !== undefined && roots.some((root) => isWithin(path, root));
-    return isStopped ? ({ session, kind: 'closed', atMs } as const) : [];
+    return atMs !== null && isStopped(session) ? ({ session, kind: 'closed', atMs } as const) : [];
   });
   if (ends.length > 0) sessions.end(ends);
 }
