@@ -28,7 +28,7 @@ export const repairMessages = defineMessages('repair', {
   undoneLabel: 'undid the fault',
 
   done: '{actor} {action}.',
-  unaided: 'The ensemble recovered by itself after {duration}.',
+  noneObserved: 'The ensemble was healthy after {duration}. No repair was observed.',
   doneAfter: '{actor} {action} after {duration}.',
   ended: 'The fault "{fault}" no longer has an effect.',
 

@@ -29,7 +29,7 @@ export const repair: Translation<typeof repairMessages> = {
   undoneLabel: '撤销了故障',
 
   done: '{actor}{action}。',
-  unaided: '{duration}后，集群自行恢复。',
+  noneObserved: '{duration}后集群恢复健康，未观察到修复操作。',
   doneAfter: '{duration}后，{actor}{action}。',
   ended: '“{fault}”故障已无影响。',
 

@@ -215,7 +215,7 @@ export class Failure {
           sessionsLost: this.clients.ended.length,
           losses: [...losses, ...this.clients.lossTexts, ...missing],
           workload: now.workload,
-          repair: summarizeRepairs(this.repairs.events, atMs) ?? this.#describeUnaidedRecovery(),
+          repair: summarizeRepairs(this.repairs.events, atMs) ?? this.#describeEndWithoutRepair(),
           timeToHealth: this.timeToHealth,
           comparison: now.comparison,
         },
@@ -235,11 +235,11 @@ export class Failure {
     };
   }
 
-  /** For example, a member that restarts with a corrupt log gets the entries from the leader. */
-  #describeUnaidedRecovery(): DisplayText | null {
+  /** Describes a member failure that has ended without data loss and without an observed repair. */
+  #describeEndWithoutRepair(): DisplayText | null {
     const hitMembers = this.#causes.some(({ members }) => members.length > 0);
     if (this.endedAtMs === null || !hitMembers || this.#losses > 0) return null;
-    return repairMessages.unaided({ duration: durationText(this.endedAtMs - this.atMs) });
+    return repairMessages.noneObserved({ duration: durationText(this.endedAtMs - this.atMs) });
   }
 
   #orderedEvents(): readonly AccountEvent[] {

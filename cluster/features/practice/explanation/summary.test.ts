@@ -86,9 +86,24 @@ describe('the summary of a failure', () => {
     expect(String(summaryOf(scene)?.repair)).toBe(expected);
   });
 
-  it('says when the ensemble has recovered without a repair', () => {
+  it('says when a member failure has ended without an observed repair', () => {
     const scene = new Scene().fault(slowDisk, 2).run(2).fault(slowDisk, 2, 'healed', 'resolved').run(2);
-    expect(String(summaryOf(scene)?.repair)).toMatch(/^The ensemble recovered by itself after \d s\.$/);
+    expect(String(summaryOf(scene)?.repair)).toMatch(
+      /^The ensemble was healthy after \d s\. No repair was observed\.$/,
+    );
+  });
+
+  it('reports no recovery of the ensemble after a loss, or after a failure of a client', async () => {
+    const lossy = new Scene().client(1, 2).fault(slowDisk, 2).run(1);
+    lossy.write([{ session: 1, counter: 1, kind: 'createEphemeral', path: '/a' }]);
+    await lossy.client(1, 2, { closedAtMs: lossy.nowMs }).expire([1]);
+    lossy.fault(slowDisk, 2, 'healed', 'resolved');
+    const idle = new Scene().client(1, 2).run(1);
+    await idle.client(1, 2, { closedAtMs: idle.nowMs }).expire([1]);
+    for (const scene of [lossy, idle]) {
+      await scene.settle();
+      expect(scene.account).toMatchObject({ endedAtMs: expect.any(Number), summary: { repair: null } });
+    }
   });
 
   it('compares a repair by hand with one of the same causes by the autopilot', () => {
