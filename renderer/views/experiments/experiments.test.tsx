@@ -169,6 +169,9 @@ describe('the experiments', () => {
       { name: 'workload.stop' },
       { name: 'workload.start', input: { profile: 'iot' } },
     ]);
+    server.responses.set('jars.read', { state: 'missing', files: 0 });
+    choose('hdfs');
+    expect(await screen.findByRole('button', { name: 'Download' })).toBeTruthy();
   });
 
   it('start no traffic for the experiment on locks', async () => {

@@ -13,7 +13,11 @@ beforeEach(() => {
   scripted = new ScriptedConsole();
 });
 
-async function open(change: { readonly unassisted?: true } = {}, positions = {}): Promise<void> {
+async function open(
+  change: { readonly unassisted?: true } = {},
+  positions = {},
+  staleTerms = [{ term: 2, from: 1, to: 103 }],
+): Promise<void> {
   const current = {
     last: 900,
     persisted: 900,
@@ -25,7 +29,7 @@ async function open(change: { readonly unassisted?: true } = {}, positions = {})
       { term: 3, from: 101, to: 900 },
     ],
   };
-  const stale = { commit: 100, logTerms: [{ term: 2, from: 1, to: 103 }] };
+  const stale = { commit: 100, logTerms: staleTerms };
   const members = scripted.server.ensemble.members.map((member) => ({
     ...member,
     report: member.report && { ...member.report, ...(member.id === 3 ? stale : current) },
@@ -66,6 +70,11 @@ it.each([
 ])('says what a member with a complete log has yet to do: %o', async (positions, note) => {
   await open({}, positions);
   expect(screen.getAllByText(note)).toHaveLength(2);
+});
+
+it('marks the entries that precede the start of a log', async () => {
+  await open({}, {}, [{ term: 3, from: 899, to: 900 }]);
+  expect(screen.getAllByTitle(/in a snapshot/).length).toBeGreaterThan(0);
 });
 
 it('is withheld in an unassisted drill', async () => {

@@ -131,6 +131,17 @@ describe('the lanes of the members and the writes', () => {
     );
   });
 
+  it('show a member that receives a snapshot as catching up, although its index does not change', () => {
+    const reasons = [{ kind: 'memberLagging', member: 2, behind: 500, sinceMs: 0 } as const];
+    const followers = [{ id: 2, match: 0, next: 1, silentMs: 0, mode: 'snapshot' as const }];
+    const scene = healthy();
+    const members = scene.view.members.map((it) =>
+      it.id === 1 && it.report ? { ...it, report: { ...it.report, followers } } : it,
+    );
+    scene.view = { ...scene.view, members, health: { ...scene.view.health, reasons } };
+    expect(scene.run(5).lanes().members[1]).toBe('0 follower 2, 1000 follower 2 catchingUp');
+  });
+
   it('reveal neither a cut, a suspension, a mark nor a client during a drill', () => {
     const scene = isolateLeader(healthy({ isDrill: true }).client(1, 1).run(1));
     scene.suspendedPid = 7;
