@@ -131,6 +131,16 @@ describe('the lanes of the members and the writes', () => {
     );
   });
 
+  it('show a restarted member as impaired if it makes no progress', () => {
+    const scene = healthy()
+      .set([ledIn(2), down, following(1, 2)], 'degraded')
+      .run(1);
+    const stuck = { report: { ...following(1, 2).report, commit: 0 } };
+    const leader = { report: { ...ledIn(2).report, commit: 500 } };
+    scene.set([leader, stuck, following(1, 2)], 'degraded').run(5);
+    expect(scene.lanes().members[1]).toMatch(/down, \d+ follower 2 catchingUp, \d+ follower 2 impaired$/);
+  });
+
   it('show a member that receives a snapshot as catching up, although its index does not change', () => {
     const reasons = [{ kind: 'memberLagging', member: 2, behind: 500, sinceMs: 0 } as const];
     const followers = [{ id: 2, match: 0, next: 1, silentMs: 0, mode: 'snapshot' as const }];
