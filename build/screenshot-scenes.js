@@ -107,15 +107,6 @@ export const scenes = {
     },
   },
   watches: { hash: '#/sessions?watches=' },
-  // The charts need a minute of samples.
-  metrics: { hash: '#/metrics', prepare: (page) => page.waitForTimeout(60_000) },
-  faults: {
-    hash: '#/faults',
-    prepare: async (page) => {
-      await page.locator('[data-kind="slowDisk"]').click();
-      await page.waitForTimeout(1_000);
-    },
-  },
   drills: { hash: '#/drills' },
   lesson: { hash: '#/lab/data-directory/course' },
   catalogue: { hash: '#/drills/catalogue' },
@@ -176,9 +167,37 @@ export const scenes = {
   words: { hash: '#/connect/words' },
   settings: { hash: '#/settings' },
   // Scenes that inject faults come last, so that they do not affect the others.
+  metrics: {
+    hash: '#/metrics',
+    // The charts need a minute of samples.
+    prepare: async (page, muster) => {
+      await page.waitForTimeout(30_000);
+      await muster('fault', 'inject', 'pause', 'majority', '--for', '4s');
+      await page.waitForTimeout(30_000);
+    },
+  },
+  faults: {
+    hash: '#/faults',
+    prepare: async (page, muster) => {
+      await page.locator('[data-kind="slowDisk"]').click();
+      await muster('heal');
+      await muster('fault', 'inject', 'slowDisk', 'follower');
+      await page.waitForTimeout(8_000);
+    },
+  },
+  remoteFailure: {
+    hash: '#/connect',
+    prepare: async (page, muster) => {
+      await muster('heal');
+      await scenes['remote']?.prepare?.(page, muster);
+      await muster('fault', 'inject', 'kill', 'majority', '--for', '5s');
+      await page.waitForTimeout(12_000);
+    },
+  },
   isolation: {
     hash: '#/overview',
     prepare: async (page, muster) => {
+      await muster('heal');
       await page.locator('main section button').nth(1).click();
       await page.waitForTimeout(7_000);
       await muster('heal');

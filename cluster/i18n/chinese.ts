@@ -48,6 +48,7 @@ import { membershipPlan } from './messages/membership-plan.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { nextStart } from './messages/next-start.zh.ts';
 import { nextStep } from './messages/next-step.zh.ts';
+import { opening } from './messages/opening.zh.ts';
 import { plan, planCheck } from './messages/plan.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { rehearsal } from './messages/rehearsal.zh.ts';
@@ -125,6 +126,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   java,
   jobs,
   lanes,
+  opening,
   logNote,
   member,
   membership,

@@ -33,3 +33,20 @@ it('reports once that a cluster can lose no more servers, until it has a spare a
   ]);
   expect([next('healthy', 3, 1), next('degraded', 2, 0)].flat()).toEqual(['noTolerance']);
 });
+
+it('reports each loss of data once, although every server works', () => {
+  const notices = new OutageNotices();
+  const next = (atMs: number, isRestore: boolean) => {
+    const dataLoss = { atMs, measure: 'zxid', from: '0x9', to: '0x1', isRestore } as const;
+    const health = { level: 'degraded', working: 3, total: 3, tolerance: 1, sinceMs: 0, dataLoss } as const;
+    const cluster = {
+      id: 'a',
+      name: 'a',
+      environment: 'production',
+      address: '',
+      checkedAtMs: 9_000,
+    } as const;
+    return notices.next([{ ...cluster, health }]).map(({ problem }) => problem);
+  };
+  expect([next(1, false), next(1, false), next(2, true)]).toEqual([['dataLost'], [], ['dataRestored']]);
+});

@@ -10,8 +10,10 @@ export class OutageNotices {
   #outages = new Set<string>();
   /** The clusters that have been reported as unable to lose another server. */
   #atLimit = new Set<string>();
+  /** The time of the last loss of data that has been reported for each cluster. */
+  #lossesAtMs = new Map<string, number | undefined>();
 
-  /** Returns each outage once, and each loss of the last spare server. An unknown state ends neither. */
+  /** Returns each outage and each loss of data once, and each loss of the last spare server. An unknown state ends neither. */
   next(clusters: readonly MonitoredCluster[]) {
     const keep = (notified: ReadonlySet<string>, lasts: (health: MonitoredCluster['health']) => boolean) =>
       new Set(clusters.filter(({ id, health }) => notified.has(id) && lasts(health)).map(({ id }) => id));
@@ -20,7 +22,13 @@ export class OutageNotices {
       this.#atLimit,
       ({ level, tolerance }) => level !== 'healthy' && (tolerance ?? 0) === 0,
     );
-    return clusters.flatMap(({ id, name, health, checkedAtMs }) => {
+    const losses = clusters.flatMap(({ id, name, health: { dataLoss } }) =>
+      dataLoss === undefined || dataLoss.atMs === this.#lossesAtMs.get(id)
+        ? []
+        : { id, name, problem: dataLoss.isRestore ? ('dataRestored' as const) : ('dataLost' as const) },
+    );
+    this.#lossesAtMs = new Map(clusters.map(({ id, health }) => [id, health.dataLoss?.atMs]));
+    const problems = clusters.flatMap(({ id, name, health, checkedAtMs }) => {
       const problem = problemOf(health);
       const notified = problem === 'noTolerance' ? this.#atLimit : this.#outages;
       if (problem === null || notified.has(id) || (checkedAtMs ?? 0) - health.sinceMs < confirmationMs)
@@ -28,6 +36,8 @@ export class OutageNotices {
       notified.add(id);
       return { id, name, problem };
     });
+    // A notification replaces the previous one of its cluster, so the worst comes last.
+    return [...problems, ...losses];
   }
 }
 

@@ -1,7 +1,7 @@
 /** The latest ensemble view and the most recent leader change. */
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Action } from './action.ts';
-import { hasSameLeadership } from './leader-term.ts';
+import { hasSameLeadership, leaderTerm } from './leader-term.ts';
 import { share } from './share.ts';
 
 export interface EnsembleState {
@@ -10,6 +10,8 @@ export interface EnsembleState {
   readonly seenAtMs: number;
   /** When the leader or term last changed; null if no change has been observed. */
   readonly leaderChangedAtMs: number | null;
+  /** The last leader and its term, also while there is none. */
+  readonly leadership: string | null;
   readonly previousLeader: number | null;
 }
 
@@ -17,6 +19,7 @@ export const initialEnsemble: EnsembleState = {
   view: null,
   seenAtMs: 0,
   leaderChangedAtMs: null,
+  leadership: null,
   previousLeader: null,
 };
 
@@ -26,10 +29,14 @@ export function reduceEnsemble(state: EnsembleState, action: Action): EnsembleSt
   const before = state.view;
   const ensemble = share(before, action.ensemble);
   const changed = before !== null && !hasSameLeadership(before, ensemble);
+  const leadership =
+    ensemble.leader === null ? state.leadership : `${ensemble.leader} ${leaderTerm(ensemble)}`;
   return {
     view: ensemble,
     seenAtMs: atMs,
-    leaderChangedAtMs: changed ? atMs : state.leaderChangedAtMs,
+    leadership,
+    // A leader that only regains its quorum was not elected.
+    leaderChangedAtMs: changed && leadership !== state.leadership ? atMs : state.leaderChangedAtMs,
     previousLeader: changed ? before.leader : state.previousLeader,
   };
 }

@@ -14,7 +14,8 @@ export interface ChartLine {
 /** A shaded interval, such as a fault. With zero duration it is a vertical line, such as an election. */
 export interface ChartBand {
   readonly label: string;
-  readonly token: string;
+  /** Null for a band that is not drawn, and is only named on hover. */
+  readonly token: string | null;
   readonly fromMs: number;
   readonly toMs: number;
 }

@@ -97,7 +97,7 @@ function drawBands(chart: UPlot, bands: readonly ChartBand[], color: TokenColor)
   for (const { token, label, fromMs, toMs } of bands) {
     const left = Math.max(bbox.left, chart.valToPos(fromMs, 'x', true));
     const right = Math.min(bbox.left + bbox.width, chart.valToPos(toMs, 'x', true));
-    if (right < left) continue;
+    if (token === null || right < left) continue;
     ctx.fillStyle = color(token);
     ctx.fillRect(left, bbox.top, Math.max(scale, right - left), bbox.height);
     // Labels that do not fit appear in the legend on hover.

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { znodePath } from '../tree/znode.ts';
-import { repairActor } from './lanes.ts';
+import { accountOpening, repairActor } from './lanes.ts';
 import { observedClient, outstandingItem, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
 
@@ -116,6 +116,8 @@ export type TimeToHealth = z.infer<typeof timeToHealth>;
 
 /** What the account shows first. */
 const failureSummary = z.object({
+  /** It is absent in older recordings. */
+  opening: accountOpening.optional(),
   /** One short sentence that names what failed. */
   headline: displayText,
   /** The total time in which no write could be committed. It grows while `isOngoing`. */

@@ -49,6 +49,8 @@ const clientSpan = span.extend({
   state: z.enum(['served', 'waiting', 'expired', 'unknown']),
   /** A waiting client has kept its connection, and only a response was late. */
   isSlow: z.literal(true).optional(),
+  /** A waiting client has kept its connection, but has sent nothing until its session expired. */
+  isSilent: z.literal(true).optional(),
   /** The number of the lane's clients that are in this state. A group shows the worst state of its live clients. */
   count: z.number(),
   /** The member of a served client. Null in a group. */
@@ -88,10 +90,32 @@ const laneMark = z.object({
   text: displayText,
   /** Null unless the mark is a repair whose actor is known. */
   by: repairActor.nullable(),
+  /** The decimal ids of the first sessions of an expiry. */
+  sessions: z.array(z.string()).readonly().optional(),
   /** The indexes that a truncation has removed, both inclusive. */
   entries: z.object({ from: z.number(), to: z.number() }).optional(),
 });
 export type LaneMark = z.infer<typeof laneMark>;
+
+/** The kinds of consequences, the worst first: data lost or diverged, a lock or a session lost, writes stopped, and any other. */
+export const severities = ['data', 'session', 'writes', 'degraded'] as const;
+
+/** The first lines of the account of a failure. */
+export const accountOpening = z.object({
+  severity: z.enum(severities),
+  /** The worst consequence that was observed. */
+  headline: displayText,
+  reason: displayText,
+  /** Whether the failure is over, and all the work that remains. */
+  state: displayText,
+  /** No work remains. */
+  isResolved: z.boolean(),
+  /** The losses of data, locks and sessions that the headline does not state. */
+  otherLosses: z.array(displayText).readonly(),
+  /** The start of the present stop of the writes, or null. */
+  stoppedAtMs: z.number().nullable(),
+});
+export type AccountOpening = z.infer<typeof accountOpening>;
 
 export const lanes = timeRange.extend({
   /** The range of time for which lanes are kept. It ends at the present. */
@@ -99,7 +123,16 @@ export const lanes = timeRange.extend({
   /** It is absent in older reports. */
   engine: z.enum(engineNames).optional(),
   /** The latest failure that the states alone show, in a drill or on a connection. `toMs` is null while it lasts. */
-  observed: z.object({ fromMs: z.number(), toMs: z.number().nullable(), headline: displayText }).optional(),
+  observed: z
+    .object({
+      fromMs: z.number(),
+      toMs: z.number().nullable(),
+      /** What has happened to the members. */
+      headline: displayText,
+      /** It is absent in older reports. */
+      opening: accountOpening.optional(),
+    })
+    .optional(),
   writes: z.array(writeSpan).readonly(),
   members: z.array(z.object({ member: z.number(), spans: z.array(memberSpan).readonly() })).readonly(),
   /** The worst affected client comes first, and the groups come last. A remote ensemble has none. */

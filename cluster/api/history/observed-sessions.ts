@@ -51,8 +51,10 @@ const memberClients = z.object({
   total: z.number(),
   /** The number of clients that are disconnected or wait for a response. */
   unserved: z.number(),
-  /** The first of the clients. */
-  clients: z.array(observedClient.extend({ isServed: z.boolean() })).readonly(),
+  /** The first of the clients. One that `isSlow` has kept its connection, and waits only for a response. */
+  clients: z
+    .array(observedClient.extend({ isServed: z.boolean(), isSlow: z.boolean().optional() }))
+    .readonly(),
 });
 export type MemberClients = z.infer<typeof memberClients>;
 

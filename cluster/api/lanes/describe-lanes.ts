@@ -1,4 +1,5 @@
 /** Gives the states of the lanes their styles and words. */
+import { durationText } from '#base/duration-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { laneMessages as messages } from '#i18n/messages/lanes.en.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -66,16 +67,27 @@ export function describeLanes(lanes: Lanes, wording: Wording, shown: TimeRange =
   );
   return {
     lanes: [lane('writes', messages.writes, describeWrites(lanes)), ...members, ...clients],
-    marks: lanes.marks.map(
-      (mark): Mark => ({
-        kind: markKindOf(mark),
-        atMs: mark.atMs,
-        label: localize(mark.label),
-        text: localize(mark.text),
-      }),
-    ),
+    marks: lanes.marks
+      .filter((mark) => !isOnOwnLanes(mark, lanes))
+      .map(
+        (mark): Mark => ({
+          kind: markKindOf(mark),
+          atMs: mark.atMs,
+          label: localize(mark.label),
+          text: localize(mark.text),
+        }),
+      ),
     localize,
   };
+}
+
+/** The lane of a client shows its expiry, so a mark remains only for the clients that share a lane. */
+function isOnOwnLanes({ sessions }: LaneMark, { clients }: Lanes): boolean {
+  const own = clients.flatMap((lane) => [
+    lane.session,
+    ...(lane.laterSessions ?? []).map((it) => it.session),
+  ]);
+  return sessions?.every((session) => own.includes(session)) === true;
 }
 
 export const markKindOf = ({ kind, by }: LaneMark): MarkKind => (by === 'autopilot' ? by : kind);
@@ -198,20 +210,55 @@ function describeClient(lane: ClientLane, lanes: Lanes): readonly Described[] {
   const shown = waits.filter(
     (wait) => wait === worst || isInStop(wait) || !isSlowRequest(wait) || !wait.spans[0]?.lock?.isHeld,
   );
-  return withInterruptions(lane.spans, shown, {
-    span: (span) => describeService(lane, span),
-    interruption(wait) {
-      const isSlow = isSlowRequest(wait);
-      const style = isSlow ? 'slow' : isBounded(wait) ? 'bounded' : 'stopped';
-      const duration = boundsText(wait);
-      const label = (isSlow ? messages.slowFor : messages.unservedFor)({ duration });
-      return { style, label, shortLabel: duration, isLongestWait: wait === worst };
-    },
-  });
+  const covered = new Set(shown.flatMap(({ spans }) => spans));
+  return [
+    ...lane.spans.filter((span) => !covered.has(span)).map((span) => at(span, describeService(lane, span))),
+    ...shown.flatMap((wait) => describeWait(wait, { isLongestWait: wait === worst })),
+  ];
+}
+
+/** An expiry divides a wait, so that it is seen after the silence or the disconnection that has caused it. */
+function describeWait(
+  wait: Interruption<ClientSpan>,
+  rank: Pick<Look, 'isLongestWait'>,
+): readonly Described[] {
+  const { spans } = wait;
+  const isSlow = isSlowRequest(wait);
+  const style = isSlow ? 'slow' : isBounded(wait) ? 'bounded' : 'stopped';
+  const duration = boundsText(wait);
+  const label = (isSlow ? messages.slowFor : messages.unservedFor)({ duration });
+  const expiredAtMs = spans.find(({ state }) => state === 'expired')?.fromMs;
+  const silentMs = (expiredAtMs ?? wait.toMs) - wait.fromMs;
+  const silence = spans.some(({ isSilent }) => isSilent)
+    ? messages.silentFor({ duration: durationText(silentMs) })
+    : null;
+  if (expiredAtMs === undefined) {
+    if (silence !== null) return [at(wait, { style, label: silence })];
+    const lock = spans.every((span) => span.lock?.isHeld) ? spans[0]?.lock : null;
+    if (!lock) return [at(wait, { ...rank, style, label, shortLabel: duration })];
+    const both = messages.both({ first: messages.holds(lock), second: label });
+    return [at(wait, { ...rank, style: 'heldUnserved', icon: 'lock', label: both, shortLabel: label })];
+  }
+  const before = { fromMs: wait.fromMs, toMs: expiredAtMs };
+  const cause = silence ?? messages.noService;
+  const expiry = messages.expiry({ count: 1 });
+  return [
+    at(before, { style, label: cause }),
+    at(
+      { fromMs: expiredAtMs, toMs: wait.toMs },
+      {
+        ...rank,
+        style: 'down',
+        icon: 'clock',
+        label: messages.both({ first: expiry, second: label }),
+        shortLabel: expiry,
+      },
+    ),
+  ].filter(({ fromMs, toMs }) => fromMs < toMs);
 }
 
 function describeService(lane: ClientLane, { state, count, member, lock, fromMs }: ClientSpan): Look {
-  if (state === 'expired') return { style: 'down', icon: 'cross', label: messages.expiry({ count }) };
+  if (state === 'expired') return { style: 'down', icon: 'clock', label: messages.expiry({ count }) };
   if (state === 'unknown') return unknown;
   const served = member === null ? messages.served : messages.servedBy({ member });
   const look: Look = lock?.isHeld

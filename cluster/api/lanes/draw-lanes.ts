@@ -73,9 +73,17 @@ export function drawLegend<Element>(
   const used = new Set(lanes.flatMap(({ spans }) => spans.map(({ style }) => style)));
   return (Object.keys(spanStyles) as SpanStyle[])
     .filter((style) => used.has(style))
-    .map((style) =>
-      h('span', { key: style }, h('i', { className: `ln-${style}` }), localize(spanStyles[style].meaning)),
-    );
+    .map((style) => {
+      const look = spanStyles[style];
+      // The edge of the sample shows the colour that a narrow span takes.
+      const edge = 'solid' in look ? { borderLeft: `3px solid var(--${look.solid})` } : {};
+      return h(
+        'span',
+        { key: style },
+        h('i', { className: `ln-${style}`, style: edge }),
+        localize(look.meaning),
+      );
+    });
 }
 
 /** The ticks, the marks and the lanes. */

@@ -10,6 +10,10 @@ const soft = (tone: string) =>
 export const spanStyles = {
   ok: { meaning: messages.served, css: 'background:var(--ok-soft);color:var(--ok)' },
   held: { meaning: messages.heldMeaning, css: 'background:var(--ok);color:var(--surface);font-weight:600' },
+  heldUnserved: {
+    meaning: messages.heldUnservedMeaning,
+    css: 'background:var(--ok);color:var(--surface);font-weight:600;box-shadow:inset 0 -3px var(--bad)',
+  },
   leader: {
     meaning: messages.leader,
     css: 'background:var(--accent);color:var(--on-accent);font-weight:600',
@@ -68,7 +72,7 @@ export const markStyles = {
   repair: { tone: 'ok', icon: 'wrench', isMinor: false, rank: 0 },
   autopilot: { tone: 'ok', icon: 'robot', isMinor: false, rank: 0 },
   action: { tone: 'ink', icon: 'prompt', isMinor: false, rank: 0 },
-  expiry: { tone: 'bad', icon: 'clock', isMinor: false, rank: 1 },
+  expiry: { tone: 'bad', icon: 'clock', isMinor: true, rank: 1 },
   election: { tone: 'accent', icon: 'crown', isMinor: true, rank: 1 },
   truncation: { tone: 'warn', icon: 'cut', isMinor: true, rank: 2 },
   command: { tone: 'ink-3', icon: 'prompt', isMinor: true, rank: 3 },

@@ -96,7 +96,7 @@ describe('a stop of the writes', () => {
 });
 
 describe('the events of an account', () => {
-  it('keep the repair that has ended the outage, however many others there are', () => {
+  it('are all listed, with the repair that has ended the outage', () => {
     const later = [20, 25, 30, 35, 40].map((second) => mark('repair', second * 1_000, `start at ${second}`));
     const lanes = lanesWith({
       writes: writes([0, 'available'], [1_000, 'stopped'], [11_000, 'available']),
@@ -108,21 +108,14 @@ describe('the events of an account', () => {
         ...later,
       ],
     });
-    const shown = storyEvents(lanes, period, 4).filter(({ isDetail }) => !isDetail);
+    const shown = storyEvents(lanes, period);
     expect(shown.map(({ text, endsOutage }) => `${text}${endsOutage ? '!' : ''}`)).toEqual([
       'fault',
+      'first',
       'second!',
       'election',
-      'start at 40',
+      ...later.map(({ text }) => text),
     ]);
-  });
-
-  it('keep a forced recovery before any number of faults', () => {
-    const faults = [1, 2, 3, 4, 5, 6].map((second) => mark('fault', second * 1_000));
-    const lanes = lanesWith({
-      marks: [...faults, mark('repair', 9_000, 'recovery', []), mark('repair', 10_000)],
-    });
-    expect(storyEvents(lanes, period, 3).find(({ text }) => text === 'recovery')?.isDetail).toBe(false);
   });
 });
 
@@ -170,8 +163,16 @@ describe('a client', () => {
   ])('%s', (text, lanes) => {
     const [outcome] = clientOutcomes(lanes, period);
     expect(String(outcome?.text)).toBe(text);
-    const waits = looks(lanes, 1)?.filter((look) => look.startsWith('stopped'));
-    expect(waits).toEqual(outcome?.wait ? [`stopped No service ${outcome.wait}`] : []);
+    const waits = looks(lanes, 1)?.flatMap((look) => /No service (.+)/.exec(look)?.[1] ?? []);
+    expect(waits).toEqual(outcome?.wait ? [String(outcome.wait)] : []);
+  });
+
+  it('keeps its lock unbroken through a wait, and shows an expiry after the wait that has caused it', () => {
+    const styles = (lanes: Lanes) => looks(lanes, 1)?.map((look) => look.split(' ')[0]);
+    const kept = client(spansFrom(expiry[0], expiry[1], [15_000, expiry[0][1]]));
+    expect(styles(kept)).toEqual(['held', 'heldUnserved', 'held']);
+    const lost = client(spansFrom(...expiry, [14_000, state('served')]), later());
+    expect(styles(lost)).toEqual(['held', 'stopped', 'down', 'ok']);
   });
 
   it('shows a slow request in another style than a lost connection, and reports the latter', () => {

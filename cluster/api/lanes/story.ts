@@ -7,7 +7,6 @@ import {
   clientWaits,
   groupWaits,
   isSlowRequest,
-  longestOf,
   mostWaiting,
   worstWait,
   writeStops,
@@ -16,8 +15,6 @@ import {
 export interface StoryEvent extends LaneMark {
   /** Writes resumed after it. */
   readonly endsOutage: boolean;
-  /** A short account leaves it out. */
-  readonly isDetail: boolean;
 }
 
 export interface ClientOutcome {
@@ -49,27 +46,14 @@ export function endOfStop<Event extends { readonly kind: string; readonly atMs: 
   );
 }
 
-/** Beyond `countMax` events, the least important ones are details. */
-export function storyEvents(lanes: Lanes, period: TimeRange, countMax: number): readonly StoryEvent[] {
+export function storyEvents(lanes: Lanes, period: TimeRange): readonly StoryEvent[] {
   const marks = lanes.marks.filter(
     ({ kind, atMs }) =>
       kind !== 'expiry' && kind !== 'truncation' && atMs >= period.fromMs && atMs < period.toMs,
   );
   const ended = stopsDuring(lanes, period).filter(({ toMs }) => toMs < lanes.toMs);
   const endings = new Set(ended.map((stop) => endOfStop(marks, stop)));
-  const longest = longestOf(ended);
-  const essential = new Set([
-    marks[0],
-    longest && endOfStop(marks, longest),
-    // A forced recovery or a rebuild has no members.
-    marks.findLast(({ kind, members }) => kind === 'repair' && members.length === 0),
-    marks.findLast(({ kind }) => kind === 'election'),
-  ]);
-  const lastRepair = marks.findLast(({ kind }) => kind === 'repair');
-  const rankOf = (mark: LaneMark) =>
-    [essential.has(mark), mark.kind === 'fault', mark === lastRepair, endings.has(mark), true].indexOf(true);
-  const shown = new Set(marks.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, countMax));
-  return marks.map((mark) => ({ ...mark, endsOutage: endings.has(mark), isDetail: !shown.has(mark) }));
+  return marks.map((mark) => ({ ...mark, endsOutage: endings.has(mark) }));
 }
 
 /** In the order of the lanes, which begins with the worst affected. */
@@ -100,8 +84,9 @@ export function clientOutcomes(lanes: Lanes, period: TimeRange): readonly Client
     const lock = lockOutcome(spans, later !== undefined);
     const isRepeated = waits.filter((it) => isSlowRequest(it) === (worst && isSlowRequest(worst))).length > 1;
     const waited = isRepeated ? messages.longestWait : messages.waited;
+    const isSilent = worst?.spans.some((span) => span.isSilent);
     const parts = [
-      wait === null ? messages.didNotWait : waited({ duration: wait }),
+      wait === null ? messages.didNotWait : (isSilent ? messages.wasSilent : waited)({ duration: wait }),
       session.text,
       ...(lock ? [lock.text] : []),
     ];

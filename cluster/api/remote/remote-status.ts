@@ -103,6 +103,17 @@ const sessionState = z.discriminatedUnion('kind', [
   }),
 ]);
 
+/** The ensemble has come back with older data. `from` and `to` are hexadecimal zxids, or numbers of znodes. */
+const dataLoss = z.object({
+  atMs: z.number(),
+  measure: z.enum(['zxid', 'znodes']),
+  from: z.string(),
+  to: z.string(),
+  /** Muster has replaced the data itself, in the repair of an incident. */
+  isRestore: z.boolean(),
+});
+export type DataLoss = z.infer<typeof dataLoss>;
+
 export const remoteHealth = z.object({
   /**
    * - `unverified`: a server is serving, but some voters cannot be observed or confirmed.
@@ -122,6 +133,10 @@ export const remoteHealth = z.object({
   sinceMs: z.number(),
   /** The last observed change of the health, of a role or of a process. Absent if there has been none. */
   changedAtMs: z.number().optional(),
+  /** The start of the present stop of the writes, as the account gives it. */
+  stoppedAtMs: z.number().optional(),
+  /** It is present until the user dismisses it, and the level is not `healthy` until then. */
+  dataLoss: dataLoss.optional(),
   /** `outdated`: no recent poll has ended, as after system sleep. `offline`: the network or the SSH tunnel is down. */
   unknownReason: z.enum(['outdated', 'offline']).optional(),
 });
@@ -151,6 +166,12 @@ export const remoteStatus = z.object({
 export type RemoteStatus = z.infer<typeof remoteStatus>;
 
 export const remoteStatusCommands = {
+  'remote.dismissLoss': {
+    description: 'Dismisses the warning that the data of a remote ensemble has gone back.',
+    access: 'read',
+    input: z.object({}),
+    output: z.null(),
+  },
   'remote.read': {
     description: 'Polls the servers of a remote ensemble and returns their status, with health findings.',
     access: 'read',

@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DataChange, FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
-import type { Lanes } from '#api/history/lanes.ts';
+import type { AccountOpening, Lanes } from '#api/history/lanes.ts';
 import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
@@ -106,12 +106,15 @@ function accountBlocks(
 ): readonly (readonly string[])[] {
   if (account === undefined) return [];
   const { summary, answers, endedAtMs, data, clients, clientCount, events } = account;
+  const opening = summary?.opening;
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const period =
     endedAtMs === null ? `since ${clockTime(atMs)}` : `${clockTime(atMs)} to ${clockTime(endedAtMs)}`;
   return [
-    section(`Failure ${id} (${period}): ${sentences[0]}`, [
+    section(`Failure ${id} (${period}): ${opening?.headline ?? sentences[0]}`, [
+      ...(opening === undefined ? [] : openingLines(opening)),
+      `Cause    ${sentences[0]}`,
       `Service  ${answers.service} ${state ?? ''}`.trimEnd(),
       `Data     ${answers.data}`,
       `Clients  ${answers.clients}`,
@@ -138,6 +141,10 @@ function accountBlocks(
       events.map((event) => `${clockTime(event.atMs)}  ${event.text}`),
     ),
   ];
+}
+
+function openingLines({ reason, state, otherLosses }: AccountOpening): readonly string[] {
+  return [`Reason   ${reason}`, `Now      ${state}`, ...otherLosses.map((loss) => `Also     ${loss}`)];
 }
 
 function repairLines({ repair, timeToHealth, comparison }: FailureSummary): readonly string[] {

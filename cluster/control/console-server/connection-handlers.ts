@@ -20,6 +20,7 @@ export function connectionHandlers(connections: ConsoleConnections, localInstanc
     'connection.open': (input) => connections.open(input),
     'connection.close': (input) => connections.close(input),
     'remote.read': async () => fail(apiFailure('refused', serverMessages.remoteOnly)),
+    'remote.dismissLoss': remoteOnly,
     'connection.protect': remoteOnly,
     'connection.collectLogs': remoteOnly,
     'remoteBackup.list': remoteOnly,

@@ -71,7 +71,7 @@ type Phase =
   | { readonly kind: 'connecting'; readonly client: Client }
   /** The client may have given up a slow handshake, so that connection is `open` only once the client uses it. */
   | { readonly kind: 'unconfirmed' | 'open'; readonly client: Session }
-  | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number }
+  | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number; readonly heardAtMs: number }
   /** A four-letter word, TLS, a refused or read-only session, or a connection that ended before it was `open`. */
   | { readonly kind: 'ignored'; readonly client: Client | null };
 
@@ -158,7 +158,12 @@ export class ConnectionObserver {
   closed(): void {
     const phase = this.#phase;
     if (phase.kind === 'open') {
-      this.#phase = { kind: 'closed', client: phase.client, atMs: this.#host.nowMs() };
+      this.#phase = {
+        kind: 'closed',
+        client: phase.client,
+        atMs: this.#host.nowMs(),
+        heardAtMs: this.#arrival.fromMs,
+      };
       this.#arrival = this.#host.arrival();
       this.#changed();
     } else if (phase.kind !== 'closed') this.#phase = { kind: 'ignored', client: phase.client };
@@ -199,6 +204,7 @@ export class ConnectionObserver {
       openedAtMs,
       timeoutMs,
       closedAtMs: phase.kind === 'closed' ? phase.atMs : null,
+      ...(phase.kind === 'closed' && { heardAtMs: phase.heardAtMs }),
       cutAtMs: this.#cutAtMs,
       isClosing: this.#isClosing,
       waiting,

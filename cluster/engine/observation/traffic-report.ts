@@ -26,6 +26,8 @@ export interface ConnectionReport {
   /** The negotiated session timeout. */
   readonly timeoutMs: number;
   readonly closedAtMs: number | null;
+  /** When the last bytes of the client arrived. Only the report of a closed connection has it. */
+  readonly heardAtMs?: number;
   /** When an active fault of the member's client links has cut this connection. */
   readonly cutAtMs: number | null;
   /** The client has asked to close its session. */

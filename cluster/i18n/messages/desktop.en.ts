@@ -73,6 +73,8 @@ export const desktopMessages = defineMessages('desktop', {
     'No terminal emulator was found. Set TERMINAL and restart Muster, or paste the command into a terminal.',
   terminalFailed: 'The terminal emulator could not start. Paste the command into a terminal instead.',
   noQuorum: 'The cluster has no quorum.',
+  dataLost: 'The cluster has come back with older data.',
+  dataRestored: 'Muster has restored older data in the cluster.',
   noTolerance: 'The cluster will lose its quorum if one more server fails.',
   noLeader: 'The cluster has no leader.',
   unreachable: 'No server is reachable.',

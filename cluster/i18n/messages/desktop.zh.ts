@@ -70,6 +70,8 @@ export const desktop: Translation<typeof desktopMessages> = {
   noTerminal: '未找到终端模拟器。请设置 TERMINAL 并重启 Muster，或把命令粘贴到终端中。',
   terminalFailed: '终端模拟器无法启动。请把命令粘贴到终端中。',
   noQuorum: '集群失去了法定人数。',
+  dataLost: '集群恢复后的数据比此前更旧。',
+  dataRestored: 'Muster 已在集群中还原了较旧的数据。',
   noTolerance: '再有一台服务器故障，集群就会失去法定人数。',
   noLeader: '集群没有领导者。',
   unreachable: '无法访问任何服务器。',

@@ -46,6 +46,8 @@ export const monitoringMessages = defineMessages('monitoring', {
   votersNotSyncedAdvice:
     'Run `zkServer.sh status` on each voter, starting with any that the connection omits.',
   zxidDecreased: "The ensemble's last zxid went back from {from} to {to}",
+  znodesDecreased: 'The ensemble had {from} znodes before the outage, and has come back with {to}',
+  restoredAdvice: 'Restart the clients that have seen newer data, because the servers refuse them.',
   zxidDecreasedAdvice:
     'The data was restored or lost, and a stopped server may still have it. Before you start one or restart the clients, compare the data of all servers in a diagnosis.',
   omittedServers: 'The connection omits configured servers: {servers}',

@@ -4,7 +4,7 @@ import { defineMessages } from '../message.ts';
 export const repairMessages = defineMessages('repair', {
   operator: 'the operator',
   autopilot: 'the autopilot',
-  timer: "the fault's timer",
+  timer: 'Muster',
   outside: 'another process',
 
   started: 'started {who}',
@@ -29,6 +29,7 @@ export const repairMessages = defineMessages('repair', {
   undoneLabel: 'undid the fault',
 
   done: '{actor} {action}.',
+  doneOnTime: 'The fault reached its set duration, and Muster {action}.',
   noneObserved: 'The ensemble was healthy after {duration}. No repair was observed.',
   doneAfter: '{actor} {action} after {duration}.',
   ended: 'The fault "{fault}" no longer has an effect.',

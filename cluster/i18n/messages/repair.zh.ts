@@ -5,7 +5,7 @@ import type { repairMessages } from './repair.en.ts';
 export const repair: Translation<typeof repairMessages> = {
   operator: '操作员',
   autopilot: '自动恢复',
-  timer: '故障定时器',
+  timer: 'Muster ',
   outside: '外部进程',
 
   started: '启动了{who}',
@@ -30,6 +30,7 @@ export const repair: Translation<typeof repairMessages> = {
   undoneLabel: '撤销了故障',
 
   done: '{actor}{action}。',
+  doneOnTime: '故障达到设定时长，Muster {action}。',
   noneObserved: '{duration}后集群恢复健康，未观察到修复操作。',
   doneAfter: '{duration}后，{actor}{action}。',
   ended: '“{fault}”故障已无影响。',

@@ -23,6 +23,7 @@ export function replayStateAt(parts: readonly DecodedPart[], atMs: number): Reco
       view: ensemble,
       seenAtMs: nowMs,
       leaderChangedAtMs: leaderChange(parts.slice(0, at + 1), frame),
+      leadership: null,
       previousLeader: null,
     },
     workload: {

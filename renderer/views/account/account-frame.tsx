@@ -1,10 +1,14 @@
 /** The panel of an account: its headline, a body that scrolls, and the actions that stay in view. */
-import type { ReactNode } from 'react';
+import { ChevronsDown } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { AccountOpening } from '#api/history/lanes.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { classNames } from '#renderer/ui/class-names.ts';
 import { ErrorBoundary } from '#renderer/ui/error-boundary.tsx';
 
 export function AccountFrame(props: {
   readonly headline: string;
+  readonly severity?: AccountOpening['severity'] | undefined;
   /** No failure is shown, so the body is short. */
   readonly isEmpty?: boolean;
   readonly aside?: ReactNode;
@@ -12,6 +16,7 @@ export function AccountFrame(props: {
   readonly children: ReactNode;
 }) {
   const t = useTranslate();
+  const isLoss = props.severity === 'data' || props.severity === 'session';
   return (
     <section
       aria-label={t('outcome.title')}
@@ -19,7 +24,13 @@ export function AccountFrame(props: {
     >
       <header className="flex min-h-8 shrink-0 items-start justify-between gap-2 pr-1 pl-3">
         {/* Only the headline is announced to screen readers, because the figures change every second. */}
-        <h2 aria-live="polite" className="py-1.5 text-[0.9375rem] leading-5 font-semibold wrap-anywhere">
+        <h2
+          aria-live="polite"
+          className={classNames(
+            'py-1.5 text-[0.9375rem] leading-5 font-semibold wrap-anywhere',
+            isLoss && 'text-bad',
+          )}
+        >
           {props.headline}
         </h2>
         {props.aside}
@@ -31,10 +42,43 @@ export function AccountFrame(props: {
           className="flex min-h-0 grow flex-col gap-1 overflow-y-auto px-3 pb-0.5 -outline-offset-2 wrap-anywhere *:shrink-0"
         >
           {props.children}
+          <OverflowCue />
         </div>
         {props.footer}
       </ErrorBoundary>
     </section>
+  );
+}
+
+/** The last child of the body. It stays at the lower edge while the end of the body is out of view. */
+function OverflowCue() {
+  const t = useTranslate();
+  const end = useRef<HTMLDivElement>(null);
+  const [isHidden, setHidden] = useState(false);
+  useEffect(() => {
+    if (end.current === null) return;
+    const observer = new IntersectionObserver(
+      (entries) => setHidden(entries.at(-1)?.isIntersecting === false),
+      {
+        root: end.current.parentElement,
+        rootMargin: '6px',
+      },
+    );
+    observer.observe(end.current);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <>
+      <div ref={end} className="-mt-1" />
+      <div aria-hidden className="pointer-events-none sticky bottom-0 -mt-1 h-0">
+        {isHidden && (
+          <span className="absolute right-0 bottom-0 flex items-center rounded-full border border-line-strong bg-surface px-1.5 text-2xs text-ink-2">
+            <ChevronsDown size="0.75rem" />
+            {t('account.moreBelow')}
+          </span>
+        )}
+      </div>
+    </>
   );
 }
 

@@ -1,5 +1,7 @@
 /** What the account of a local failure shows first: its figures, its story, its losses and the workload's verdict. */
+
 import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw, TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { FailureSummary } from '#api/history/explanations.ts';
 import type { Lanes, TimeRange } from '#api/history/lanes.ts';
 import { stopsDuring } from '#api/lanes/story.ts';
@@ -8,6 +10,7 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { type Figure, Figures } from './figures.tsx';
+import { Opening, OtherLosses } from './opening.tsx';
 import { Story } from './story.tsx';
 
 const verdictStyles = {
@@ -23,12 +26,13 @@ export function AccountSummary(props: {
   /** From its first cause to the next failure. */
   readonly period: TimeRange;
   readonly endedAtMs: number | null;
-  readonly isComplete: boolean;
+  /** The answer of an experiment, which precedes the events. */
+  readonly children?: ReactNode;
 }) {
   const t = useTranslate();
   const { count } = useFormats();
   const { summary, lanes, period, endedAtMs } = props;
-  const { writesStopped, writesLost, sessionsLost, losses, workload, repair, comparison } = summary;
+  const { opening, writesStopped, writesLost, sessionsLost, losses, workload, repair, comparison } = summary;
   const isLossKnown = writesLost.count !== null && (writesLost.count > 0 || !writesLost.isLowerBound);
   const others: readonly Figure[] = [
     {
@@ -38,19 +42,25 @@ export function AccountSummary(props: {
     },
     { label: t('account.sessionsLost'), value: count(sessionsLost), tone: sessionsLost === 0 ? 'ok' : 'bad' },
   ];
-  const notes = summary.notes ?? losses.map((text) => ({ text, isLoss: true }));
+  // The opening names every loss. An older recording has none.
+  const notes = (summary.notes ?? losses.map((text) => ({ text, isLoss: true }))).filter(
+    ({ isLoss }) => !isLoss || opening === undefined,
+  );
   const hasRepairMark = lanes?.marks.some(
     ({ kind, atMs }) => kind === 'repair' && atMs >= period.fromMs && atMs < period.toMs,
   );
   return (
     <>
+      {opening && <Opening opening={opening} atMs={period.fromMs} />}
       <Figures
         stops={lanes === undefined ? [] : stopsDuring(lanes, { ...period, toMs: endedAtMs ?? period.toMs })}
         hasGap={lanes === undefined || writesStopped.isLowerBound}
-        isStopped={endedAtMs === null && lanes?.writes.at(-1)?.state === 'stopped'}
+        stoppedAtMs={opening?.stoppedAtMs ?? null}
         others={others}
       />
-      {lanes !== undefined && <Story lanes={lanes} period={period} isComplete={props.isComplete} />}
+      {opening && <OtherLosses opening={opening} />}
+      {props.children}
+      {lanes !== undefined && <Story lanes={lanes} period={period} />}
       <ul className="text-xs leading-4 empty:hidden">
         {notes.map(({ text, isLoss }) => (
           <Line

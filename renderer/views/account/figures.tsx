@@ -1,6 +1,10 @@
 /** The figures below the headline of an account. */
+
 import { type Bounds, boundsText, sumOf } from '#api/lanes/interruptions.ts';
+import { stopwatch } from '#renderer/format/time.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { selectNow } from '#renderer/store/selectors.ts';
+import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 
 export interface Figure {
@@ -22,19 +26,24 @@ export function Figures(props: {
   readonly stops: readonly Bounds[];
   /** A part of the failure was not observed, so a stop cannot be ruled out. */
   readonly hasGap: boolean;
-  readonly isStopped: boolean;
+  /** The start of the present stop. The top bar counts from the same time. */
+  readonly stoppedAtMs: number | null;
   readonly others: readonly Figure[];
 }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const { stops, hasGap, isStopped } = props;
+  const { stops, hasGap, stoppedAtMs } = props;
+  const isStopped = stoppedAtMs !== null;
   const count = stops.length;
+  const clock = useSelect((state) =>
+    isStopped && count <= 1 ? stopwatch(selectNow(state) - stoppedAtMs) : null,
+  );
   const stopped: Figure = {
     label:
       count > 1
         ? t('account.writesStoppedSum', { count })
         : t(isStopped ? 'account.writesStopping' : 'account.writesStopped'),
-    value: count > 0 ? localize(boundsText(sumOf(stops))) : hasGap ? null : '0 s',
+    value: clock ?? (count > 0 ? localize(boundsText(sumOf(stops))) : hasGap ? null : '0 s'),
     tone: isStopped ? 'bad' : count > 0 ? 'warn' : 'ok',
   };
   return (

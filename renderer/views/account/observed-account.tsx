@@ -1,27 +1,29 @@
 /** The account of a drill or a connection. It says only what the states of the members show. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { currentLeader } from '#api/lanes/describe-lanes.ts';
 import { stopsDuring } from '#api/lanes/story.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { Button } from '#renderer/ui/button.tsx';
 import type { FailureLanes } from '../lanes/use-lanes.ts';
-import { AccountFrame, AccountLinks } from './account-frame.tsx';
+import { AccountFrame } from './account-frame.tsx';
 import { type Figure, Figures } from './figures.tsx';
-import { eventsMax, Story } from './story.tsx';
+import { Opening, OtherLosses } from './opening.tsx';
+import { Story } from './story.tsx';
 
 export function ObservedAccount(props: {
   readonly fitted: FailureLanes;
   /** What this account cannot know or must not reveal. */
   readonly note: string;
   readonly action?: ReactNode;
+  /** A control beside the headline. */
+  readonly aside?: ReactNode;
   readonly children?: ReactNode;
 }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const [isComplete, setComplete] = useState(false);
   const { lanes } = props.fitted;
   const observed = lanes?.observed;
+  const opening = observed?.opening;
   const working = useSelect(({ ensemble, remote }) => (ensemble.view ?? remote)?.health.working);
   const total = useSelect(({ ensemble, remote }) => (ensemble.view ?? remote)?.health.total);
   const isUnknown = useSelect(({ remote }) => remote?.health.level === 'unknown');
@@ -44,7 +46,9 @@ export function ObservedAccount(props: {
   ];
   return (
     <AccountFrame
-      headline={observed === undefined ? t('outcome.unobserved') : localize(observed.headline)}
+      headline={observed === undefined ? t('outcome.unobserved') : localize((opening ?? observed).headline)}
+      severity={opening?.severity}
+      aside={props.aside}
       footer={
         props.action && (
           <div className="shrink-0 text-xs leading-4 *:rounded-t-none *:border-x-0 *:border-b-0 *:py-1">
@@ -55,24 +59,19 @@ export function ObservedAccount(props: {
     >
       {lanes !== undefined && (
         <>
+          {opening && <Opening opening={opening} atMs={period.fromMs} />}
           <Figures
             stops={stopsDuring(lanes, period)}
             hasGap={lanes.writes.some(({ state, toMs }) => state === 'unknown' && toMs > period.fromMs)}
-            isStopped={writes === 'stopped'}
+            stoppedAtMs={opening?.stoppedAtMs ?? null}
             others={others}
           />
-          {observed !== undefined && <Story lanes={lanes} period={period} isComplete={isComplete} />}
+          {opening && <OtherLosses opening={opening} />}
+          {observed !== undefined && <Story lanes={lanes} period={period} />}
         </>
       )}
       {props.children}
       <p className="text-xs leading-4 text-ink-3">{props.note}</p>
-      {(lanes?.marks.length ?? 0) > eventsMax && (
-        <AccountLinks>
-          <Button aria-expanded={isComplete} onClick={() => setComplete(!isComplete)}>
-            {t('account.details')}
-          </Button>
-        </AccountLinks>
-      )}
     </AccountFrame>
   );
 }

@@ -9,9 +9,6 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { LaneIcon } from '#renderer/ui/lanes/lane-chart.tsx';
 
-/** Further events are details. */
-export const eventsMax = 5;
-
 const verdictStyles = {
   kept: { icon: CircleCheck, color: 'text-ok' },
   regained: { icon: RotateCw, color: 'text-warn' },
@@ -19,43 +16,32 @@ const verdictStyles = {
   lost: { icon: TriangleAlert, color: 'text-bad' },
 } as const;
 
-export function Story(props: {
-  readonly lanes: Lanes;
-  readonly period: TimeRange;
-  readonly isComplete?: boolean;
-}) {
+export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const { lanes, period, isComplete = false } = props;
-  const events = storyEvents(lanes, period, isComplete ? Number.POSITIVE_INFINITY : eventsMax);
-  const omitted = events.filter(({ isDetail }) => isDetail).length;
+  const { lanes, period } = props;
+  const events = storyEvents(lanes, period);
   return (
     <>
       <ol
         aria-label={t('account.events')}
         className="grid grid-cols-[auto_auto_minmax(0,1fr)] gap-x-1.5 text-xs leading-4 empty:hidden"
       >
-        {events.map(
-          (event, index) =>
-            !event.isDetail && (
-              // biome-ignore lint/suspicious/noArrayIndexKey: several events can have the same time and text.
-              <li key={index} className="contents">
-                <span className="text-right whitespace-nowrap text-ink-3">
-                  {event.atMs - period.fromMs < 1
-                    ? '0'
-                    : `+${localize(durationText(event.atMs - period.fromMs))}`}
-                </span>
-                <LaneIcon {...markStyles[markKindOf(event)]} />
-                <span>
-                  {localize(event.text)}{' '}
-                  {event.endsOutage && <b className="font-semibold text-ok">{t('account.resumed')}</b>}
-                </span>
-              </li>
-            ),
-        )}
-        {omitted > 0 && (
-          <li className="col-start-3 text-ink-3">{t('account.moreEvents', { count: omitted })}</li>
-        )}
+        {events.map((event, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: several events can have the same time and text.
+          <li key={index} className="contents">
+            <span className="text-right whitespace-nowrap text-ink-3">
+              {event.atMs - period.fromMs < 1
+                ? '0'
+                : `+${localize(durationText(event.atMs - period.fromMs))}`}
+            </span>
+            <LaneIcon {...markStyles[markKindOf(event)]} />
+            <span>
+              {localize(event.text)}{' '}
+              {event.endsOutage && <b className="font-semibold">{t('account.resumed')}</b>}
+            </span>
+          </li>
+        ))}
       </ol>
       <ul
         aria-label={t('account.affected')}

@@ -9,8 +9,8 @@ import { RemoteHealthLabel } from '../connections/remote-health-summary.tsx';
 import { useOperations } from '../context/operations-context.tsx';
 import { useMonitored } from './use-monitored.ts';
 
-const urgencyOf = ({ health: { level, unknownReason } }: MonitoredCluster) =>
-  isOutage(level)
+const urgencyOf = ({ health: { level, unknownReason, dataLoss } }: MonitoredCluster) =>
+  isOutage(level) || dataLoss?.isRestore === false
     ? 3
     : level === 'degraded'
       ? 2

@@ -113,8 +113,15 @@ export function ConnectionForm(props: FormProps) {
       }}
     >
       <AddressFields settings={settings} onChange={change} />
-      <NetworkFields settings={settings} onChange={change} />
       <ProtectionFields settings={settings} onChange={change} />
+      <LoginFields settings={settings} onChange={change} password={password} />
+      <TlsFields
+        settings={settings}
+        onChange={change}
+        passphrases={passphrases}
+        onPassphrases={setPassphrases}
+      />
+      <NetworkFields settings={settings} onChange={change} />
       <Checkbox
         label={t('undo.setting')}
         checked={settings.savesUndo !== false}
@@ -132,13 +139,6 @@ export function ConnectionForm(props: FormProps) {
         <p className="mb-2 text-xs text-ink-2">{t(mayReachHosts ? 'hosts.help' : 'hosts.needsKey')}</p>
         {(mayReachHosts || hostFields.hosts.sources.length > 0) && <HostFields fields={hostFields} />}
       </fieldset>
-      <LoginFields settings={settings} onChange={change} password={password} />
-      <TlsFields
-        settings={settings}
-        onChange={change}
-        passphrases={passphrases}
-        onPassphrases={setPassphrases}
-      />
       {existing !== null && existing.address !== null && (
         <p className="text-xs text-ink-3">{t('connections.isOpen')}</p>
       )}

@@ -49,8 +49,8 @@ export function RemoteHealthLabel({
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const nowMs = useSelect(selectNow);
-  const { level, sinceMs } = health;
-  const { icon: Icon, colors } = styles[lacksSession ? 'noQuorum' : level];
+  const { level, sinceMs, stoppedAtMs = sinceMs, dataLoss } = health;
+  const { icon: Icon, colors } = styles[lacksSession || dataLoss?.isRestore === false ? 'noQuorum' : level];
   return (
     <span
       className={classNames(
@@ -64,7 +64,7 @@ export function RemoteHealthLabel({
         {formatRemoteHealth(t, health)}
       </span>
       {isOutage(level) && (
-        <span className="font-normal whitespace-nowrap">· {stopwatch(nowMs - sinceMs)}</span>
+        <span className="font-normal whitespace-nowrap">· {stopwatch(nowMs - stoppedAtMs)}</span>
       )}
       {name !== undefined && <ClusterName name={name} />}
     </span>

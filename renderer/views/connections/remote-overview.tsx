@@ -67,6 +67,7 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
             fitted={fitted}
             note={t('account.remoteNote')}
             action={hasFailure && <DiagnoseOutage remote={remote} />}
+            aside={remote.health.dataLoss && <DismissLoss />}
           >
             <RemoteFindings findings={findings} />
           </ObservedAccount>
@@ -77,6 +78,19 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
         <RemoteServerTable servers={servers} />
       </div>
     </OverviewLayout>
+  );
+}
+
+function DismissLoss() {
+  const t = useTranslate();
+  const { state, send } = useCommand('remote.dismissLoss');
+  return (
+    <div className="mt-1 shrink-0">
+      <Button className="text-xs!" onClick={() => void send({})}>
+        {t('account.dismiss')}
+      </Button>
+      <CommandError state={state} />
+    </div>
   );
 }
 

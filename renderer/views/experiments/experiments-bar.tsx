@@ -14,6 +14,7 @@ import { ModeSwitch } from '../frame/mode-switch.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { TrafficChoice } from './traffic-choice.tsx';
 import { useRunExperiment } from './use-run-experiment.ts';
+import { useShownFailure } from './use-shown-failure.ts';
 
 const FaultDialog = lazy(async () => ({ default: (await import('./fault-dialog.tsx')).FaultDialog }));
 
@@ -58,12 +59,26 @@ export function ExperimentsBar() {
   );
 }
 
+/** The faults of one experiment are injected within this time. */
+const injectionMsMax = 3_000;
+
+/** An experiment runs until its failure is over, or until another fault becomes a part of that. */
+function useRunningExperiment() {
+  const { experiment, shown } = useShownFailure();
+  if (experiment === null || experiment.stage.kind === 'failed' || experiment.stage.kind === 'cancelled')
+    return null;
+  const [first = 0, ...later] = (shown?.marks ?? []).flatMap(({ kind, atMs }) =>
+    kind === 'cause' && atMs >= experiment.startedAtMs ? atMs : [],
+  );
+  return shown?.isOver || later.some((atMs) => atMs - first > injectionMsMax) ? null : experiment.name;
+}
+
 function Experiments({ isBusy }: { readonly isBusy: boolean }) {
   const t = useTranslate();
   const run = useRunExperiment();
   const ensemble = useSelect(selectEnsemble);
   const hasFaults = useActiveFaults().faults.length > 0;
-  const last = useSelect(({ frame }) => frame.experiment?.name);
+  const last = useRunningExperiment();
   if (ensemble === null) return null;
   const commonObstacle = isBusy ? 'experiment.busy' : hasFaults ? 'experiment.repairFirst' : null;
   return offeredExperiments(ensemble).map((name) => {

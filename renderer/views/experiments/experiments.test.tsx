@@ -316,7 +316,7 @@ it('keeps an earlier loss in view, with its account one click away', async () =>
   await click(/54 writes were lost/);
   await click('Details');
   expect(screen.getByRole('link', { name: /in the log/ }).getAttribute('href')).toBe('#/log?index=7');
-  await click('Dismiss loss');
+  await click('Dismiss the warning');
   expect(sent(/dismiss/)).toMatchObject([{ input: { id: 1 } }]);
 });
 

@@ -45,6 +45,7 @@ export function OutcomePanel(props: {
     : step
       ? 'outcome.unseen'
       : 'outcome.empty';
+  const lesson = experiment !== null && <Lesson experiment={experiment} failure={shown} />;
   const footer = (
     <>
       <AccountLinks>
@@ -66,7 +67,12 @@ export function OutcomePanel(props: {
   );
   return (
     <AccountFrame
-      headline={shown === undefined ? t(emptyTitle) : localize(summary?.headline ?? shown.sentences[0] ?? '')}
+      headline={
+        shown === undefined
+          ? t(emptyTitle)
+          : localize((summary?.opening ?? summary)?.headline ?? shown.sentences[0] ?? '')
+      }
+      severity={summary?.opening?.severity}
       aside={shown !== undefined && <Neighbours failures={failures} shown={shown} onShow={onShow} />}
       isEmpty={shown === undefined}
       footer={!props.isReadOnly && footer}
@@ -77,11 +83,12 @@ export function OutcomePanel(props: {
           lanes={props.fitted.lanes}
           period={periodOf(shown, failures)}
           endedAtMs={shown.account?.endedAtMs ?? null}
-          isComplete={isDetailed}
-        />
+        >
+          {lesson}
+        </AccountSummary>
       )}
       <UndismissedLosses failures={failures.filter((other) => other !== shown).reverse()} onShow={onShow} />
-      {experiment !== null && <Lesson experiment={experiment} failure={shown} />}
+      {summary === undefined && lesson}
       {shown !== undefined && isDetailed && <AccountDetails failure={shown} />}
       {shown === undefined && experiment === null && step === null && <Introduction />}
     </AccountFrame>

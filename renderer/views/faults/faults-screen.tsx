@@ -1,16 +1,15 @@
-/** The Faults screen: Inject, Links, Schedule and History, beside the active faults and the ring. */
+/** The Faults screen: Inject, Links, Schedule and History, beside the active faults. */
 import { useState } from 'react';
 import type { FaultRequest } from '#api/faults/faults.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, type FaultsPart, routeHash } from '#renderer/store/route.ts';
-import { selectEnsemble, selectRoute } from '#renderer/store/selectors.ts';
+import { selectRoute } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { Tabs } from '#renderer/ui/tabs.tsx';
 import { useQuery } from '../commands/use-query.ts';
 import { useOperations } from '../context/operations-context.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
-import { EnsembleDiagram } from '../overview/ensemble-diagram.tsx';
 import { WithEffect } from '../overview/with-effect.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
@@ -45,7 +44,6 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
   const t = useTranslate();
   const { navigate } = useOperations();
   const route = useSelect(selectRoute);
-  const ensemble = useSelect(selectEnsemble);
   const { faults } = useActiveFaults();
   const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));
   const [schedule, setSchedule] = useState<ScheduleDraft>(emptySchedule);
@@ -98,12 +96,8 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
           ]}
         />
       </section>
-      {/* Above the timeline, which shows the members too, there is no room for the ring. */}
       <div className="grid min-h-0 w-72 grid-rows-[minmax(0,1fr)] gap-2 2xl:w-96 [@container(height<26rem)]:max-w-[35%]">
         <ActiveFaults faults={faults} />
-        <div className="h-56 rounded-lg border border-line bg-surface p-2 [@container(height<26rem)]:hidden">
-          {ensemble !== null && <EnsembleDiagram ensemble={ensemble} />}
-        </div>
       </div>
     </div>
   );

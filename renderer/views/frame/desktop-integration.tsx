@@ -55,11 +55,12 @@ export function DesktopIntegration() {
   return null;
 }
 
-/** The main process notifies of a connection that is down or can lose no more servers, whichever console is shown. */
+/** The main process notifies of a connection that is down, has lost data or can lose no more servers, whichever console is shown. */
 function selectHealthLevel(state: AppState): string {
   const level = (state.remote ?? selectEnsemble(state))?.health.level ?? 'unknown';
   const isNotifiedHere =
     level === 'healthy' || (level === 'degraded' && state.remote?.health.tolerance !== 0);
+  if (state.remote?.health.dataLoss !== undefined) return 'unknown';
   return state.remote === null || isNotifiedHere ? level : 'unknown';
 }
 

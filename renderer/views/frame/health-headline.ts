@@ -43,6 +43,14 @@ const shortKeys = {
 
 /** The health of a ZooKeeper ensemble that Muster does not run. */
 export function formatRemoteHealth(t: Translate, health: RemoteHealth): string {
+  const { dataLoss, level, working, total } = health;
+  if (dataLoss === undefined) return formatRemoteLevel(t, health);
+  const loss = t(dataLoss.isRestore ? 'remote.dataRestored' : 'remote.dataWentBack');
+  const isComplete = level === 'degraded' && working === total;
+  return `${loss} · ${isComplete ? t('account.workingOf', { working, total }) : formatRemoteLevel(t, health)}`;
+}
+
+function formatRemoteLevel(t: Translate, health: RemoteHealth): string {
   const { level, working, total, tolerance, unresponsive } = health;
   if (unresponsive) return t('health.notResponding', { unresponsive, total });
   switch (level) {

@@ -73,6 +73,10 @@ function HealthPopover({
   const { icon: Icon, colors: levelColors } =
     healthStyles[clientsHeadline === null ? health.level : 'degraded'];
   const colors = hasLoss && health.level === 'healthy' ? 'bg-sunken text-ink-2' : levelColors;
+  // The account dates a stop by the last write, which is earlier than the change of the health.
+  const stoppedAtMs = useSelect(
+    (state) => selectFailures(state).at(-1)?.account?.summary?.opening?.stoppedAtMs,
+  );
   const count = useSelect(selectIsUnassisted) ? 0 : health.reasons.length;
   return (
     <Popover
@@ -91,7 +95,12 @@ function HealthPopover({
           <Icon size="1rem" className="shrink-0" aria-hidden />
           <span className="truncate">
             <span className="@max-4xl:hidden">
-              {clientsHeadline ?? formatHealthSummary(t, health, live ? nowMs : seenAtMs)}
+              {clientsHeadline ??
+                formatHealthSummary(
+                  t,
+                  { ...health, sinceMs: stoppedAtMs ?? health.sinceMs },
+                  live ? nowMs : seenAtMs,
+                )}
             </span>
             <span className="@4xl:hidden">{clientsHeadline ?? formatShortHealth(t, health)}</span>
           </span>

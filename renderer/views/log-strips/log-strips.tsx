@@ -28,7 +28,13 @@ const logOf = ({ report }: MemberView): StripLog => ({
   commit: report?.commit ?? 0,
 });
 
-export function LogStrips({ ensemble: { engine, members, leader } }: { readonly ensemble: EnsembleView }) {
+/** The last report of a member whose data is gone describes a log that no longer exists. */
+const hasNoData = ({ health }: EnsembleView, id: number) =>
+  health.reasons.some((it) => it.kind === 'directoryRefused' && it.member === id && it.problem === 'missing');
+
+export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const { engine, leader } = ensemble;
+  const members = ensemble.members.map((it) => (hasNoData(ensemble, it.id) ? { ...it, report: null } : it));
   const t = useTranslate();
   const { navigate } = useOperations();
   const frame = useRef<HTMLDivElement>(null);
@@ -79,6 +85,7 @@ export function LogStrips({ ensemble: { engine, members, leader } }: { readonly 
               columns={columns}
               leaderLog={leaderLog}
               discarded={isPast ? undefined : discarded?.find((change) => change.member === member.id)}
+              hasNoData={hasNoData(ensemble, member.id)}
               isLow={members.length > 3}
             />
           ))}
@@ -95,6 +102,7 @@ function Strip(props: {
   readonly leaderLog: StripLog | undefined;
   /** What the member has discarded in the latest failure. */
   readonly discarded: { readonly count: number; readonly index: number | null } | undefined;
+  readonly hasNoData: boolean;
   readonly isLow: boolean;
 }) {
   const t = useTranslate();
@@ -111,6 +119,7 @@ function Strip(props: {
   const unstored = entriesBetween(engine, position('persisted'), position('last')) ?? 0;
   const unapplied = entriesBetween(engine, position('applied'), position('commit')) ?? 0;
   const notes = [
+    props.hasNoData && { text: t('strips.noData'), color: 'text-bad' },
     last === undefined && { text: t('common.unknown'), color: 'text-ink-3' },
     diverged && { text: t('strips.diverged', { count: countIndexes([diverged]) }), color: 'text-bad' },
     behind > (isRunning ? lagWarningThreshold : 0) && {

@@ -4,7 +4,6 @@ import { classifyEvent } from '#api/history/events.ts';
 import type { TimelineEvent } from '#api/history/timeline.ts';
 import { describeLanes } from '#api/lanes/describe-lanes.ts';
 import type { LaneData } from '#api/lanes/lane-model.ts';
-import { markStyles } from '#api/lanes/lane-style.ts';
 import { released } from '#base/released-names.ts';
 import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
@@ -51,14 +50,14 @@ const hasOwnMark: ReadonlySet<TimelineEvent['kind']> = new Set([
   released.event.recoveryStarted,
 ]);
 
-/** Each chart repeats the stops of the writes and the marks. */
+/** Each chart shades the stops of the writes. It names a mark only on hover, so that nothing competes with the data. */
 export function bandsOf(data: LaneData | undefined): readonly ChartBand[] {
   const stops = data?.lanes[0]?.spans.filter(({ style }) => style === 'stopped' || style === 'bounded') ?? [];
   return [
     ...stops.map(({ label, fromMs, toMs }) => ({ label, token: '--bad-soft', fromMs, toMs })),
-    ...(data?.marks ?? []).map(({ kind, label, atMs }) => ({
+    ...(data?.marks ?? []).map(({ label, atMs }) => ({
       label,
-      token: `--${markStyles[kind].tone}`,
+      token: null,
       fromMs: atMs,
       toMs: atMs,
     })),
@@ -75,6 +74,11 @@ export function EventStrip(props: {
   const { data, range } = props;
   const zoomTo = (atMs: number) =>
     props.onRange({ fromMs: atMs - zoomPaddingMs, toMs: atMs + zoomPaddingMs });
+  // Minutes of events leave no room for labels. Each icon has its sentence as a tooltip.
+  const icons = useMemo(
+    () => data && { ...data, marks: data.marks.map((mark) => ({ ...mark, label: '' })) },
+    [data],
+  );
   const visible = data?.marks.filter(({ atMs }) => atMs >= range.fromMs && atMs <= range.toMs) ?? [];
   return (
     <section
@@ -82,10 +86,10 @@ export function EventStrip(props: {
       className="relative flex min-h-22 shrink-0 border-b border-line px-3 py-1"
     >
       <h2 className="sr-only">{t('lanes.title')}</h2>
-      {data && (
+      {icons && (
         <LaneChart
           label={t('lanes.title')}
-          data={data}
+          data={icons}
           range={range}
           originMs={null}
           clock={clock}

@@ -14,7 +14,7 @@ import { conditionIn, livenessReferenceTime } from '../member-display/member-sta
 import { progressForLag } from './lag.ts';
 import { LinkLegend } from './link-legend.tsx';
 import { LinkLine, VoteArrow } from './link-lines.tsx';
-import { type Link, linksOf, type Vote, votesOf } from './links.ts';
+import { type Link, linksOf, notableLinks, type Vote, votesOf } from './links.ts';
 import { MemberButtons } from './member-buttons.tsx';
 import { MemberDisc, Patterns } from './member-disc.tsx';
 import { MemberLabel } from './member-label.tsx';
@@ -26,8 +26,8 @@ import { TermStatus } from './term-status.tsx';
 /** How long a new leader and its votes stay highlighted. */
 const justElectedMs = 6_000;
 
-/** In larger ensembles, only leader links and degraded links show a round-trip time, to avoid overlap. */
-const maxMembersForAllRoundTrips = 3;
+/** A larger ring shows votes only during an election, and the details of a link only if it has a problem. */
+const detailedMembersMax = 3;
 
 export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
@@ -45,8 +45,11 @@ export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView 
   const places: MemberPositions = { layout, at: (member) => points.get(member) ?? layout.centre };
   const evaluatedAtMs = live ? livenessReferenceTime(ensemble, nowMs) : null;
   const isNewLeader = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
-  const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader });
-  const links = linksOf(ensemble, evaluatedAtMs);
+  const isDetailed = members.length <= detailedMembersMax;
+  const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader: isNewLeader && isDetailed });
+  const links = isDetailed
+    ? linksOf(ensemble, evaluatedAtMs)
+    : notableLinks(linksOf(ensemble, evaluatedAtMs));
   const hasClients = isPractice && !isPast;
   const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });
   return (
@@ -98,6 +101,7 @@ function Drawing(props: {
   const beat = Math.floor(useSelect(selectNow) / 1_000);
   const { members, leader } = ensemble;
   const { layout, at } = places;
+  const hasManyCuts = links.filter(({ forward }) => forward === 'cut').length >= members.length + 1;
   const lags = new Map(ensemble.members.map(({ id }) => [id, memberLag(id, ensemble)?.count]));
   return (
     <svg
@@ -119,9 +123,8 @@ function Drawing(props: {
           layout={layout}
           link={link}
           ends={{ from: at(link.a), to: at(link.b) }}
-          showTime={
-            link.flow !== null || link.problem !== null || members.length <= maxMembersForAllRoundTrips
-          }
+          showTime={link.problem !== null || members.length <= detailedMembersMax}
+          isFaint={hasManyCuts}
           beat={beat}
         />
       ))}

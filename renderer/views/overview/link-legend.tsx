@@ -37,8 +37,14 @@ const withheldSamples: readonly Sample[] = [{ ...unknown, label: 'overview.legen
 
 const clientSamples = [
   ['ring.legend.application', 'rounded-xs bg-accent', ({ role }: Client) => role === 'application'],
-  ['ring.legend.own', 'rounded-full bg-ink-3', ({ role }: Client) => role !== 'application'],
-  ['ring.legend.unserved', 'rounded-xs border-2 border-bad', ({ isServed }: Client) => !isServed],
+  ['ring.legend.own', 'rounded-full bg-ink-3', ({ role }: Client) => role === 'workload' || role === 'load'],
+  ['ring.legend.example', 'rounded-xs bg-ok', ({ role }: Client) => role === 'example'],
+  ['ring.legend.slow', 'rounded-full bg-warn', ({ isSlow }: Client) => isSlow === true],
+  [
+    'ring.legend.unserved',
+    'rounded-xs border-2 border-bad',
+    ({ isServed, isSlow }: Client) => !isServed && !isSlow,
+  ],
 ] as const;
 
 type Client = CommandOutput<'session.byMember'>[number]['clients'][number];

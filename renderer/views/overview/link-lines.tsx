@@ -25,6 +25,8 @@ export function LinkLine(props: {
   readonly link: Link;
   readonly ends: Line;
   readonly showTime: boolean;
+  /** So many links are cut that their icons would hide the working ones. */
+  readonly isFaint?: boolean;
   /** Changes every second to restart the heartbeat animation. */
   readonly beat: number;
 }) {
@@ -39,6 +41,8 @@ export function LinkLine(props: {
       </g>
     );
   }
+  if (link.forward === 'cut' && props.isFaint)
+    return <line {...endsOf(line)} stroke="var(--bad)" strokeDasharray="2 6" opacity="0.45" />;
   if (isBroken(link.forward)) {
     return (
       <g>

@@ -70,6 +70,19 @@ export function linksOf(
   );
 }
 
+/** Replication and faults. The other working links matter only in a partition, where they show its groups. */
+export function notableLinks(links: readonly Link[]): readonly Link[] {
+  const isBroken = ({ forward, back }: Link) => [forward, back].some((it) => it === 'cut' || it === 'silent');
+  const lacksFlow = links.every(({ flow }) => flow === null);
+  return links.filter(
+    (link) =>
+      link.flow !== null ||
+      link.problem !== null ||
+      isBroken(link) ||
+      (link.forward === 'live' && (lacksFlow || links.some(isBroken))),
+  );
+}
+
 function stateOf(link: {
   readonly from: MemberView;
   readonly to: MemberView;

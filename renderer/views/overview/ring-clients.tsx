@@ -44,9 +44,12 @@ export function RingClients({
   const focus = useRovingFocus(clients.map(({ session }) => session));
   return (
     <div {...focus.group}>
-      {clients.map(({ session, name, role, isServed, member, slot }) => {
-        const label = t(isServed ? 'ring.client' : 'ring.clientUnserved', { name: localize(name), member });
-        const served = role === 'application' ? 'bg-accent' : 'bg-ink-3';
+      {clients.map(({ session, name, role, isServed, isSlow, member, slot }) => {
+        const label = t(isServed ? 'ring.client' : isSlow ? 'ring.clientSlow' : 'ring.clientUnserved', {
+          name: localize(name),
+          member,
+        });
+        const served = role === 'application' ? 'bg-accent' : role === 'example' ? 'bg-ok' : 'bg-ink-3';
         return (
           <button
             key={session}
@@ -62,14 +65,19 @@ export function RingClients({
             className={classNames(
               placed,
               'z-10 cursor-pointer after:absolute after:-inset-1 hover:outline-2 hover:outline-accent',
-              role === 'application' ? 'size-3 rounded-xs' : 'size-2.5 rounded-full',
-              isServed ? served : 'border-2 border-bad bg-surface',
+              role === 'application' || role === 'example' ? 'size-3 rounded-xs' : 'size-2.5 rounded-full',
+              isServed ? served : isSlow ? 'bg-warn' : 'border-2 border-bad bg-surface',
             )}
           />
         );
       })}
       {groups
         .filter(({ total }) => total > slots)
+        .map(({ member, total, unserved, clients }) => ({
+          member,
+          total,
+          unserved: clients.some((it) => !it.isServed && !it.isSlow) ? unserved : 0,
+        }))
         .map(({ member, total, unserved }) => (
           <span
             key={member}

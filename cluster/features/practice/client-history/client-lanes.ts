@@ -8,7 +8,12 @@ import { linkSessions } from '#features/shared/lanes/session-chains.ts';
 import { joinEqual, overlay, RangeSet, Track, totalMs } from '#features/shared/lanes/spans.ts';
 import { laneMessages as messages } from '#i18n/messages/lanes.en.ts';
 import { LockHolders } from './lock-holders.ts';
-import { endedSessionsMax, type Interruption, type ObservedSession } from './session-history.ts';
+import {
+  endedSessionsMax,
+  type Interruption,
+  isDisconnected,
+  type ObservedSession,
+} from './session-history.ts';
 
 const changesPerClientMax = 200;
 
@@ -203,13 +208,13 @@ function spansOf(
   let spans: readonly ClientSpan[] = connected;
   for (const ranges of [...uncertain, from(present?.fromMs)]) spans = overlay(spans, ranges, unknownIfServed);
   for (const ranges of [waits.ranges, from(certainFromMs)]) spans = overlay(spans, ranges, waiting);
-  const isDisconnected =
-    present !== null && (connection.closedAtMs !== null || session.cutAtMs !== null || end !== null);
-  const lost = [...disconnections.ranges, ...(isDisconnected ? from(present.fromMs) : [])];
+  const isLost = present !== null && (isDisconnected(session) || end !== null);
+  const lost = [...disconnections.ranges, ...(isLost ? from(present.fromMs) : [])];
   const slow = clientWaits(spans, life).filter(
     (wait) => !lost.some(({ fromMs, toMs }) => fromMs < wait.toMs && toMs > wait.fromMs),
   );
   spans = overlay(spans, slow, (_, { state }) => (state === 'waiting' ? { isSlow: true as const } : {}));
+  if (session.isSilent) spans = overlay(spans, from(present?.fromMs), () => ({ isSilent: true as const }));
   spans = overlay(spans, locks.spans(life), ({ path, isHeld }) => ({ lock: { path, isHeld } }));
   if (end === null || end.kind === 'closed' || end.atMs >= range.toMs) return spans;
   return [...spans, { ...served, state: 'expired', member: null, fromMs: end.atMs, toMs: range.toMs }];

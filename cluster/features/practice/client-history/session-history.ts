@@ -27,6 +27,8 @@ export interface ObservedSession {
   unserved: WaitStart | null;
   /** When a fault has cut the links of the latest connection. The client notices that only after a timeout. */
   cutAtMs: number | null;
+  /** It has expired after its client had sent nothing on an open connection, as a suspended process does. */
+  isSilent: boolean;
   end: SessionEnd | null;
 }
 
@@ -162,7 +164,9 @@ export class SessionHistory {
         : { kind, atMs, loss: lossOf(session.id, session.connection.watches) };
       if (isClosed) continue;
       noteLost(session, session.connection);
-      session.unserved = this.waitOf(session);
+      const silence = kind === 'expired' ? silenceOf(session, atMs) : null;
+      session.isSilent = silence !== null;
+      session.unserved = silence ?? this.waitOf(session);
     }
     const owned = new Map(open.map(({ session }) => [session, this.ephemerals.pathsOf(session.id)]));
     for (const { session } of open) {
@@ -252,6 +256,7 @@ export class SessionHistory {
       watched: new Map(),
       unserved: null,
       cutAtMs: null,
+      isSilent: false,
       end: null,
     };
     this.#live.set(id, session);
@@ -271,3 +276,23 @@ function sinceCut({ cutAtMs }: ObservedSession, start: WaitStart | null): WaitSt
     ? start
     : { fromMs: cutAtMs, isUpperBound: false };
 }
+
+/** A client sends a heartbeat after a third of its timeout, and gives up a connection after two thirds. */
+const silentShareMin = 0.75;
+
+function silenceOf(
+  { connection, cutAtMs, unserved }: ObservedSession,
+  expiredAtMs: number,
+): WaitStart | null {
+  const { heardAtMs, closedAtMs, timeoutMs } = connection;
+  // A client that is cut off, or that waits for a response, is not silent by itself.
+  if (heardAtMs === undefined || closedAtMs === null || cutAtMs !== null || unserved?.isUpperBound)
+    return null;
+  if (unserved !== null && unserved.fromMs <= heardAtMs) return null;
+  const silentMs = Math.min(closedAtMs, expiredAtMs) - heardAtMs;
+  return silentMs >= silentShareMin * timeoutMs ? { fromMs: heardAtMs, isUpperBound: false } : null;
+}
+
+/** It has lost its connection, or a fault has cut it. Any other wait is only for a response. */
+export const isDisconnected = ({ connection, cutAtMs }: ObservedSession): boolean =>
+  connection.closedAtMs !== null || cutAtMs !== null;

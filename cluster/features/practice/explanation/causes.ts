@@ -8,8 +8,11 @@ import type { HealthReason } from '#api/findings/health.ts';
 import type { TimelineEvent } from '#api/history/timeline.ts';
 import { nameMembers } from '#features/shared/lanes/member-names.ts';
 import { asTitle, type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
+import { accountMessages } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
 import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import { openingMessages } from '#i18n/messages/opening.en.ts';
+import type { ObservedSession } from '../client-history/session-history.ts';
 import { faultEffect } from './fault-effects.ts';
 
 /**
@@ -118,13 +121,32 @@ export function findingCause(finding: HealthReason, atMs: number, engine: Engine
   return { kind: 'symptom', atMs, members: membersOf(finding), text: () => findingText(finding, engine) };
 }
 
-/** The observed causes in their order, or else the first symptom. */
+/** An expiry while every member is healthy begins when the ensemble last heard from its client. */
+export function expiryCause({ name: client, unserved, end, isSilent }: ObservedSession): Cause {
+  const cause = { kind: 'symptom', members: [], text: () => accountMessages.expiryCause } as const;
+  if (unserved === null || unserved.isUpperBound) return { ...cause, atMs: end?.atMs ?? 0 };
+  return {
+    ...cause,
+    atMs: Math.min(unserved.fromMs, end?.atMs ?? unserved.fromMs),
+    client,
+    detail: () => (isSilent ? openingMessages.silenceCause : openingMessages.disconnectionCause)({ client }),
+    label: () => (isSilent ? openingMessages.silenceMark : openingMessages.disconnectionMark)({ client }),
+  };
+}
+
+/** A cause can be reported this long after its first symptom. */
+const reportDelayMsMax = 2_000;
+
+/** The observed causes in their order, or else the first symptom. A cause does not replace a much earlier symptom. */
 export function namedCauses(causes: readonly Cause[]): readonly Cause[] {
   const strongest = Math.max(...causes.map(({ kind }) => strengths[kind]));
-  return causes
+  const named = causes
     .filter(({ kind }) => strengths[kind] === strongest)
-    .slice(0, strongest === strengths.exit ? undefined : 1)
-    .toSorted((a, b) => a.atMs - b.atMs);
+    .slice(0, strongest === strengths.exit ? undefined : 1);
+  const earlier = causes.filter(
+    ({ kind, atMs }) => kind === 'symptom' && named.every((cause) => cause.atMs - atMs > reportDelayMsMax),
+  );
+  return [...earlier, ...named].sort((a, b) => a.atMs - b.atMs);
 }
 
 const subjectOf = ({ members, leader = null }: Cause) => ({

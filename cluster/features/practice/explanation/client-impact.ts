@@ -6,8 +6,13 @@ import { notableWaitMs, type WaitStart } from '#engine/observation/traffic-repor
 import { isContender } from '#features/shared/inspect/session-name.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
+import {
+  type Interruption,
+  isDisconnected,
+  type ObservedSession,
+} from '../client-history/session-history.ts';
 import { endText, shortList } from '../client-history/session-text.ts';
+import type { Delay } from './client-consequences.ts';
 
 const sessionsMax = 10_000;
 /** Each check can read every session. */
@@ -24,8 +29,12 @@ export interface Wait {
 
 export class ClientImpact {
   readonly #impacts = new Map<ObservedSession, Impact>();
+  /** The sessions whose links a fault has cut. */
+  readonly #cutOff = new WeakSet<ObservedSession>();
   /** Whether any client had a session during the failure. */
   hadClients = false;
+  /** The start of the first wait that has ended in an expiry. */
+  expiringSinceMs = Number.POSITIVE_INFINITY;
   /** The end of the last wait, or the last expiry. */
   affectedUntilMs = 0;
 
@@ -90,6 +99,7 @@ export class ClientImpact {
 
   add({ session, move, toMs, ...start }: Interruption): void {
     this.affectedUntilMs = Math.max(this.affectedUntilMs, toMs);
+    if (session.cutAtMs !== null) this.#cutOff.add(session);
     const impact = withWait(this.#impactOn(session), start, toMs);
     this.#set(
       session,
@@ -106,6 +116,8 @@ export class ClientImpact {
 
   addExpiry(session: ObservedSession): void {
     const { end, unserved } = session;
+    if (unserved?.isUpperBound === false)
+      this.expiringSinceMs = Math.min(this.expiringSinceMs, unserved.fromMs);
     this.affectedUntilMs = Math.max(this.affectedUntilMs, end?.atMs ?? 0);
     this.#set(session, { ...withWait(this.#impactOn(session), unserved, end?.atMs ?? 0), end });
   }
@@ -138,7 +150,21 @@ export class ClientImpact {
     const unaffected = this.hadClients
       ? messages.unaffected({ duration: durationText(notableWaitMs) })
       : messages.noClients;
-    return { clients, clientCount: rows.length, answer: rows.length === 0 ? unaffected : summarize(rows) };
+    const delays = rows.flatMap(({ session, end, withoutServiceMs, firstMember, reconnections }): Delay[] => {
+      const isSlow =
+        reconnections === 0 &&
+        !this.#cutOff.has(session) &&
+        !waiting.some((it) => it.session === session && (isDisconnected(session) || it.start.isUpperBound));
+      return end === null && withoutServiceMs >= notableWaitMs
+        ? [{ session, member: firstMember, durationMs: withoutServiceMs, isSlow }]
+        : [];
+    });
+    return {
+      delays,
+      clients,
+      clientCount: rows.length,
+      answer: rows.length === 0 ? unaffected : summarize(rows),
+    };
   }
 
   #impactOn(session: ObservedSession): Impact {

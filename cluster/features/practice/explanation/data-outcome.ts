@@ -3,8 +3,10 @@
 import type { DataChange, FailureSummary } from '#api/history/explanations.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
+import { nameMembers } from '#features/shared/lanes/member-names.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
+import { openingMessages } from '#i18n/messages/opening.en.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
 import { shortList } from '../client-history/session-text.ts';
 import type { WriteGroups } from './write-groups.ts';
@@ -35,6 +37,37 @@ export class DataOutcome {
   /** The uncommitted entries that each member has discarded. */
   readonly discarded = new Map<number, Change & { entries: number }>();
   readonly deletions: Deletion[] = [];
+
+  /** The user has asked for a restore, which has discarded the lost writes. */
+  isRestore = false;
+  /** The members whose trees have differed from the others. Null stands for an unknown one. */
+  readonly #diverged = new Set<number | null>();
+
+  addDivergence(member: number | null): void {
+    this.#diverged.add(member);
+    this.doubt ??= messages.treesDiffered;
+  }
+
+  /** One sentence for each loss of data, including those that were repaired afterwards. */
+  get lossTexts(): readonly DisplayText[] {
+    const { lost } = this;
+    const members = [...this.#diverged].flatMap((member) => member ?? []).sort((a, b) => a - b);
+    const divergence =
+      members.length === 0
+        ? openingMessages.treesDiffered
+        : openingMessages.diverged({ who: nameMembers(members) });
+    return [
+      ...(lost === null
+        ? []
+        : [
+            this.isRestore
+              ? openingMessages.restoredTree({ count: lost.writes.count, paths: pathsOf(lost) })
+              : this.#lostText(lost),
+          ]),
+      ...(this.#diverged.size === 0 ? [] : [divergence]),
+      ...this.deletions.map(deletionText),
+    ];
+  }
 
   /** The number of lost writes and of deleted subtrees that have not been restored. */
   get losses(): number {

@@ -17,7 +17,7 @@ import { ClientService, isListed } from '../client-history/client-service.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
 import { reportAgeMaxMs } from '../health/context.ts';
-import { type Cause, processCause } from './causes.ts';
+import { type Cause, expiryCause, processCause } from './causes.ts';
 import type { Wait } from './client-impact.ts';
 import { Deletions } from './deletions.ts';
 import type { ExplanationSource } from './explanation-source.ts';
@@ -102,6 +102,7 @@ export class Effects {
       count,
       comparison,
       hasReturned: (path, sinceMs) => this.#hasReturned(path, sinceMs),
+      faultCount: this.#source.activeFaults().length,
       workload: failure.workload.describe(failure.clients.ended),
     });
   }
@@ -218,6 +219,7 @@ export class Effects {
       members: [],
       text: () => messages.restoreCause,
     });
+    failure.data.isRestore = true;
     this.#losses.replaced(failure.data, restore);
   }
 
@@ -253,11 +255,11 @@ export class Effects {
   }
 
   #addRepair({ data, events }: Failure, event: TimelineEvent): void {
-    const { kind, atMs, facts, finding } = event;
+    const { kind, atMs, member, facts, finding } = event;
     const text = repairText(event, this.#source.view().engine);
     if (text !== null) events.add({ kind: 'data', atMs, text });
     if (kind === 'diverged' || finding?.kind === 'diverged' || finding?.kind === 'treesDiffer')
-      data.doubt ??= messages.treesDiffered;
+      data.addDivergence(finding?.kind === 'diverged' ? finding.member : kind === 'diverged' ? member : null);
     if (kind !== 'recoveryFinished' && kind !== released.event.rebuildFinished) return;
     // The log of an embedded survivor shows what it has kept. The old history ended when the last member stopped.
     if (facts['zxid'] === undefined) this.#losses.forced(data);
@@ -287,7 +289,7 @@ export class Effects {
       const { unserved } = session;
       const failure =
         (unserved !== null && unserved.fromMs < atMs ? this.#failureOf(unserved) : this.#failureAt(atMs)) ??
-        this.#failures.addCause({ kind: 'symptom', atMs, members: [], text: () => messages.expiryCause });
+        this.#failures.addCause(expiryCause(session));
       failure.clients.addExpiry(session);
     }
   }

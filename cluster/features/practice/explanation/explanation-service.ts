@@ -4,8 +4,9 @@ import type { CommandInput } from '#api/commands.ts';
 import { unassistedEnsemble } from '#api/drills/unassisted.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
-import type { FaultRecord } from '#api/faults/faults.ts';
+import type { FaultKind, FaultRecord } from '#api/faults/faults.ts';
 import { findingImpact } from '#api/findings/findings.ts';
+import type { HealthReason } from '#api/findings/health.ts';
 import { eventText } from '#api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
 import type { LaneMark, Lanes } from '#api/history/lanes.ts';
@@ -63,6 +64,15 @@ const symptomEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'diverged',
 ]);
 
+/** A member with one of these faults is impaired, even if the traffic is too light to raise a health finding. */
+const slowingFaults: readonly FaultKind[] = [
+  'slowDisk',
+  'starve',
+  'delayLinks',
+  'unreliableLinks',
+  'throttleLinks',
+];
+
 export class ExplanationService {
   readonly #source: ExplanationSource;
   #failures: Failure[] = [];
@@ -94,7 +104,7 @@ export class ExplanationService {
   constructor(source: ExplanationSource) {
     this.#source = source;
     this.#actors = new RepairActors(source);
-    this.#local = new LocalLanes(source.isSuspended);
+    this.#local = this.#createLanes();
     this.#effects = this.#createEffects();
     this.#forget();
   }
@@ -135,6 +145,7 @@ export class ExplanationService {
         // A drill has one incident.
         quietMsMin: Number.POSITIVE_INFINITY,
         hasReports: true,
+        voterCount: this.#source.view().health.total,
         readClients: (range) =>
           this.clients.lanes.read(range, { count: input.clients, ensemble: lanes, hidesLoads: true }),
       }),
@@ -218,7 +229,7 @@ export class ExplanationService {
     this.#hasBeenHealthy = false;
     this.#lastingFaults.clear();
     this.#suspended.clear();
-    this.#local = new LocalLanes(this.#source.isSuspended);
+    this.#local = this.#createLanes();
     this.#effects = this.#createEffects();
   }
 
@@ -345,7 +356,10 @@ export class ExplanationService {
     const nowMs = this.#source.nowMs();
     this.#observe(view);
     this.#addOutsideResumptions(view);
-    const { level } = view.health;
+    const { level, reasons } = view.health;
+    // An alert is raised only after a delay, in which the member may already have been replaced.
+    if (this.#source.injecting().length === 0 && !this.#effects.isRecovering)
+      for (const finding of reasons) this.#addDamage(finding, nowMs);
     this.#hasBeenHealthy ||= level === 'healthy';
     if (level === 'noQuorum' && this.open === null && this.#hasBeenHealthy)
       this.#addUnexplained({ kind: 'unknown', atMs: nowMs, members: [], text: () => messages.interrupted });
@@ -382,6 +396,16 @@ export class ExplanationService {
     return latest?.endedAtMs === null ? latest : null;
   }
 
+  #createLanes(): LocalLanes {
+    const isSlowed = (member: number) =>
+      this.#source
+        .activeFaults()
+        .some(
+          ({ request, members }) => slowingFaults.includes(request.fault.kind) && members.includes(member),
+        );
+    return new LocalLanes(this.#source.isSuspended, isSlowed);
+  }
+
   #createEffects(): Effects {
     return new Effects(this.#source, {
       all: () => this.#failures,
@@ -392,9 +416,7 @@ export class ExplanationService {
 
   #addSymptom(event: TimelineEvent): void {
     const { kind, atMs, finding } = event;
-    const damage =
-      kind === released.event.alertRaised && finding !== undefined ? directoryCause(finding, atMs) : null;
-    if (damage !== null && this.open?.lacksExplanation(damage)) this.#addCause(damage);
+    if (kind === released.event.alertRaised && finding !== undefined) this.#addDamage(finding, atMs);
     if (
       (kind === 'leaderLost' || kind === 'leaderElected') &&
       this.#leader !== null &&
@@ -408,6 +430,13 @@ export class ExplanationService {
     if (finding === undefined)
       this.#addUnexplained({ kind: 'symptom', atMs, members: [], text: () => eventText(event, engine) });
     else this.#addUnexplained(findingCause(finding, atMs, engine));
+  }
+
+  /** A damaged data directory is a cause of its own, unless a fault or a repair explains it. */
+  #addDamage(finding: HealthReason, atMs: number): void {
+    const damage = directoryCause(finding, atMs);
+    if (damage !== null && (this.open?.lacksExplanation(damage) ?? this.#hasBeenHealthy))
+      this.#addCause(damage);
   }
 
   #addUnexplained(symptom: Cause): void {

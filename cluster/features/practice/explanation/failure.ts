@@ -7,14 +7,21 @@ import type {
   FailureSummary,
   TimeToHealth,
 } from '#api/history/explanations.ts';
-import type { LaneMark, TimeRange } from '#api/history/lanes.ts';
+import type { AccountOpening, LaneMark, TimeRange } from '#api/history/lanes.ts';
 import { durationText } from '#base/duration-text.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
+import { openAccount } from '#features/shared/lanes/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
-import type { IdentifySession, ObservedSession } from '../client-history/session-history.ts';
+import {
+  type IdentifySession,
+  isDisconnected,
+  type ObservedSession,
+} from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
+import { isCutKind } from '../faults/cut-requests.ts';
 import type { LocalLanes } from '../lanes/local-lanes.ts';
 import {
   type Cause,
@@ -27,9 +34,12 @@ import {
   signatureOf,
   stopCause,
 } from './causes.ts';
+import { type Delay, delayConsequences, nameClients, sessionLosses } from './client-consequences.ts';
 import { ClientImpact, type Wait } from './client-impact.ts';
 import { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents, type Mark, markOfCause } from './diagram.ts';
+import { DiskOutcome } from './disk-outcome.ts';
+import { asNetworkCause, NetworkHistory } from './network-history.ts';
 import { RecoveryOutcome } from './recovery-outcome.ts';
 import { describeRepair, isSameRepair, type Repair, repairMark, summarizeRepairs } from './repairs.ts';
 import { describeState, ServiceOutcome } from './service-outcome.ts';
@@ -37,10 +47,29 @@ import { type Note, Synchronizations } from './synchronizations.ts';
 import { WorkloadOutcome } from './workload-outcome.ts';
 
 const causesMax = 50;
+/** It exceeds the number of clients that can have a lane of their own. */
+const markedSessionsMax = 60;
 /** Equal events within this time share a mark. */
 const joinedMs = 1_000;
 
 type AccountEvent = FailureAccount['events'][number];
+
+/** What an account needs to know of the present. */
+interface Present {
+  readonly nowMs: number;
+  readonly waiting: readonly Wait[];
+  readonly isChecked: boolean;
+  /** Logs are still being read, or clients may still react. */
+  readonly isIncomplete: boolean;
+  /** The limit of the lists of clients. */
+  readonly count: number;
+  /** The number of active faults. */
+  readonly faultCount: number;
+  /** Whether a client has created such an ephemeral znode since that time. */
+  readonly hasReturned: (path: string, sinceMs: number) => boolean;
+  readonly workload: FailureSummary['workload'];
+  readonly comparison: FailureSummary['comparison'];
+}
 
 export class Failure {
   readonly id: number;
@@ -68,6 +97,12 @@ export class Failure {
   /** The answer of an experiment that measures with clients of its own. */
   experimentAnswer: DisplayText | null = null;
   readonly #causes: Cause[] = [];
+  readonly #network = new NetworkHistory();
+  /** The latest cause that has cut links, and the faults that were injected together with it. */
+  #cut: { readonly index: number; readonly faults: number; readonly changedAtMs: number } | null = null;
+  readonly #disks = new DiskOutcome();
+  /** The time of the latest view. */
+  #observedAtMs = 0;
   /** The members that a cause or a finding names, or that were down before. */
   readonly #affected: Set<number>;
   /** The latest view during the failure. */
@@ -119,7 +154,8 @@ export class Failure {
   /** From its first effect to its last. Clients can wait, and sessions expire, after the ensemble has become healthy. */
   period(nowMs: number): TimeRange {
     const toMs = Math.max(this.endedAtMs ?? nowMs, this.clients.affectedUntilMs);
-    return { fromMs: Math.min(this.atMs, this.outcome.stops[0]?.fromMs ?? this.atMs), toMs };
+    const stoppedAtMs = this.outcome.stops[0]?.fromMs ?? this.atMs;
+    return { fromMs: Math.min(this.atMs, stoppedAtMs, this.clients.expiringSinceMs), toMs };
   }
 
   /** No injected fault and no earlier cause accounts for this damage to a member's data. */
@@ -176,25 +212,13 @@ export class Failure {
     return health.level === 'healthy' && isCurrent && hasCaughtUp && change?.state !== 'running';
   }
 
-  /** `count` limits the lists of clients. */
-  explain(now: {
-    readonly nowMs: number;
-    readonly waiting: readonly Wait[];
-    readonly isChecked: boolean;
-    /** Logs are still being read, or clients may still react. */
-    readonly isIncomplete: boolean;
-    readonly count: number;
-    /** Whether a client has created such an ephemeral znode since that time. */
-    readonly hasReturned: (path: string, sinceMs: number) => boolean;
-    readonly workload: FailureSummary['workload'];
-    readonly comparison: FailureSummary['comparison'];
-  }): FailureExplanation {
+  explain(now: Present): FailureExplanation {
     const { id, atMs, endedAtMs } = this;
     const isOver = endedAtMs !== null;
-    const { answer: impact, ...affected } = this.clients.describe(now);
+    const { answer: impact, delays, ...affected } = this.clients.describe(now);
     const { outstanding, sentences, missing } = this.recovery.describe(now.count);
     const clients = joinText([...sentences, impact], ' ');
-    const answer = this.experimentAnswer ?? this.#answer;
+    const answer = this.experimentAnswer ?? this.#answerWith(delays);
     const service = this.outcome.describe(this.#view);
     const headline = headlineOf(this.#causes);
     const { writesLost, losses, notes } = this.data.summarize({ isChecked: isOver || now.isChecked });
@@ -214,6 +238,7 @@ export class Failure {
       isOver,
       account: {
         summary: {
+          opening: this.#open(now, delays),
           headline,
           writesStopped: this.outcome.writesStopped,
           writesLost,
@@ -245,6 +270,66 @@ export class Failure {
           this.data.deletions.some((it) => it.state === 'unknown'),
       },
     };
+  }
+
+  #open(now: Present, delays: readonly Delay[]): AccountOpening {
+    const { fromMs } = this.period(now.nowMs);
+    const range = { fromMs, toMs: Math.max(fromMs, this.#observedAtMs) + 1 };
+    const cause = headlineOf(this.#causes);
+    const { missing, returned } = this.recovery.describe(0);
+    const lost = sessionLosses(this.clients.ended);
+    const late = returned.length === 0 ? [] : [openingMessages.recoveredLate({ paths: shortList(returned) })];
+    // The states of the members explain an absence and a partition. Any other effect needs its cause.
+    const needsCause = this.#causes.some(
+      ({ kind, fault }) => kind === 'damage' || (fault !== undefined && !isCutKind(fault.kind)),
+    );
+    const lesser = [...this.#disks.damage, ...delayConsequences(delays), ...this.#disks.latencies];
+    return openAccount({
+      ...this.outcome.record(range),
+      voterCount: this.#view.health.total,
+      networks: this.#network.spans(range),
+      cause,
+      isOver: this.endedAtMs !== null,
+      consequences: [
+        ...this.data.lossTexts.map((text) => ({ severity: 'data', text, reason: cause }) as const),
+        // What has not come back usually went with a session, and is then only a part of the remaining work.
+        ...(lost.length > 0
+          ? lost
+          : [...missing, ...late].map((text) => ({ severity: 'session', text }) as const)),
+        ...lesser.map(
+          (text) => ({ severity: 'degraded', text, reason: needsCause ? cause : undefined }) as const,
+        ),
+      ],
+      remaining: [...this.#remainingWork(now), ...missing],
+    });
+  }
+
+  /** The work that the lanes of the members do not show. */
+  #remainingWork({ waiting, faultCount }: Present): readonly DisplayText[] {
+    const isOpen = this.endedAtMs === null;
+    const unserved = waiting.flatMap(({ session, start }) =>
+      isDisconnected(session) || start.isUpperBound ? session : [],
+    );
+    const hasFault = isOpen && faultCount > 0 && this.#network.latest === null;
+    // While writes are stopped, no client has service.
+    const hasUnserved = unserved.length > 0 && !(isOpen && this.outcome.writesStopped.isOngoing);
+    return [
+      ...(isOpen ? this.#disks.remaining : []),
+      ...(hasFault ? [openingMessages.stillActive({ count: faultCount })] : []),
+      ...(hasUnserved
+        ? [openingMessages.stillUnserved({ clients: nameClients(unserved), count: unserved.length })]
+        : []),
+    ];
+  }
+
+  /** The answer to an experiment that slows a member includes the latency that it has caused. */
+  #answerWith(delays: readonly Delay[]): DisplayText | null {
+    const [latency] = [...delayConsequences(delays.filter(({ isSlow }) => isSlow)), ...this.#disks.latencies];
+    const kind = this.#causes.find(isObservedCause)?.fault?.kind;
+    const isSlowed = kind === 'slowDisk' || kind === 'delayLinks';
+    return this.#answer !== null && isSlowed && latency !== undefined
+      ? joinText([this.#answer, latency], ' ')
+      : this.#answer;
   }
 
   /** Describes a member failure that has ended without data loss and without an observed repair. */
@@ -312,6 +397,7 @@ export class Failure {
       ...reported,
       leader: this.#causes.some(isObservedCause) ? this.outcome.leader : this.leaderBefore,
     };
+    if (cause.fault !== undefined && isCutKind(cause.fault.kind) && this.#joinCut(nowMs)) return;
     if (isObserved) {
       for (const id of cause.members) this.#affected.add(id);
       this.marks.add(markOfCause(cause, describeCause(cause)));
@@ -322,7 +408,31 @@ export class Failure {
     if (hasRoom) this.#causes.push(cause);
   }
 
+  /** Returns whether the fault belongs to the previous cut. Otherwise it is the next cause, and begins a cut. */
+  #joinCut(nowMs: number): boolean {
+    const previous = this.#cut !== null && nowMs - this.#cut.changedAtMs < joinedMs ? this.#cut : null;
+    this.#cut = {
+      index: previous?.index ?? this.#causes.length,
+      faults: (previous?.faults ?? 0) + 1,
+      changedAtMs: nowMs,
+    };
+    return previous !== null;
+  }
+
+  #observeLinks(view: EnsembleView, nowMs: number): void {
+    this.#network.observe(view, nowMs);
+    const { index = -1, faults = 0, changedAtMs = 0 } = this.#cut ?? {};
+    const [cause, network] = [this.#causes[index], this.#network.latest];
+    // A single fault that isolates its members already names the groups.
+    const isPlain = faults === 1 && cause?.fault?.kind === 'partition';
+    if (cause !== undefined && network !== null && !isPlain && nowMs - changedAtMs < joinedMs)
+      this.#causes[index] = asNetworkCause(cause, network);
+  }
+
   update(view: EnsembleView, nowMs: number): void {
+    this.#observedAtMs = nowMs;
+    this.#observeLinks(view, nowMs);
+    this.#disks.observe(view, this.#causes);
     if (this.#view.health.level !== 'healthy' || this.#commitAtHealth === 0)
       this.#commitAtHealth = view.members.find(({ id }) => id === view.leader)?.report?.commit ?? 0;
     this.#view = view;
@@ -367,19 +477,20 @@ function joinSimultaneous<Event extends Pick<LaneMark, 'atMs' | 'members'>>(
 }
 
 function expiryMarks(sessions: readonly ObservedSession[]): readonly LaneMark[] {
-  const groups: { readonly atMs: number; readonly names: DisplayText[] }[] = [];
-  for (const { end, name } of sessions.toSorted((a, b) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0))) {
-    const atMs = end?.atMs ?? 0;
+  const groups: { readonly atMs: number; readonly expired: ObservedSession[] }[] = [];
+  for (const session of sessions.toSorted((a, b) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0))) {
+    const atMs = session.end?.atMs ?? 0;
     const last = groups.at(-1);
-    if (last !== undefined && atMs - last.atMs < joinedMs) last.names.push(name);
-    else groups.push({ atMs, names: [name] });
+    if (last !== undefined && atMs - last.atMs < joinedMs) last.expired.push(session);
+    else groups.push({ atMs, expired: [session] });
   }
-  return groups.map(({ atMs, names }) => ({
+  return groups.map(({ atMs, expired }) => ({
     kind: 'expiry',
     atMs,
     members: [],
-    label: laneMessages.expiry({ count: names.length }),
-    text: laneMessages.expired({ clients: shortList(names) }),
+    sessions: expired.slice(0, markedSessionsMax).map(({ id }) => id),
+    label: laneMessages.expiredMark({ clients: nameClients(expired) }),
+    text: laneMessages.expired({ clients: shortList(expired.map(({ name }) => name)) }),
     by: null,
   }));
 }

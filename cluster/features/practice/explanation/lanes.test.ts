@@ -247,7 +247,7 @@ describe('the lanes of the clients', () => {
         'a: 0 served 1 holds, 1000 waiting holds, 7000 expired',
         'b: 0 served 2 queued, 7000 served 2 holds',
       ],
-      marks: ['1000 a cut off', '7000 Session expired'],
+      marks: ['1000 a cut off', '7000 Session expired: a'],
     });
     expect(scene.account).toMatchObject({
       clients: [{ withoutServiceMs: 6_000 }],

@@ -32,6 +32,7 @@ export class RecoveryOutcome {
     const missing = paths.size === 0 ? [] : [messages.notRecovered({ paths: shortList([...paths]) })];
     return {
       missing,
+      returned,
       outstanding: take(this.#outstanding, count).map(({ description }) => description),
       sentences: [
         ...missing,

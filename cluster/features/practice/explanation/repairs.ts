@@ -87,7 +87,7 @@ export function faultRepair(
   const fault = termText(request.fault.kind);
   const by = ending === 'timedOut' ? 'timer' : 'operator';
   const { site } = faultCatalogue[request.fault.kind];
-  if (ending !== 'repaired' || site === null)
+  if (ending === 'undone' || site === null)
     return {
       atMs,
       members,
@@ -104,15 +104,19 @@ function actionOf({ action, members }: Repair): DisplayText {
 }
 
 export function describeRepair(repair: Repair): DisplayText {
-  return asTitle(messages.done({ actor: messages[repair.by], action: actionOf(repair) }));
+  const action = actionOf(repair);
+  return repair.by === 'timer'
+    ? messages.doneOnTime({ action })
+    : asTitle(messages.done({ actor: messages[repair.by], action }));
 }
 
-export const isSameRepair = (a: Repair, b: Repair): boolean => a.by === b.by && a.action === b.action;
+export const isSameRepair = (a: Repair, b: Repair): boolean =>
+  a.by === b.by && String(actionOf({ ...a, members: [] })) === String(actionOf({ ...b, members: [] }));
 
 export function repairMark(repair: Repair): LaneMark {
   const { atMs, members, by } = repair;
   const action = repair.label ?? actionOf(repair);
-  const label = laneMessages[by]({ action });
+  const label = by === 'timer' ? laneMessages.faultEnded : laneMessages[by]({ action });
   return { kind: 'repair', atMs, members, label, text: describeRepair(repair), by };
 }
 

@@ -10,6 +10,7 @@ import { durationText } from '#base/duration-text.ts';
 import { majorityOf } from '#base/majority.ts';
 import { notableWaitMs } from '#engine/observation/traffic-report.ts';
 import { nameMembers } from '#features/shared/lanes/member-names.ts';
+import type { Evidence } from '#features/shared/lanes/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
@@ -28,6 +29,7 @@ const termNames: Readonly<Record<EngineName, typeof messages.term>> = {
 };
 
 const findingsNamedMax = 3;
+const earlierRolesMs = 1_000;
 
 export class ServiceOutcome {
   /** The last leader, also while there is none. */
@@ -96,6 +98,17 @@ export class ServiceOutcome {
     this.#running = this.#local.runningVoters(view);
     if (this.#running.length < majorityOf(view.health.total)) this.#hasLostMajority = true;
     this.#hadTwoLeaders ||= this.#running.filter(({ report }) => report?.role === 'leader').length > 1;
+  }
+
+  /** The lanes from which the opening of the account is derived. */
+  record(range: TimeRange): Pick<Evidence, 'range' | 'members' | 'writes' | 'stops'> {
+    const { lanes } = this.#local;
+    return {
+      range,
+      members: lanes.members({ ...range, fromMs: range.fromMs - earlierRolesMs }),
+      writes: lanes.writes.spans(range, range.toMs),
+      stops: this.stops,
+    };
   }
 
   /** What a failure with this one kind of cause shows. Null until that has been observed. */

@@ -76,7 +76,7 @@ describe('the summary of a failure', () => {
   it.each([
     ['repaired', 'The operator repaired the disk of member 2 after 2 s.'],
     ['undone', 'The operator undid the fault "slow disk" after 2 s.'],
-    ['timedOut', 'The fault\'s timer undid the fault "slow disk" after 2 s.'],
+    ['timedOut', 'Muster repaired the disk of member 2 after 2 s.'],
     ['resolved', 'null'],
   ] as const)('says who has ended a fault that was %s', (ending, expected) => {
     const scene = new Scene().fault(slowDisk, 2).run(2).fault(slowDisk, 2, 'healed', ending);

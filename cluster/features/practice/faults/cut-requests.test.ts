@@ -30,3 +30,11 @@ it('rejects self-links and unknown members', () => {
   expect(cutRequests([{ from: 1, to: 1 }], all)).toMatchObject({ ok: false });
   expect(cutRequests([{ from: 1, to: 9 }], all)).toMatchObject({ ok: false });
 });
+
+it('makes one fault of the cuts that isolate a member', () => {
+  const links = [1, 3].flatMap((other) => [
+    { from: 2, to: other },
+    { from: other, to: 2 },
+  ]);
+  expect(cutRequests(links, all)).toMatchObject({ value: [{ fault: { kind: 'partition' }, target: '2' }] });
+});

@@ -1,9 +1,11 @@
 /** Converts link cuts and partitions to fault requests. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { DirectedLink } from '#api/faults/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '#api/faults/faults.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { groupsOf } from '#features/shared/lanes/link-cuts.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import type { FaultEntry } from './fault-entry.ts';
@@ -14,11 +16,13 @@ const cutKinds: readonly FaultKind[] = [
   released.fault.partialPartition,
 ];
 
+export const isCutKind = (kind: FaultKind): boolean => cutKinds.includes(kind);
+
 export function isCut({ record }: FaultEntry): boolean {
-  return cutKinds.includes(record.request.fault.kind);
+  return isCutKind(record.request.fault.kind);
 }
 
-/** Returns one `cutOneWay` request per receiving member. */
+/** A partition isolates each group but the largest. Any other set of cuts takes one request per receiving member. */
 export function cutRequests(
   links: readonly DirectedLink[],
   members: readonly number[],
@@ -27,6 +31,8 @@ export function cutRequests(
     ({ from, to }) => from === to || !members.includes(from) || !members.includes(to),
   );
   if (invalid !== undefined) return fail(faultsMessages.unknownLink({ from: invalid.from, to: invalid.to }));
+  const groups = groupsOf({ members, cuts: links });
+  if (groups !== null) return ok(groups.slice(0, -1).map(sideRequest));
   const receivers = members.filter((id) => links.some(({ to }) => to === id));
   return ok(
     receivers.map((id) => {

@@ -31,6 +31,7 @@ const isReported = ({ state }: MemberState) => state !== 'unknown' && !absent.ha
 export class LocalLanes {
   readonly lanes = new EnsembleLanes(gapMsMin);
   readonly #isSuspended: (pid: number) => boolean;
+  readonly #isSlowed: (member: number) => boolean;
   /** The members that have been away, with the leader's commit index at their return. Null until they follow it. */
   readonly #returning = new Map<number, number | null>();
   /** The highest index that each member has both persisted and applied, and the time of its last change. */
@@ -51,7 +52,9 @@ export class LocalLanes {
   /** The latest write of a new leader that the members have not confirmed yet. */
   #provenAtMs: number | null = null;
 
-  constructor(isSuspended: (pid: number) => boolean) {
+  /** `isSlowed` tells whether a fault slows a member. */
+  constructor(isSuspended: (pid: number) => boolean, isSlowed = (_member: number) => false) {
+    this.#isSlowed = isSlowed;
     this.#isSuspended = isSuspended;
   }
 
@@ -198,6 +201,7 @@ export class LocalLanes {
     const findings = view.health.reasons.filter((finding) => findingImpact(finding) === 'members');
     const own = findings.filter((finding) => 'member' in finding && finding.member === id);
     if (own.some(({ kind }) => kind === 'memberLagging' || kind === 'memberRepairing')) return behind;
+    if (this.#isSlowed(id)) return 'impaired';
     // The faulty links of one member also name each of its peers.
     const links = findings.filter((finding) => !('member' in finding)).map(membersOf);
     const faulty = links.filter((ends) => ends.length > 0);
@@ -234,7 +238,7 @@ function roleOf({ report, standing }: MemberView): Omit<MemberState, 'condition'
 }
 
 /** Whether the member's links work in both directions to `other`. */
-function reaches({ id, blocked }: MemberView, other: number, { health }: EnsembleView): boolean {
+export function reaches({ id, blocked }: MemberView, other: number, { health }: EnsembleView): boolean {
   const isApart = health.reasons.some(
     (finding) =>
       finding.kind === 'partitioned' &&

@@ -10,6 +10,7 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import { onMonitoringTick } from '#client/monitoring-tick.ts';
 import type { SaslAccount } from '#client/sasl-account.ts';
+import type { ClientState } from '#client/session.ts';
 import type { ConnectionTarget } from '#features/production/connections/connection-target.ts';
 import { invalidConnection } from '#features/production/connections/failures.ts';
 import type { ServingEnsemble } from '#features/shared/znodes/client/quorum.ts';
@@ -28,7 +29,13 @@ const sessionWaitMs = 500;
 /** For a cluster that no page shows. With a poll's timeout and the page's refresh, an outage is shown within 15 s. */
 const backgroundPollIntervalMs = 9_000;
 /** After an event, polling is faster for a while, to time the election or restart that may follow. */
-const followUp = { intervalMs: 1_000, durationMs: 30_000 };
+const afterEvent = { intervalMs: 1_000, durationMs: 30_000 };
+/** While the session is lost, the interval grows with the outage. Its end is then known to within a few per cent. */
+const withoutSession = [
+  { intervalMs: 100, durationMs: 3_000 },
+  { intervalMs: 250, durationMs: 20_000 },
+  { intervalMs: 1_000, durationMs: 120_000 },
+];
 
 export class RemoteEnsemble {
   readonly connection: ConnectionView;
@@ -150,6 +157,12 @@ export class RemoteEnsemble {
     this.onChange(() => void this.view(), backgroundPollIntervalMs);
   }
 
+  dismissLoss(): null {
+    this.monitor.lanes.dismissLosses();
+    this.#changed();
+    return null;
+  }
+
   /** Enabling writes to production requires the connection's `name` as confirmation. */
   protect({
     protection,
@@ -193,24 +206,30 @@ export class RemoteEnsemble {
   }
 
   #startPolling(): Stop {
-    let stopFollowUp: Stop | null = null;
-    let followUpUntilMs = 0;
+    let followUp: { readonly intervalMs: number; readonly stop: Stop } | null = null;
+    let disturbedAtMs = Number.NEGATIVE_INFINITY;
+    let sessionLostAtMs: number | null = null;
+    const adjustInterval = () => {
+      const intervalMs = followUpIntervalMs({ disturbedAtMs, sessionLostAtMs });
+      if (intervalMs === (followUp?.intervalMs ?? null)) return;
+      const previous = followUp;
+      followUp = intervalMs === null ? null : { intervalMs, stop: this.#loop.request(intervalMs) };
+      previous?.stop();
+    };
     const unsubscribe = this.monitor.timeline.subscribe(({ level }) => {
-      if (level !== 'info') followUpUntilMs = performance.now() + followUp.durationMs;
+      if (level !== 'info') disturbedAtMs = performance.now();
+    });
+    const stopFollowing = this.#followSession((isLost) => {
+      sessionLostAtMs = isLost ? performance.now() : null;
+      adjustInterval();
+      this.#loop.pollNow();
     });
     let previous = this.session;
     const stopTicking = onMonitoringTick(() => {
       const { session } = this;
-      // A lost connection is usually the first sign of a failure.
-      if (session.kind !== previous.kind) this.#loop.pollNow();
       if (JSON.stringify(session) !== JSON.stringify(previous)) this.#changed();
       previous = session;
-      if (performance.now() < followUpUntilMs) {
-        stopFollowUp ??= this.#loop.request(followUp.intervalMs);
-      } else {
-        stopFollowUp?.();
-        stopFollowUp = null;
-      }
+      adjustInterval();
     });
     // The watch also keeps the session open; each new session would cost the ensemble a transaction.
     const stopWatching = this.znodes.watchZnode('/', (root) => {
@@ -222,14 +241,43 @@ export class RemoteEnsemble {
     return () => {
       stopTicking();
       unsubscribe();
-      stopFollowUp?.();
+      stopFollowing();
+      followUp?.stop();
       stopWatching();
     };
+  }
+
+  /** The loss of the session's connection is usually the first sign of a failure, and its return the first of the end. */
+  #followSession(onChange: (isLost: boolean) => void): Stop {
+    const serverOf = (state: ClientState | null) =>
+      state?.kind === 'connected' && !state.isReadOnly ? formatServer(state.server) : null;
+    let server = serverOf(this.znodes.connection);
+    return this.znodes.onConnection((state) => {
+      const before = server;
+      server = serverOf(state);
+      if (state.kind === 'closed' || (before === null) === (server === null)) return;
+      if (before === null) this.monitor.lanes.sessionReturned(Date.now());
+      else this.monitor.lanes.sessionLost(Date.now(), before);
+      onChange(server === null);
+    });
   }
 
   #changed(): void {
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** Null if the usual interval applies. The times are monotonic. */
+function followUpIntervalMs(since: {
+  readonly disturbedAtMs: number;
+  readonly sessionLostAtMs: number | null;
+}): number | null {
+  const nowMs = performance.now();
+  const lostMs = nowMs - (since.sessionLostAtMs ?? Number.NEGATIVE_INFINITY);
+  const stage = withoutSession.find(({ durationMs }) => lostMs < durationMs);
+  return (
+    stage?.intervalMs ?? (nowMs - since.disturbedAtMs < afterEvent.durationMs ? afterEvent.intervalMs : null)
+  );
 }
 
 /** A read-only server is used only if no server has quorum. Without a poll, it may be any server. */

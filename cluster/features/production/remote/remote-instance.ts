@@ -19,6 +19,7 @@ import type { ClientsHost } from '#features/shared/workload/clients-process.ts';
 import { GameDayService } from './game-day/game-day-service.ts';
 import { HostLogs } from './hosts/host-logs.ts';
 import { LocalNetwork } from './monitoring/local-network.ts';
+import { hasRestoredSince } from './monitoring/own-restores.ts';
 import { remoteBackend } from './remote-backend.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { RemoteTree } from './tree/remote-tree.ts';
@@ -71,6 +72,10 @@ export async function openRemote(
   scope.add(async () => tunnel?.close());
   const ensemble = new RemoteEnsemble(connection, target, parts.onReadOnly);
   scope.add(() => ensemble.close());
+  const incidents = context.diagnosis?.incidents;
+  if (incidents !== undefined)
+    ensemble.monitor.hasRestoredSince = (sinceMs) =>
+      hasRestoredSince(incidents, { connectionId: connection.id, sinceMs });
   const undoFolder = undoFolderOf(parts.named ?? connection, instancesFolder);
   const tree = new RemoteTree({ ...treeAccess(ensemble), undoFolder }, context);
   scope.add(() => tree.close());

@@ -2,6 +2,7 @@
  * Reads a failure from the states of the members alone. A connection knows no more than those, and a drill must not
  * reveal more.
  */
+
 import type { CommandInput } from '#api/commands.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ClientLane, LaneMark, Lanes, MemberSpan, TimeRange } from '#api/history/lanes.ts';
@@ -9,8 +10,10 @@ import { writeStops } from '#api/lanes/interruptions.ts';
 import { asTitle, type DisplayText } from '#i18n/message.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
 import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { type EnsembleLanes, withMargins } from './ensemble-lanes.ts';
 import { nameMembers } from './member-names.ts';
+import { type Consequence, type Evidence, openAccount } from './opening.ts';
 
 interface Options {
   readonly engine: EngineName;
@@ -19,6 +22,10 @@ interface Options {
   readonly quietMsMin: number;
   /** The members report by themselves, so an unknown state means that one is silent. */
   readonly hasReports: boolean;
+  /** The number of voters. */
+  readonly voterCount: number;
+  /** The losses that the lanes do not show, and the work that they leave. */
+  readonly known?: (period: TimeRange) => Pick<Evidence, 'consequences' | 'remaining'>;
   readonly otherMarks?: readonly LaneMark[];
   readonly readClients?: (range: TimeRange) => readonly ClientLane[];
 }
@@ -68,8 +75,9 @@ export function readObservedLanes(
   const marks = [...changed.map(markOf), ...electionMarks(members), ...otherMarks].sort(
     (a, b) => a.atMs - b.atMs,
   );
+  const stops = writeStops({ ...recorded, writes, marks });
   const disturbances = [
-    ...writeStops({ ...recorded, writes, marks }),
+    ...stops,
     ...members.flatMap(({ spans }) =>
       spans.flatMap((span, index) => (isFailure(span) ? withNeighbours(spans, index) : [])),
     ),
@@ -84,10 +92,35 @@ export function readObservedLanes(
     changed.filter(({ name, atMs }) => changes[name].kind === 'fault' && atMs >= period.fromMs),
     marks.filter(({ atMs }) => atMs >= period.fromMs),
   );
+  const isOver = period.toMs < nowMs;
+  const during = { fromMs: period.fromMs, toMs: isOver ? Math.max(period.toMs, period.fromMs + 1) : nowMs };
+  const { consequences = [], remaining = [] } = options.known?.(period) ?? {};
+  const opening = openAccount({
+    range: during,
+    members: lanes.members({ ...during, fromMs: during.fromMs - 1 }),
+    voterCount: options.voterCount,
+    networks: [],
+    writes: lanes.writes.spans(during, nowMs),
+    stops: stops.filter(({ toMs }) => toMs > period.fromMs),
+    consequences: [...consequences, ...read.clients.flatMap(sessionLoss)],
+    remaining,
+    cause: headline,
+    isOver,
+  });
   return {
     ...read,
-    observed: { fromMs: period.fromMs, toMs: period.toMs < nowMs ? period.toMs : null, headline },
+    observed: { fromMs: period.fromMs, toMs: isOver ? period.toMs : null, headline, opening },
   };
+}
+
+function sessionLoss({ name: client, session, spans }: ClientLane): readonly Consequence[] {
+  const expiry = spans.findIndex(({ state }) => state === 'expired');
+  if (session === null || expiry < 1) return [];
+  const lock = spans[expiry - 1]?.lock;
+  const text = lock?.isHeld
+    ? openingMessages.lostLock({ client, count: 1, paths: lock.path })
+    : openingMessages.lostSessions({ clients: client, count: 1 });
+  return [{ severity: 'session', text }];
 }
 
 /** A failure may have begun and ended at any moment of the unobserved times beside it. */

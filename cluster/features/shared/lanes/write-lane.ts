@@ -1,4 +1,16 @@
-/** When an ensemble could commit writes. An acknowledged write outranks what the members' states suggest. */
+/**
+ * When an ensemble could commit writes. There are two sources, and they can disagree:
+ *
+ * 1. The members' reports, from which the caller derives a state. They arrive late, so a reported stop can begin
+ *    before the last reply has left, and end after writes have resumed.
+ * 2. The times of acknowledged writes, which prove that the ensemble worked at that instant.
+ *
+ * The lane is the reported states, with each reported stop shortened to its pauses between acknowledgements:
+ *
+ *     reported   ────[ stopped            ]────
+ *     writes     | | | |            | | | | | |
+ *     lane       ──────[ stopped    ]──────────
+ */
 
 import type { TimeRange, WriteSpan } from '#api/history/lanes.ts';
 import { joinEqual, lengthOf, overlay, RangeSet, Track } from './spans.ts';
@@ -7,69 +19,78 @@ export type Availability = Exclude<WriteSpan['state'], 'acknowledged'>;
 
 const rangesMax = 5_000;
 /** A shorter pause between two acknowledged writes is normal at a low rate. */
-const pauseMsMax = 1_000;
-/** A stop can be noticed seconds after it has begun. */
-const recentMax = 5_000;
+const normalPauseMs = 1_000;
+const recentWritesMax = 5_000;
 
 export class WriteLane {
-  readonly #states = new Track<{ readonly state: Availability }>(rangesMax, { state: 'unknown' });
-  readonly #acknowledged = new RangeSet(rangesMax);
-  /** The exact times of the acknowledgements during a stop. All others are only kept as runs. */
-  readonly #nearStops = new RangeSet(rangesMax);
-  /** The times of the latest acknowledgements, in order. */
-  readonly #recent: number[] = [];
+  readonly #reported = new Track<{ readonly state: Availability }>(rangesMax, { state: 'unknown' });
+  /** The runs of acknowledgements that have only normal pauses. */
+  readonly #writeRuns = new RangeSet(rangesMax);
+  /** The exact time of each acknowledgement within a reported stop. */
+  readonly #writesInStops = new RangeSet(rangesMax);
+  /** The exact times of the latest acknowledgements, for a stop that is reported after they have arrived. */
+  readonly #recentWrites: number[] = [];
 
+  /** The last reported state. */
   get latest(): Availability | undefined {
-    return this.#states.latest?.state;
+    return this.#reported.latest?.state;
   }
 
-  /** The members' states show a stop, and no recent acknowledgement contradicts them. */
-  isStopped(nowMs: number): boolean {
-    const writtenAtMs = this.#nearStops.ranges.at(-1)?.toMs ?? Number.NEGATIVE_INFINITY;
-    const last = this.stops({ fromMs: nowMs - 1, toMs: nowMs }, nowMs).at(-1);
-    return this.latest === 'stopped' && (last?.toMs === nowMs || nowMs - writtenAtMs >= pauseMsMax);
-  }
-
+  /** Reports the state from `atMs` on, which may be in the past. */
   set(atMs: number, state: Availability): void {
-    const later = this.#recent.slice(this.#recent.findLastIndex((timeMs) => timeMs < atMs) + 1);
-    if (state === 'stopped') for (const timeMs of later) this.#addNearStop(timeMs);
-    this.#states.set(atMs, { state });
+    this.#reported.set(atMs, { state });
+    if (state !== 'stopped') return;
+    const first = this.#recentWrites.findLastIndex((writeMs) => writeMs < atMs) + 1;
+    for (const writeMs of this.#recentWrites.slice(first)) this.#addWriteInStop(writeMs);
   }
 
   acknowledge(atMs: number): void {
-    this.#acknowledged.add({ fromMs: atMs, toMs: atMs + 1 }, pauseMsMax);
-    if (this.latest === 'stopped') this.#addNearStop(atMs);
-    if (this.#recent.push(atMs) > recentMax) this.#recent.splice(0, recentMax / 2);
+    this.#writeRuns.add({ fromMs: atMs, toMs: atMs + 1 }, normalPauseMs);
+    if (this.latest === 'stopped') this.#addWriteInStop(atMs);
+    if (this.#recentWrites.push(atMs) > recentWritesMax) this.#recentWrites.splice(0, recentWritesMax / 2);
   }
 
+  /** A stop is reported, and no recent acknowledgement contradicts it. */
+  isStopped(nowMs: number): boolean {
+    if (this.latest !== 'stopped') return false;
+    const lastWriteMs = this.#writesInStops.ranges.at(-1)?.toMs ?? Number.NEGATIVE_INFINITY;
+    const lastStop = this.stops({ fromMs: nowMs - 1, toMs: nowMs }, nowMs).at(-1);
+    return lastStop?.toMs === nowMs || nowMs - lastWriteMs >= normalPauseMs;
+  }
+
+  /** Three layers, each of which covers the one before: the reported states, the runs of writes and the stops. */
   spans(range: TimeRange, nowMs: number): readonly WriteSpan[] {
-    const states: readonly WriteSpan[] = this.#states
+    const withoutStops: readonly WriteSpan[] = this.#reported
       .spans(range)
       .map((span) => (span.state === 'stopped' ? { ...span, state: 'available' } : span));
-    const written = overlay(states, this.#acknowledged.ranges, () => ({ state: 'acknowledged' as const }));
-    return joinEqual(overlay(written, this.stops(range, nowMs), () => ({ state: 'stopped' as const })));
+    const withWrites = overlay(withoutStops, this.#writeRuns.ranges, () => ({
+      state: 'acknowledged' as const,
+    }));
+    return joinEqual(overlay(withWrites, this.stops(range, nowMs), () => ({ state: 'stopped' as const })));
   }
 
-  /**
-   * The stops that overlap the range, in full. Replies can still leave at the start of a stop, and writes can resume
-   * before the members report it. Of a stop that they divide, only the longest part and the long ones count.
-   */
+  /** The real stops within each reported stop that overlaps the range. They are not cut to the range. */
   stops({ fromMs, toMs }: TimeRange, nowMs: number): readonly TimeRange[] {
-    return this.#states
+    return this.#reported
       .spans({ fromMs: Number.NEGATIVE_INFINITY, toMs: nowMs })
       .filter((span) => span.state === 'stopped' && span.toMs > fromMs && span.fromMs < toMs)
-      .flatMap((stop) => {
-        const writes = this.#nearStops.ranges.filter((it) => it.toMs > stop.fromMs && it.fromMs < stop.toMs);
-        const parts = [stop.fromMs, ...writes.map((it) => it.toMs)].map((start, index) => ({
-          fromMs: start,
-          toMs: writes[index]?.fromMs ?? stop.toMs,
-        }));
-        const longestMs = Math.max(1, ...parts.map(lengthOf));
-        return parts.filter((part) => lengthOf(part) >= Math.min(longestMs, pauseMsMax));
-      });
+      .flatMap((reported) => significantPauses(this.#pausesIn(reported)));
   }
 
-  #addNearStop(atMs: number): void {
-    this.#nearStops.add({ fromMs: atMs, toMs: atMs });
+  /** The parts into which the acknowledgements divide a reported stop. */
+  #pausesIn({ fromMs, toMs }: TimeRange): readonly TimeRange[] {
+    const writes = this.#writesInStops.ranges.filter((write) => write.toMs > fromMs && write.fromMs < toMs);
+    const starts = [fromMs, ...writes.map((write) => write.toMs)];
+    return starts.map((startMs, index) => ({ fromMs: startMs, toMs: writes[index]?.fromMs ?? toMs }));
   }
+
+  #addWriteInStop(atMs: number): void {
+    this.#writesInStops.add({ fromMs: atMs, toMs: atMs });
+  }
+}
+
+/** The longest pause is the reported stop, however short it is. Another counts only if it is longer than normal. */
+function significantPauses(pauses: readonly TimeRange[]): readonly TimeRange[] {
+  const longestMs = Math.max(1, ...pauses.map(lengthOf));
+  return pauses.filter((pause) => lengthOf(pause) >= Math.min(longestMs, normalPauseMs));
 }

@@ -39,6 +39,7 @@ export class Scene {
   keptCounter: number | null = 1_000;
   readonly emitted: NewEvent[] = [];
   suspendedPid = 0;
+  faultId = 'f1';
   isTimingOut = false;
   injecting: readonly FaultRecord[] = [];
   logLines: readonly (readonly [member: number, text: string])[] = [];
@@ -122,7 +123,7 @@ export class Scene {
     const request = faultRequest.parse({ fault, target: `${member}` });
     const times = { injectedAtMs: this.nowMs, endsAtMs: null, healedAtMs: null };
     this.service.faultChanged(
-      { id: 'f1', request, members: [member], state, done: [], undo: [], ...times },
+      { id: this.faultId, request, members: [member], state, done: [], undo: [], ...times },
       ending,
     );
     return this;

@@ -11,6 +11,8 @@ export interface Observation {
   readonly servers: readonly PolledServer[];
   readonly health: Omit<RemoteHealth, 'sinceMs'>;
   readonly atMs: number;
+  /** The zxids before and after the data has gone back, if this poll has found that. */
+  readonly decrease: { readonly from: string; readonly to: string } | null;
 }
 
 /** After a longer pause between polls, events state the period in which they happened. */
@@ -26,7 +28,6 @@ export class EventDetector {
   #leader: { readonly number: number | null; readonly epoch: number | null } | null = null;
   /** While the epoch of the last election is unknown, the first higher one belongs to that election. */
   #epochBeforeElection = 0;
-  #leaderZxid: bigint | null = null;
   #leaderlessSinceMs: number | null = null;
 
   next(now: Observation): readonly NewEvent[] {
@@ -40,7 +41,7 @@ export class EventDetector {
         ? []
         : [{ ...event, member: server.number, facts: { ...event.facts, address: server.address } }];
     });
-    const events = [...members, ...elections, ...this.#zxidEvents(now), ...healthEvents(before, now)];
+    const events = [...members, ...elections, ...zxidEvents(now), ...healthEvents(before, now)];
     const withinMs = now.atMs - (before?.atMs ?? now.atMs);
     if (withinMs < pauseMsMin) return events;
     return events.map((event) => ({ ...event, facts: { ...event.facts, withinMs } }));
@@ -92,18 +93,12 @@ export class EventDetector {
     };
     return [{ kind: 'leaderElected', level: 'info', member: leader?.number ?? null, facts }];
   }
+}
 
-  #zxidEvents({ servers }: Observation): readonly NewEvent[] {
-    const leader = leaderOf(servers);
-    const stats = leader === null ? null : servingStats(leader);
-    if (leader === null || stats === null) return [];
-    const before = this.#leaderZxid;
-    const zxid = BigInt(stats.zxid);
-    this.#leaderZxid = zxid;
-    if (before === null || zxid >= before) return [];
-    const facts = { zxid: stats.zxid, zxidBefore: `0x${before.toString(16)}` };
-    return [{ kind: 'zxidDecreased', level: 'error', member: leader.number, facts }];
-  }
+function zxidEvents({ servers, decrease }: Observation): readonly NewEvent[] {
+  if (decrease === null) return [];
+  const facts = { zxid: decrease.to, zxidBefore: decrease.from };
+  return [{ kind: 'zxidDecreased', level: 'error', member: leaderOf(servers)?.number ?? null, facts }];
 }
 
 function memberEvent(

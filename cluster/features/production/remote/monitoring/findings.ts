@@ -141,10 +141,10 @@ function* ensembleFindings({
       todo: messages.votersNotSyncedAdvice,
     };
   }
-  const facts = recent.findLast(({ kind }) => kind === 'zxidDecreased')?.facts;
-  if (facts !== undefined) {
-    const what = messages.zxidDecreased({ from: String(facts['zxidBefore']), to: String(facts['zxid']) });
-    const todo = messages.zxidDecreasedAdvice;
+  if (health.dataLoss !== undefined) {
+    const { measure, isRestore, from, to } = health.dataLoss;
+    const what = (measure === 'zxid' ? messages.zxidDecreased : messages.znodesDecreased)({ from, to });
+    const todo = isRestore ? messages.restoredAdvice : messages.zxidDecreasedAdvice;
     yield { kind: 'zxidDecreased', impact: 'clients', what, todo };
   }
 }

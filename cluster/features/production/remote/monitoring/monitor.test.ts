@@ -366,10 +366,37 @@ describe('timeline', () => {
   });
 
   it('reports a return to older data', async () => {
-    const { server, poll } = await monitorOf(['standalone'], { hasConfig: false });
+    const { monitor, server, poll } = await monitorOf(['standalone'], { hasConfig: false });
     expect((await poll()).health).toMatchObject({ level: 'healthy', total: 1, tolerance: 0 });
     server(1).responses = { srvr: srvrText('standalone', { zxid: '0x2' }) };
     expect(String((await poll()).finding('zxidDecreased')?.what)).toContain('from 0x100000005 to 0x2');
+    const read = () =>
+      monitor.lanes.read({ failure: null, fromMs: null, toMs: null, clients: 0 }, [], Date.now() + 1);
+    expect((await poll()).health).toMatchObject({ level: 'degraded', dataLoss: { isRestore: false } });
+    expect(read().observed?.opening).toMatchObject({ severity: 'data', isResolved: false });
+    expect(read().marks.map(({ label }) => String(label))).toContain('Data went back');
+    monitor.lanes.dismissLosses();
+    expect(monitor.health.level).toBe('healthy');
+    expect(read().observed?.opening).toMatchObject({ severity: 'data' });
+  });
+
+  it('calls a return to older data a restore if Muster has made it', async () => {
+    const { monitor, server, poll } = await monitorOf(['standalone'], { hasConfig: false });
+    monitor.hasRestoredSince = async () => true;
+    await poll();
+    server(1).responses = { srvr: srvrText('standalone', { zxid: '0x2' }) };
+    expect((await poll()).health.dataLoss).toMatchObject({ isRestore: true });
+  });
+
+  it.each([
+    ['0x100000003', true],
+    ['0x100000005', false],
+  ])('finds out in a higher epoch whether followers at %s have older data', async (zxid, isLost) => {
+    const { server, poll } = await monitorOf(three);
+    await poll();
+    server(1).responses = { srvr: srvrText('leader', { zxid: '0x200000000' }) };
+    for (const number of [2, 3]) server(number).responses = { srvr: srvrText('follower', { zxid }) };
+    expect((await poll()).health.dataLoss !== undefined).toBe(isLost);
   });
 });
 

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { healthAgeMsMax, isOutage } from '#api/remote/connection-rules.ts';
-import type { RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
+import type { DataLoss, RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
 import { zxidsPerEpoch } from '#control/drivers/zookeeper/server-report.ts';
 import { Timeline } from '#control/supervisor/timeline.ts';
 import type { ConnectionTarget } from '#features/production/connections/connection-target.ts';
@@ -15,9 +15,10 @@ import {
 } from '#features/shared/metrics/znode-counts.ts';
 import type { ServerPoller } from '../server-poller.ts';
 import { epochOf, servingStats } from '../server-stats.ts';
+import { RegressionDetector } from './data-regression.ts';
 import { EventDetector, isFirstAssessment } from './events.ts';
 import { diagnose, recentMinutes } from './findings.ts';
-import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
+import { assessHealth, digestMismatchMetric, leaderOf, syncedVoters } from './health.ts';
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
 import type { LocalNetwork } from './local-network.ts';
 import { MetricSampler } from './metrics.ts';
@@ -40,12 +41,20 @@ export class EnsembleMonitor {
   matched: IdentifiedEnsemble;
   /** Set while the ensemble is monitored continuously. A single poll reports only what it has found. */
   network: LocalNetwork | null = null;
+  /** Whether Muster has replaced the servers' data since that time. */
+  hasRestoredSince = async (_sinceMs: number) => false;
   #health: RemoteHealth;
+  readonly #regressions = new RegressionDetector();
+  /** The last time at which a leader was seen to serve. */
+  #servedAtMs = 0;
+  /** Settles once it is known whether the latest loss was a restore. */
+  #classifying: Promise<void> | null = null;
   readonly #prober: Prober;
   readonly #chroot: string;
   readonly #detector = new EventDetector();
   readonly #sampler = new MetricSampler();
   #findingsSinceMs = new Map<string, number>();
+  #unreportedDecrease: DataLoss | null = null;
   #counts = noCounts;
   #votersSeen = 0;
   #updatedMs = Number.NEGATIVE_INFINITY;
@@ -70,7 +79,13 @@ export class EnsembleMonitor {
     const { checkedAtMs } = this;
     const isOutdated =
       this.network !== null && checkedAtMs !== null && Date.now() - checkedAtMs > healthAgeMsMax;
-    return isOutdated ? { ...this.#unknown('outdated'), sinceMs: checkedAtMs } : this.#health;
+    const health = isOutdated ? { ...this.#unknown('outdated'), sinceMs: checkedAtMs } : this.#health;
+    const { dataLoss, stoppedAtMs } = this.lanes;
+    return {
+      ...health,
+      ...(isOutage(health.level) && stoppedAtMs !== null && { stoppedAtMs }),
+      ...(dataLoss !== null && { dataLoss, level: health.level === 'healthy' ? 'degraded' : health.level }),
+    };
   }
 
   /** Polls and updates, unless the last update is more recent than `ageMsMax`. */
@@ -82,6 +97,9 @@ export class EnsembleMonitor {
 
   async poll(): Promise<void> {
     await this.poller.poll();
+    // The sessions of a probe are transactions, which would hide the last zxid of the previous epoch.
+    this.#checkData();
+    await this.#classifying;
     if (await this.#prober.refresh(this.poller.latest)) await this.#compareCounts();
   }
 
@@ -109,7 +127,9 @@ export class EnsembleMonitor {
     const health = this.network?.isDown(servers, atMs)
       ? this.#unknown('offline')
       : assessHealth({ ...this.matched, votersSeen: this.#votersSeen, haveTreesDiverged });
-    const events = this.#detector.next({ servers, health, atMs });
+    this.#checkData();
+    const events = this.#detector.next({ servers, health, atMs, decrease: this.#unreportedDecrease });
+    this.#unreportedDecrease = null;
     const { level, sinceMs, changedAtMs: previousChangeMs } = this.#health;
     const isUnchanged =
       previousChangeMs === undefined ? events.every(isFirstAssessment) : events.length === 0;
@@ -140,6 +160,28 @@ export class EnsembleMonitor {
 
   #unknown(unknownReason: RemoteHealth['unknownReason']): Omit<RemoteHealth, 'sinceMs'> {
     return { level: 'unknown', working: 0, total: this.#health.total, tolerance: null, unknownReason };
+  }
+
+  #checkData(): void {
+    const { servers } = this.#identify();
+    const atMs = Date.now();
+    const { level } = this.#health;
+    const found = this.#regressions.next(servers, {
+      isDown: level === 'noQuorum' || level === 'unreachable',
+    });
+    const sinceMs = this.#servedAtMs;
+    if (leaderOf(servers) !== null) this.#servedAtMs = atMs;
+    if (found === null) return;
+    const loss = { ...found, atMs, isRestore: false };
+    if (found.measure === 'zxid') this.#unreportedDecrease = loss;
+    this.lanes.addLoss(loss);
+    this.#classifying = this.hasRestoredSince(sinceMs)
+      .then((isRestore) => {
+        loss.isRestore = isRestore;
+      })
+      .finally(() => {
+        this.#classifying = null;
+      });
   }
 
   #identify(): IdentifiedEnsemble {

@@ -64,7 +64,7 @@ it('counts a stop from the last response of a leader whose poll times out', () =
     7_000,
   );
   const read = lanes.read({ failure: null, fromMs: 0, toMs: null, clients: 4 }, [], 8_000);
-  expect(writeStops(read)).toMatchObject([{ fromMs: 1_000, minMs: 0, maxMs: 6_000 }]);
+  expect(writeStops(read)).toMatchObject([{ fromMs: 1_000, minMs: 4_000, maxMs: 6_000 }]);
   expect(read.members[0]?.spans[0]).toMatchObject({ state: 'leader', toMs: 1_000 });
 });
 
@@ -153,4 +153,30 @@ it('calls the second leader that fails the successor', () => {
   expect(String(observed?.headline)).toBe(
     'The leader (member 1) became unreachable, and then its successor (member 2).',
   );
+});
+
+it("dates a leader's crash and its end by the loss and the return of the session", () => {
+  const lanes = new PolledLanes();
+  const looking = { kind: 'notServing' } as const;
+  const before = servers(serving('leader', 2), serving('follower', 2), serving('follower', 2));
+  for (const atMs of [0, 5_000])
+    lanes.update(
+      before.map((it) => ({ ...it, atMs })),
+      { level: 'healthy', total: 3 },
+      atMs,
+    );
+  lanes.sessionLost(8_000, 'zk-2:2181');
+  for (const atMs of [8_020, 8_500])
+    lanes.update(servers(refused, looking, looking), { level: 'noLeader', total: 3 }, atMs);
+  expect(lanes.stoppedAtMs).toBe(8_000);
+  lanes.sessionReturned(8_560);
+  lanes.update(
+    servers(refused, serving('leader', 3), serving('follower', 3)),
+    { level: 'degraded', total: 3 },
+    8_700,
+  );
+  const read = lanes.read({ failure: null, fromMs: 0, toMs: null, clients: 4 }, [], 9_000);
+  expect(writeStops(read)).toMatchObject([{ fromMs: 8_000, minMs: 500, maxMs: 560 }]);
+  expect(read.observed?.fromMs).toBe(8_000);
+  expect(String(read.observed?.opening?.state)).toBe('Writes are back. Member 1 is still unreachable.');
 });

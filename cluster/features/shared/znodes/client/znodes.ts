@@ -78,6 +78,8 @@ export interface OwnedZnodes extends Znodes {
   readonly runRequest: RunRequest;
   /** Null while no session is open. */
   readonly connection: ClientState | null;
+  /** Reports each change of `connection` at once. */
+  onConnection(listener: (state: ClientState) => void): Stop;
   /** Lets the session move to a new ensemble, whose zxids are lower. */
   forgetZxid(): void;
   readonly close: StopAsync;
@@ -101,6 +103,7 @@ export function createZnodes(options: {
   let connect = ensemble.connect();
   const identities = new ConsoleIdentities(options.ownerCredential, options.credential ?? null);
   const rereads = new Rereads();
+  const listeners = new Set<(state: ClientState) => void>();
   const session = new SharedSession({
     open: () => {
       const client = createZkClient({
@@ -112,6 +115,9 @@ export function createZnodes(options: {
         onExpiry: 'renew',
       });
       identities.authenticateAll(client);
+      client.onState((state) => {
+        for (const listener of listeners) listener(state);
+      });
       return client;
     },
     idleMs: sessionIdleMs,
@@ -136,6 +142,10 @@ export function createZnodes(options: {
     },
     get connection() {
       return session.current?.state ?? null;
+    },
+    onConnection(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
     },
     runRequest,
     forgetZxid: () => session.current?.forgetZxid(),
