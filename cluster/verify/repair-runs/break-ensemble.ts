@@ -19,11 +19,16 @@ import type { ConsoleClient } from '#control/console-server/console-client.ts';
 import { deliverSignal } from '#control/supervisor/process-identity.ts';
 import { resolveTarget } from '#engine/fault-injection/targets.ts';
 import type { Breakage } from './scenario.ts';
+import type { Witnesses } from './witnesses.ts';
 
 /** Returns what was done. An earlier failure can make a later one impossible, which is reported as a refusal. */
 export async function breakEnsemble(
   client: ConsoleClient,
-  { breakage, random }: { readonly breakage: Breakage; readonly random: SeededRandom },
+  {
+    breakage,
+    random,
+    witnesses,
+  }: { readonly breakage: Breakage; readonly random: SeededRandom; readonly witnesses: Witnesses },
 ): Promise<{ readonly isApplied: boolean; readonly what: string }> {
   const read = await client.command('ensemble.read', {});
   if (!read.ok) throw new Error(String(read.error.what));
@@ -33,6 +38,25 @@ export async function breakEnsemble(
   const chosen = resolveTarget(breakage.target, { members: ids, voters: ids, running, leader }, random);
   const targets = chosen.ok ? chosen.value : [random.pick(ids)];
   const what = `${JSON.stringify(breakage)} on ${targets}`;
+  if (breakage.kind === 'freezeClients') {
+    await witnesses.freeze(breakage.durationMs);
+    return { isApplied: true, what };
+  }
+  if (breakage.kind === 'links') {
+    const others = ids.filter((id) => !targets.includes(id));
+    const outgoing = targets.flatMap((from) =>
+      others.filter((_, index) => index === 0 || random.chance(breakage.share)).map((to) => ({ from, to })),
+    );
+    const links = [
+      ...outgoing,
+      ...(breakage.isOneWay ? [] : outgoing.map(({ from, to }) => ({ from: to, to: from }))),
+    ];
+    const cut = await client.command('fault.cutLinks', { links });
+    return {
+      isApplied: cut.ok,
+      what: cut.ok ? `${what}: ${JSON.stringify(links)}` : `${what} was refused: ${cut.error.what}`,
+    };
+  }
   if (breakage.kind === 'fault') {
     const { fault } = breakage;
     const target =

@@ -13,6 +13,8 @@ interface Evidence {
   readonly faults: readonly FaultRecord[];
   readonly record: readonly WitnessEvent[];
   readonly memberAt: (port: number | undefined) => number | undefined;
+  /** The times in which the clients were suspended. */
+  readonly freezes: readonly TimeRange[];
   /** The znodes of the ledger that exist at the end. */
   readonly kept: ReadonlySet<string>;
 }
@@ -105,10 +107,17 @@ export function recordedWaits(events: readonly WitnessEvent[], endMs: number) {
   });
 }
 
+/** A third of the longest session timeout that a freeze outlasts. */
+const heartbeatMsMax = 2_000;
+
+/** A time that a client has measured across its own suspension says nothing about the ensemble. */
+export const spansFreeze = ({ fromMs, toMs }: TimeRange, freezes: readonly TimeRange[]): boolean =>
+  freezes.some((freeze) => fromMs <= freeze.toMs + toleranceMs && toMs >= freeze.fromMs);
+
 function compareWait(
   rows: readonly AffectedClient[],
   events: readonly WitnessEvent[],
-  { failures, faults }: Evidence,
+  { failures, faults, freezes }: Evidence,
 ): Comparison {
   const endMs = rows.find(({ end }) => end !== null)?.end?.atMs ?? Number.POSITIVE_INFINITY;
   const waits = recordedWaits(events, endMs).filter(
@@ -126,12 +135,26 @@ function compareWait(
     });
   const longestOf = (ranges: readonly TimeRange[]) =>
     Math.round(Math.max(0, ...ranges.map(({ fromMs, toMs }) => toMs - fromMs)));
-  const recorded = longestOf([...waits, ...sinceCuts('client')]);
+  const recorded = longestOf([
+    ...waits.filter((wait) => !spansFreeze(wait, freezes)),
+    ...sinceCuts('client'),
+  ]);
+  // A suspended client cannot record a wait. Its silence begins with its last heartbeat or request before that.
+  const silences = freezes.map((freeze) => ({
+    fromMs: Math.min(
+      freeze.fromMs - heartbeatMsMax,
+      ...waits.flatMap((wait) => (spansFreeze(wait, [freeze]) ? wait.fromMs : [])),
+    ),
+    toMs: Math.min(
+      endMs,
+      Math.max(freeze.toMs, ...waits.flatMap((wait) => (spansFreeze(wait, [freeze]) ? wait.toMs : []))),
+    ),
+  }));
   const longest = (list: readonly AffectedClient[]) =>
     Math.max(0, ...list.map((row) => row.withoutServiceMs));
   const agrees =
     recorded <= longest(rows) + toleranceMs &&
-    Math.max(recorded, longestOf(sinceCuts('clientLinks'))) >=
+    Math.max(recorded, longestOf([...sinceCuts('clientLinks'), ...silences])) >=
       longest(rows.filter((row) => !row.isUpperBound)) - toleranceMs;
   return ['milliseconds without service', longest(rows), recorded, agrees];
 }

@@ -5,12 +5,14 @@ import type { ClientLane, ClientSpan, Lanes, MemberSpan, TimeRange } from '#api/
 import type { LogEntryView } from '#api/history/log.ts';
 import { notableWaitMs } from '#engine/observation/traffic-report.ts';
 import type { Send } from './compare-catch-up.ts';
-import { recordedWaits, toleranceMs } from './compare-clients.ts';
+import { recordedWaits, spansFreeze, toleranceMs } from './compare-clients.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
 interface Evidence {
   readonly record: readonly WitnessEvent[];
   readonly memberAt: (port: number | undefined) => number | undefined;
+  /** The times in which the witnesses were suspended. */
+  readonly freezes: readonly TimeRange[];
   /** Clients other than the witnesses have written. */
   readonly hasOtherWriters: boolean;
   /** A fault has changed a clock, so the times in the files prove nothing. */
@@ -93,7 +95,10 @@ async function readExactly(send: Send, { fromMs, toMs }: TimeRange): Promise<rea
   ];
 }
 
-function checkWrites(parts: readonly Lanes[], { record, hasOtherWriters }: Evidence): readonly Check[] {
+function checkWrites(
+  parts: readonly Lanes[],
+  { record, hasOtherWriters, freezes }: Evidence,
+): readonly Check[] {
   const spans = parts.flatMap(({ writes }) => writes);
   const inState = (state: string) => spans.filter((span) => span.state === state);
   // The request of a write is recorded just before its result.
@@ -107,7 +112,10 @@ function checkWrites(parts: readonly Lanes[], { record, hasOtherWriters }: Evide
       : [],
   );
   const unmarked = writes.filter(
-    ({ toMs }) => !inState('acknowledged').some((span) => overlaps(span, instant(toMs))),
+    (write) =>
+      !inState('acknowledged').some((span) =>
+        overlaps(span, spansFreeze(write, freezes) ? write : instant(write.toMs)),
+      ),
   );
   const hasWrites = (span: TimeRange) =>
     Array.from(
@@ -134,7 +142,7 @@ function checkWrites(parts: readonly Lanes[], { record, hasOtherWriters }: Evide
 function checkClient(
   spans: readonly ClientSpan[],
   events: readonly WitnessEvent[],
-  { memberAt }: Evidence,
+  { memberAt, freezes }: Evidence,
 ): readonly Check[] {
   const served = spans.filter(({ state }) => state === 'served');
   const expiry = spans.find(({ state }) => state === 'expired');
@@ -152,7 +160,7 @@ function checkClient(
       (expiry !== undefined) === events.some(({ kind }) => kind === 'expired'),
     ],
     ...recordedWaits(events, expiry?.fromMs ?? Number.POSITIVE_INFINITY)
-      .filter(({ fromMs, toMs }) => toMs - fromMs > 2 * toleranceMs)
+      .filter((wait) => wait.toMs - wait.fromMs > 2 * toleranceMs && !spansFreeze(wait, freezes))
       .map(
         (wait): Check => [
           `is not shown as served from ${textOf(wait)}`,

@@ -10,6 +10,7 @@ import { promisify } from 'node:util';
 import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { DataChange, FailureExplanation } from '#api/history/explanations.ts';
+import type { TimeRange } from '#api/history/lanes.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { shellQuote } from '#base/command-text.ts';
@@ -19,6 +20,7 @@ import { createSeededRandom } from '#base/seeded-random.ts';
 import { createPart, createZkClient } from '#client/client.ts';
 import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
 import { breakEnsemble } from './break-ensemble.ts';
+import { compareLosses, FactWatch, openingText } from './compare-account.ts';
 import { measureCatchUp } from './compare-catch-up.ts';
 import { compareClients } from './compare-clients.ts';
 import { compareLanes } from './compare-lanes.ts';
@@ -100,11 +102,12 @@ async function breakAndRepair(run: Run): Promise<void> {
     await send(run, 'workload.start', workloadRequest.parse({ clients: 3, operationsPerSecond: 30 }));
   const { connect, members } = await send(run, 'ensemble.read', {});
   await createTrees(connect);
-  const stopWitnesses = await startWitnesses(connect);
+  const witnesses = await startWitnesses(connect);
+  const stopWatching = watchFacts(run);
   if (run.hasAutopilot) await send(run, 'autopilot.set', { policy: null, on: true });
   let damaged = 0;
   const apply = async (breakage: Breakage) => {
-    const { isApplied, what } = await breakEnsemble(run.client, { breakage, random });
+    const { isApplied, what } = await breakEnsemble(run.client, { breakage, random, witnesses });
     log(what);
     if (isApplied && damagesData(breakage)) damaged += /leader|follower/.test(breakage.target) ? 1 : 2;
     if (isApplied && damagesData(breakage) && /majority|all/.test(breakage.target))
@@ -121,12 +124,34 @@ async function breakAndRepair(run: Run): Promise<void> {
     });
   };
   const taken = await breakThenRepair().catch(async (failure: unknown) => {
-    await stopWitnesses().catch((later: unknown) => log(String(later)));
+    for (const stopped of await Promise.allSettled([witnesses.stop(), stopWatching()]))
+      if (stopped.status === 'rejected') log(String(stopped.reason));
     throw failure;
   });
   const mayLoseData =
     damaged >= majorityOf(scenario.members) || taken.some(({ preview }) => preview.length > 0);
-  await checkAccounts(run, { mayLoseData, record: await stopWitnesses(), members });
+  const [record, facts] = await Promise.all([witnesses.stop(), stopWatching()]);
+  await checkAccounts(run, { mayLoseData, record, members, freezes: witnesses.freezes });
+  log(`${facts.count - facts.problems.size} of ${facts.count} facts have stayed in the accounts`);
+  if (facts.problems.size > 0) throw new Error([...facts.problems].join('; '));
+}
+
+/** Reads the accounts as the console does, until the result is called. */
+function watchFacts(run: Run): () => Promise<FactWatch> {
+  const watch = new FactWatch();
+  let isStopped = false;
+  const reading = (async () => {
+    for (; !isStopped; await sleep(500))
+      watch.add(await send(run, 'explanation.list', { run: null }), Date.now());
+  })();
+  // The caller receives a failure when it stops the watch.
+  const settled = Promise.allSettled([reading]);
+  return async () => {
+    isStopped = true;
+    await settled;
+    await reading;
+    return watch;
+  };
 }
 
 /** A majority of the disks must stay intact for every acknowledged write to survive. */
@@ -259,9 +284,10 @@ async function checkAccounts(
     readonly mayLoseData: boolean;
     readonly record: readonly WitnessEvent[];
     readonly members: readonly MemberView[];
+    readonly freezes: readonly TimeRange[];
   },
 ): Promise<void> {
-  const { mayLoseData, record } = facts;
+  const { mayLoseData, record, freezes } = facts;
   const faults = await send(run, 'fault.list', {});
   const open = faults.filter(({ state }) => state !== 'healed');
   if (open.length > 0) throw new Error(`faults remain: ${open.map(({ request }) => request.fault.kind)}`);
@@ -276,23 +302,25 @@ async function checkAccounts(
   const { lanes, ...drawn } = await compareLanes((name, input) => send(run, name, input), {
     record,
     memberAt,
+    freezes,
     hasOtherWriters: run.scenario.hasWorkload || hasFault('load'),
     hasWrongClock: hasFault('skewClock'),
   });
   writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record, lanes }));
-  for (const { sentences, account } of failures)
-    run.log([sentences[0], ...Object.values(account?.answers ?? {}), account?.summary?.repair].join(' | '));
+  for (const failure of failures) run.log(`${openingText(failure)} | ${failure.sentences.join(' ')}`);
   const total = (kind: DataChange['kind']) =>
     failures
       .flatMap(({ account }) => account?.data ?? [])
       .reduce((sum, change) => sum + (change.kind === kind ? change.count : 0), 0);
-  const { count, problems } = compareClients({ failures, faults, record, kept, memberAt });
+  const { count, problems } = compareClients({ failures, faults, record, kept, memberAt, freezes });
+  const losses = compareLosses({ failures, record, kept });
+  run.log(`${losses.count - losses.problems.length} of ${losses.count} losses are named`);
   run.log(
     `${drawn.count - drawn.problems.length} of ${drawn.count} statements of the lanes agree with the record and the files`,
   );
   run.log(`${count - problems.length} of ${count} statements agree with the clients' record`);
-  if (problems.length + drawn.problems.length > 0)
-    throw new Error([...problems, ...drawn.problems].join('; '));
+  const all = [...problems, ...drawn.problems, ...losses.problems];
+  if (all.length > 0) throw new Error(all.join('; '));
   await checkRepairActors(run, failures);
   if (failures.some(({ isOver, lastCauseAtMs }) => !isOver && lastCauseAtMs !== undefined))
     throw new Error('an account has not ended');

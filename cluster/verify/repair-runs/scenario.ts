@@ -19,6 +19,10 @@ const fileDamage = [
 export type Breakage = { readonly target: string } & (
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'signal'; readonly signal: (typeof signals)[number] }
+  /** A signal to the process of the kazoo clients, which are resumed after `durationMs`. */
+  | { readonly kind: 'freezeClients'; readonly durationMs: number }
+  /** Single links of the target are cut, as in the console's matrix. */
+  | { readonly kind: 'links'; readonly share: number; readonly isOneWay: boolean }
   | { readonly kind: 'files'; readonly damage: (typeof fileDamage)[number]; readonly isKilled: boolean }
 );
 
@@ -60,7 +64,7 @@ export function generateScenario(seed: string, only?: EngineName): Scenario {
     ['--check-quorum', 'off'],
     ['--snapshot-every', '100'],
   ];
-  return {
+  const scenario = {
     seed,
     engine,
     members: random.pick([3, 3, 5]),
@@ -71,6 +75,20 @@ export function generateScenario(seed: string, only?: EngineName): Scenario {
     duringRepair: random.chance(0.4) ? drawBreakage(random, engine) : null,
     delayMs: random.pick([0, 7_000]),
   };
+  return { ...scenario, breakages: [...scenario.breakages, ...drawOverlapping(random.fork('overlapping'))] };
+}
+
+/** A failure of the clients or of single links, while the earlier ones last. */
+function drawOverlapping(random: SeededRandom): readonly Breakage[] {
+  const target = random.pick(['leader', 'follower', 'minority']);
+  const links = {
+    kind: 'links',
+    target,
+    share: random.pick([0.5, 1]),
+    isOneWay: random.chance(0.4),
+  } as const;
+  const freeze = { kind: 'freezeClients', target, durationMs: random.pick([1_000, 8_000]) } as const;
+  return random.pick<readonly Breakage[]>([[], [links], [freeze], [links, freeze]]);
 }
 
 function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {

@@ -3,6 +3,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { TimeRange } from '#api/history/lanes.ts';
 import script from './witnesses.py?raw';
 
 export interface WitnessEvent {
@@ -27,8 +29,17 @@ export interface WitnessEvent {
   readonly port?: number;
 }
 
-/** Resolves when a client holds the lock. The result stops the clients once all are connected, and returns the record. */
-export async function startWitnesses(servers: string): Promise<() => Promise<readonly WitnessEvent[]>> {
+export interface Witnesses {
+  /** The times in which their process was suspended. */
+  readonly freezes: readonly TimeRange[];
+  /** Suspends their process, as a long pause for garbage collection would. */
+  freeze(durationMs: number): Promise<void>;
+  /** Stops the clients once all are connected, and returns the record. */
+  stop(): Promise<readonly WitnessEvent[]>;
+}
+
+/** Resolves when a client holds the lock. */
+export async function startWitnesses(servers: string): Promise<Witnesses> {
   const child = spawn('/usr/bin/python3', ['-c', script, servers], { stdio: ['pipe', 'pipe', 'inherit'] });
   const closed = once(child, 'close');
   const events: WitnessEvent[] = [];
@@ -38,10 +49,21 @@ export async function startWitnesses(servers: string): Promise<() => Promise<rea
     await Promise.race([once(lines, 'line', { signal }), closed]);
     if (child.exitCode !== null) throw new Error('the kazoo clients did not start; install python3-kazoo');
   }
-  return async () => {
-    child.stdin.end();
-    const [code] = await closed;
-    if (code !== 0) throw new Error('a kazoo client could not connect to the repaired ensemble');
-    return events;
+  const freezes: TimeRange[] = [];
+  return {
+    freezes,
+    async freeze(durationMs) {
+      const fromMs = Date.now();
+      child.kill('SIGSTOP');
+      await sleep(durationMs);
+      child.kill('SIGCONT');
+      freezes.push({ fromMs, toMs: Date.now() });
+    },
+    async stop() {
+      child.stdin.end();
+      const [code] = await closed;
+      if (code !== 0) throw new Error('a kazoo client could not connect to the repaired ensemble');
+      return events;
+    },
   };
 }
