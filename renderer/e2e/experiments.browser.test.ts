@@ -31,7 +31,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await untilLoaded(page);
     // An overloaded machine can cause an election, whose explanation adds these controls.
     const controls = (await visibleControls(page))
-      .filter(({ name }) => !/Step through it|Details|^div "Writes stopped/.test(name))
+      .filter(({ name }) => !/Step through it|Details|^div ".*Writes stopped/.test(name))
       // A tab list and a radio group count once, like a select. A DOM test fixes the links of the sidebar.
       .filter(
         ({ name, isInFrame }) =>
@@ -44,7 +44,9 @@ describe.skipIf(!hasChromium)('the experiments', () => {
   it('kill the leader, explain the election step by step and end with the repair, by keyboard', async () => {
     await press(/Kill the leader/);
     await outcome()
-      .getByRole('heading', { name: /^The leader \(member \d\) was killed/ })
+      .getByRole('heading', {
+        name: /^Writes stopped for .* when the leader \(member \d\) became unavailable/,
+      })
       .waitFor();
     await expect
       .poll(() => outcome().getByRole('definition').allInnerTexts())

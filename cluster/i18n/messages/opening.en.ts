@@ -75,6 +75,7 @@ export const openingMessages = defineMessages('opening', {
     '{client} lost its connection to member {member}, and did not reconnect within its session timeout of {timeout}.',
   unheard:
     '{client} was connected to member {member}, through which no heartbeat reached the leader for {timeout}.',
+  endedEarly: 'The session of {client} was ended while that client was still connected.',
   invalidated: 'The ensemble came back without the session of {client}.',
 
   separated: 'the network separated {first} from {others}',

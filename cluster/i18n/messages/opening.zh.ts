@@ -56,6 +56,7 @@ export const opening: Translation<typeof openingMessages> = {
   cut: '{client} 断网的时间超过了 {timeout} 的会话超时。',
   disconnected: '{client} 与成员 {member} 的连接断开，且未在 {timeout} 的会话超时内重连。',
   unheard: '{client} 连接的是成员 {member}，其心跳在 {timeout} 内未能经该成员到达领导者。',
+  endedEarly: '{client} 的会话在其仍保持连接时被终止。',
   invalidated: '集群恢复后已没有 {client} 的会话。',
 
   separated: '网络将{first}与{others}隔开',

@@ -296,3 +296,9 @@ function silenceOf(
 /** It has lost its connection, or a fault has cut it. Any other wait is only for a response. */
 export const isDisconnected = ({ connection, cutAtMs }: ObservedSession): boolean =>
   connection.closedAtMs !== null || cutAtMs !== null;
+
+/** It lost its connection long before its end. A session that is ended on request loses both at once. */
+export const hasTimedOutDisconnected = ({
+  connection: { closedAtMs, timeoutMs },
+  end,
+}: ObservedSession): boolean => closedAtMs !== null && end !== null && end.atMs - closedAtMs >= timeoutMs / 4;

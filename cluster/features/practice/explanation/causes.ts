@@ -12,7 +12,7 @@ import { accountMessages } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
 import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
 import { faultEffect } from './fault-effects.ts';
 
 /**
@@ -122,9 +122,11 @@ export function findingCause(finding: HealthReason, atMs: number, engine: Engine
 }
 
 /** An expiry while every member is healthy begins when the ensemble last heard from its client. */
-export function expiryCause({ name: client, unserved, end, isSilent }: ObservedSession): Cause {
+export function expiryCause(session: ObservedSession): Cause {
+  const { name: client, unserved, end, isSilent } = session;
   const cause = { kind: 'symptom', members: [], text: () => accountMessages.expiryCause } as const;
-  if (unserved === null || unserved.isUpperBound) return { ...cause, atMs: end?.atMs ?? 0 };
+  if (unserved === null || unserved.isUpperBound || !(isSilent || hasTimedOutDisconnected(session)))
+    return { ...cause, atMs: end?.atMs ?? 0 };
   return {
     ...cause,
     atMs: Math.min(unserved.fromMs, end?.atMs ?? unserved.fromMs),

@@ -7,7 +7,7 @@ import type { Consequence } from '#features/shared/lanes/opening.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 
 /** Further applications are only listed by their names. */
@@ -22,8 +22,14 @@ export function nameClients(sessions: readonly ObservedSession[]): DisplayText {
   return shortList([...names, ...(count === 0 ? [] : [laneMessages.muster({ count })])]);
 }
 
-/** Locks come first, then other ephemeral znodes, then the sessions that held nothing. */
-export function sessionLosses(ended: readonly ObservedSession[]): readonly Consequence[] {
+/**
+ * Locks come first, then other ephemeral znodes, then the sessions that held nothing. `isCutOff` tells whether a member
+ * may have been unable to reach the leader.
+ */
+export function sessionLosses(
+  ended: readonly ObservedSession[],
+  isCutOff: (member: number) => boolean,
+): readonly Consequence[] {
   const applications = ended.filter((session) => !isOwn(session));
   const holdings = [...applications.flatMap(lostLocks), ...applications.flatMap(lostZnodes)];
   const detailed = holdings.filter(({ isLock }, index) => isLock || index < lossesDetailedMax);
@@ -37,7 +43,11 @@ export function sessionLosses(ended: readonly ObservedSession[]): readonly Conse
       text: messages.lostSessions({ clients: shortList(names), count: names.length }),
     })),
     ...own.slice(0, 1).map((session) => ({ session, text: messages.lostOwnSessions({ count: own.length }) })),
-  ].map(({ session, text }) => ({ severity: 'session', text, reason: expiryReason(session) }));
+  ].map(({ session, text }) => ({
+    severity: 'session',
+    text,
+    reason: expiryReason(session, isCutOff(session.member)),
+  }));
 }
 
 function lostLocks(session: ObservedSession) {
@@ -54,13 +64,14 @@ function lostZnodes(session: ObservedSession) {
   return paths.length === 0 ? [] : { session, text, isLock: false };
 }
 
-function expiryReason({ name, member, end, connection, cutAtMs, isSilent }: ObservedSession): DisplayText {
+function expiryReason(session: ObservedSession, isMemberCutOff: boolean): DisplayText {
+  const { name, member, end, connection, cutAtMs, isSilent } = session;
   const facts = { client: name, member, timeout: durationText(connection.timeoutMs) };
   if (end?.kind === 'invalidated') return messages.invalidated(facts);
   if (isSilent) return messages.silent(facts);
   if (cutAtMs !== null) return messages.cut(facts);
-  const wasDisconnected = connection.closedAtMs !== null && connection.closedAtMs < (end?.atMs ?? 0);
-  return wasDisconnected ? messages.disconnected(facts) : messages.unheard(facts);
+  if (hasTimedOutDisconnected(session)) return messages.disconnected(facts);
+  return isMemberCutOff ? messages.unheard(facts) : messages.endedEarly(facts);
 }
 
 export interface Delay {

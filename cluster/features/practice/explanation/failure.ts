@@ -277,7 +277,10 @@ export class Failure {
     const range = { fromMs, toMs: Math.max(fromMs, this.#observedAtMs) + 1 };
     const cause = headlineOf(this.#causes);
     const { missing, returned } = this.recovery.describe(0);
-    const lost = sessionLosses(this.clients.ended);
+    const lost = sessionLosses(
+      this.clients.ended,
+      (member) => this.affects(member) || this.outcome.stops.length > 0,
+    );
     const late = returned.length === 0 ? [] : [openingMessages.recoveredLate({ paths: shortList(returned) })];
     // The states of the members explain an absence and a partition. Any other effect needs its cause.
     const needsCause = this.#causes.some(

@@ -33,6 +33,14 @@ describe('the account of a client that expires in a healthy ensemble', () => {
     expect(scene.lanes().marks[0]).toBe('1000 worker silent');
   });
 
+  it('blames no timeout for a session that was ended on request', async () => {
+    const scene = new Scene().client(1, 2, { label: 'worker' }).run(7);
+    await scene.client(1, 2, { closedAtMs: scene.nowMs, heardAtMs: scene.nowMs - 500 }).expire([1]);
+    expect(openingOf(scene)[1]).toBe(
+      'The session of worker was ended while that client was still connected.',
+    );
+  });
+
   it('does not call a client silent that has lost its connection', async () => {
     expect(openingOf(await expireAfter(1_000))[1]).toContain('worker lost its connection to member 2');
   });
