@@ -29,6 +29,8 @@ export class EventDetector {
   /** While the epoch of the last election is unknown, the first higher one belongs to that election. */
   #epochBeforeElection = 0;
   #leaderlessSinceMs: number | null = null;
+  /** The servers that have refused a connection since they last answered. While one starts, polls can time out. */
+  readonly #stopped = new Set<number>();
 
   next(now: Observation): readonly NewEvent[] {
     const before = this.#before;
@@ -36,7 +38,10 @@ export class EventDetector {
     const elections = this.#leaderEvents(now);
     const members = now.servers.flatMap((server, index) => {
       const previous = before?.servers[index];
-      const event = previous === undefined ? null : memberEvent(previous, server, elections.length > 0);
+      const context = { isElection: elections.length > 0, wasStopped: this.#stopped.has(server.number) };
+      const event = previous === undefined ? null : memberEvent(previous, server, context);
+      if (server.state.kind !== 'unreachable') this.#stopped.delete(server.number);
+      else if (server.state.problem === 'refused') this.#stopped.add(server.number);
       return event === null
         ? []
         : [{ ...event, member: server.number, facts: { ...event.facts, address: server.address } }];
@@ -104,7 +109,7 @@ function zxidEvents({ servers, decrease }: Observation): readonly NewEvent[] {
 function memberEvent(
   before: PolledServer,
   now: PolledServer,
-  isElection: boolean,
+  { isElection, wasStopped }: { readonly isElection: boolean; readonly wasStopped: boolean },
 ): Omit<NewEvent, 'member'> | null {
   const was = before.state;
   const is = now.state;
@@ -114,11 +119,7 @@ function memberEvent(
       : { kind: 'memberUnreachable', level: 'error', facts: { problem: is.words } };
   // A refused connection means that no process was listening. Other failures may be in the network.
   if (was.kind === 'unreachable')
-    return {
-      kind: was.problem === 'refused' ? 'memberStarted' : 'memberReachable',
-      level: 'info',
-      facts: {},
-    };
+    return { kind: wasStopped ? 'memberStarted' : 'memberReachable', level: 'info', facts: {} };
   if (servingStats(before) !== null && servingStats(now) === null)
     return { kind: 'electionStarted', level: 'warn', facts: {} };
   if (before.sample === null || now.sample === null || before.sample === now.sample) return null;
