@@ -1,5 +1,6 @@
 // Roots of the import graph in addition to cluster/bin and the tests.
 export const entries = [
+  'cluster/api/runbook/raw-import.d.ts',
   'cluster/control/drivers/java/raw-import.d.ts',
   'renderer/main.tsx',
   'renderer/gallery/main.tsx',

@@ -1,5 +1,7 @@
 // The replays of the lessons, the printed routine, and the questions of the guided drills on ZooKeeper.
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { routineScript } from '#api/runbook/routine-script.ts';
 import { accessibilityViolations, hasChromium } from '#renderer/testing/chromium.ts';
 import { slowStep } from '#renderer/testing/incident-steps.ts';
 import { LiveConsole } from '#renderer/testing/live-console.ts';
@@ -39,16 +41,24 @@ describe.skipIf(!hasChromium)('the course', () => {
   it.each([
     ['en-US', /routine for every outage/, 'Print'],
     ['zh-CN', /适用于所有故障的排查流程/, '打印'],
-  ])('prints the routine on one page in %s', async (locale, title, print) => {
+  ])('saves the script, and prints the routine in 10 points in %s', async (locale, title, print) => {
     const page = await open('#/lab/routine/course', locale);
     await page.evaluate(() => {
       globalThis.print = () => undefined;
     });
     await page.getByRole('button', { name: title }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('complementary').getByRole('button', { name: 'zk-routine.sh' }).click();
+    expect(readFileSync(await (await download).path(), 'utf8')).toBe(routineScript.text);
     await page.getByRole('button', { name: print, exact: true }).click();
     await page.locator('.printed pre').first().waitFor({ state: 'attached' });
+    await page.emulateMedia({ media: 'print' });
+    const sizesPx = await page
+      .locator('.printed :is(p, li, pre, code, strong, button, span):visible')
+      .evaluateAll((all) => all.map((it) => Number.parseFloat(getComputedStyle(it).fontSize)));
+    expect(Math.min(...sizesPx)).toBeGreaterThan(13.3);
     const pdf = await page.pdf({ preferCSSPageSize: true });
-    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
   });
 
   // These have the longest report, the longest choices and the most commands.

@@ -23,7 +23,7 @@ import {
 import type { HostsDiagnosis, SourceOptions } from './diagnose-hosts.ts';
 import type { PlanChoices, ReportOptions } from './doctor-evidence.ts';
 import { printFindings, remoteFindings } from './doctor-findings.ts';
-import { pagesForErrors, printRunbook } from './runbook-pages.ts';
+import { pagesForErrors, printRunbook, saveRoutineScript } from './runbook-pages.ts';
 
 const help = `
 Without a page, lists findings by severity; the exit code is 1 if there is a problem.
@@ -58,6 +58,7 @@ A page gives the symptoms, causes, checks and recovery steps of one problem.
 Examples:
   $ muster runbook
   $ muster runbook zookeeper-disk-full
+  $ muster runbook zookeeper-routine --script zk-routine.sh
   $ muster runbook pages older than the last zxid`;
 
 interface DoctorOptions
@@ -170,10 +171,14 @@ export function addDoctorCommands(program: Command): void {
     .description('list, search or show the runbook pages')
     .argument('[page]', 'page name, or "pages" to list them', 'pages')
     .argument('[words...]', 'after "pages": words or a log line to search for')
+    .option('--script <file>', 'with zookeeper-routine: write its shell functions to a new file')
     .option('--json', 'print one JSON object instead of text')
     .addHelpText('after', runbookHelp)
-    .action((page: string, words: readonly string[], options: TargetOptions) =>
-      printRunbook(page, words, formatOf(options)),
+    .action(
+      (page: string, words: readonly string[], options: TargetOptions & { readonly script?: string }) =>
+        options.script === undefined
+          ? printRunbook(page, words, formatOf(options))
+          : saveRoutineScript([page, ...words].join(' '), options.script, formatOf(options)),
     );
 }
 

@@ -1,11 +1,14 @@
 /** Lists, searches and prints the Markdown runbook pages, which the build copies next to the bundles. */
 
 import { readFileSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { routineScript } from '#api/runbook/routine-script.ts';
 import { isPageName, type PageName, pageNames } from '#api/runbook/runbook.ts';
 import { withFixes } from '#api/runbook/runbook-fixes.ts';
 import { type RunbookPage, runbookPage, searchPages, suggestPages } from '#api/runbook/runbook-search.ts';
-import { type Format, printResult, reportFailure, usageFailure } from '../shared/outcome.ts';
+import { tryFileOperation } from '#control/jobs/file-errors.ts';
+import { type Format, printResult, reportFailure, toCliFailure, usageFailure } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 
@@ -24,6 +27,22 @@ export function printRunbook(page: string, words: readonly string[], format: For
     const todo = `${suggestion}Run \`muster runbook pages\` to list all pages, or add words to search them.`;
     reportFailure(usageFailure(`The runbook has no page ${JSON.stringify(asked)}.`, todo), format);
   }
+}
+
+/** An operator may have added settings to an earlier script, so a different file is never replaced. */
+export async function saveRoutineScript(page: string, file: string, format: Format): Promise<void> {
+  if (page !== 'zookeeper-routine') {
+    const todo = `Run \`muster runbook zookeeper-routine --script ${routineScript.fileName}\`.`;
+    return reportFailure(usageFailure('Only the page zookeeper-routine has a script.', todo), format);
+  }
+  const written = await tryFileOperation(() => writeFile(file, routineScript.text, { flag: 'wx' }));
+  if (!written.ok) {
+    const existing = await tryFileOperation(() => readFile(file, 'utf8'));
+    if (!existing.ok || existing.value !== routineScript.text)
+      return reportFailure(toCliFailure(written.error), format);
+  }
+  const human = `Wrote ${file}. Copy it to every server, and load it there as the page says.`;
+  printResult(format, { human, json: { page, file } });
 }
 
 function printList(query: string, format: Format): void {

@@ -67,7 +67,7 @@ it('has no unreachable pages or broken links', () => {
   // The autopilot links to these two pages, which have no finding.
   const reachable = new Set<string>([...findingPages, ...causePages, 'lost-majority', 'no-backup']);
   for (const page of reachable) {
-    for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster runbook ([\w-]+)`/g))
+    for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster runbook (?!pages)([\w-]+)`/g))
       reachable.add(next);
   }
   expect([...reachable].sort()).toEqual([...pages.keys()].sort());

@@ -129,7 +129,7 @@ export const englishLessons: LessonTexts = {
     title: 'One routine for every outage',
     paragraphs: [
       'Follow the same four steps in every outage. The first only reads: do it on every server before you start or change anything. Later lessons add branches to the repair.',
-      'The commands are short shell functions, which the printed page defines for your own servers. In a drill they are ready: `zk_stop` runs `zkServer.sh stop`, `zk_start` runs `zkServer.sh start`, and `zk_last` reads the logs as `zkTxnLogToolkit.sh` does.',
+      'The commands come from one shell script, which you can save from the runbook and load on your own servers. In a drill they are ready. Each prints the tool that it runs: `zk_stop` runs `zkServer.sh stop`, `zk_start` runs `zkServer.sh start`, and `zk_last` runs `zkTxnLogToolkit.sh`.',
       'The last zxid on disk is the highest one at the end of a log or in the name of a snapshot. Zxids are hexadecimal, so a longer one is higher. A higher zxid does not prove that a server has the transactions of another, so search its logs for them.',
     ],
     question: 'This server has crashed. What is its last zxid on disk?',
@@ -232,7 +232,7 @@ export const englishLessons: LessonTexts = {
     question: 'Was a client told that transaction `0x100000321` succeeded?',
     choices: ['No.', 'Yes.', 'The logs cannot tell.'],
     outcome:
-      'If all three have the same server list, and servers 2 and 3 kept their disks, it was never committed: copy the data of server 1, start it, and do not repeat the write. They kept their disks if both have been running since before that transaction. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
+      'If all three have the same server list, and servers 2 and 3 kept their disks, it was never committed: copy the data of server 1, start it, and do not repeat the write. They kept their disks if both have been running since before that transaction, which `zk_since` checks. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
     conditions:
       'The logs of servers 2 and 3 must cover that time. A server that has since purged its logs or received a snapshot can have a committed transaction that none of its logs shows.',
   },
@@ -309,12 +309,14 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   last: 'Show its last transaction on disk',
   find: 'Search for the `ID` of another server',
   copy: 'Copy its data',
-  keepStopped: 'Only if it has exited or keeps restarting',
+  since: 'Ask whether it has run since before that transaction',
+  hold: 'Keep it stopped if it has exited',
   stop: 'Stop it',
+  stopQuorum: 'Stop it, although the quorum needs it',
   start: 'Start it',
   restart: 'Restart it',
   clear: 'Move its database aside',
-  check: 'Read and write',
+  check: 'Read, write, and compare with step 1',
   writes: 'List the writes of that epoch',
   trim: 'Move out any log without a header',
   corruptRecords: 'List the corrupt records',
@@ -334,9 +336,13 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
 };
 
 export const englishOutputNotes: Readonly<Record<SampledCommand, string>> = {
+  ask: 'Every command first names its server, so that you notice a wrong shell. A line with `+` is the tool that it runs. A server without a `Mode` has failed.',
+  copy: 'Only a complete copy gets this line. After `FAILED`, the command has changed nothing, and says what it needs.',
+  check:
+    'The leader prints these lines. Here the service works, but it lacks writes that server 2 had in step 1.',
   readLog:
     'Each kind of message appears once, after its line number. Compare the time with that of the outage, because a healthy server logs warnings too. `CRC check failed` means that a transaction log is corrupt.',
-  last: 'The ID is the zxid, the session of the client and the number of its request. `error -110` is a refused request, and no corruption. An epoch is the number of a term of leadership: a zxid has it before its last eight hexadecimal digits.',
+  last: 'The word after `Last:` is the ID of this server. It begins with the zxid, the session of the client and the number of its request, and names the server after `@`. `error -110` is a refused request, and no corruption. An epoch is the number of a term of leadership: a zxid has it before its last eight hexadecimal digits.',
   serverList: 'This is server 2. Its address is followed by its quorum port and its election port.',
   srvr: '`Zxid` is the number of the last write in its memory, `Mode` its role, and `Node count` the size of its tree.',
   mntr: 'Only the leader reports this line. In a healthy ensemble, it counts all other voting servers.',

@@ -113,7 +113,7 @@ const table = {
   proposals: {
     drill: 'Z24',
     replay: 'uncommitted',
-    commands: ['find', 'ask', 'serverList'],
+    commands: ['find', 'since', 'serverList'],
     answer: 3,
     excerpt: [
       'server 1 (down):   … 0x100000320  0x100000321  0x100000322',
@@ -148,7 +148,7 @@ const table = {
   'two-histories': {
     drill: 'Z18',
     laterDrills: ['Z17'],
-    commands: ['stop', 'writes', 'trim', 'clear', 'create'],
+    commands: ['stopQuorum', 'writes', 'trim', 'clear', 'create'],
     answer: 1,
     excerpt:
       'Refusing session request for client /10.0.0.7:51234 as it has seen zxid 0x20000004f our last zxid is 0x100000031 client must try another server',

@@ -114,7 +114,7 @@ export const chineseLessons: LessonTexts = {
     title: '适用于所有故障的排查流程',
     paragraphs: [
       '每次故障都按同样的四个步骤处理。第一步只读取信息：在启动或更改任何东西之前，先在每台服务器上完成这一步。后面的课程会为修复步骤增加分支。',
-      '这些命令是简短的 shell 函数，打印页给出了用于你自己服务器的定义。在演练中它们已经就绪：`zk_stop` 运行 `zkServer.sh stop`，`zk_start` 运行 `zkServer.sh start`，`zk_last` 像 `zkTxnLogToolkit.sh` 那样读取日志。',
+      '这些命令来自一个 shell 脚本，您可以从运维手册保存它，并在自己的服务器上加载。在演练中它们已经就绪。每条命令都会显示它运行的工具：`zk_stop` 运行 `zkServer.sh stop`，`zk_start` 运行 `zkServer.sh start`，`zk_last` 运行 `zkTxnLogToolkit.sh`。',
       '磁盘上的最后 zxid，是各日志末尾和各快照文件名中最大的那个。zxid 是十六进制数，位数多的更大。zxid 更大并不能证明一台服务器拥有另一台的事务，所以要在它的日志中查找。',
     ],
     question: '这台服务器崩溃了。它磁盘上的最后 zxid 是多少？',
@@ -210,7 +210,7 @@ export const chineseLessons: LessonTexts = {
     question: '是否有客户端收到过事务 `0x100000321` 成功的确认？',
     choices: ['没有。', '有。', '无法从日志判断。'],
     outcome:
-      '如果三台的服务器列表相同，且服务器 2 和 3 的磁盘未变，该事务就从未提交：复制服务器 1 的数据并启动它，不要重做这次写入。若两者从该事务之前一直运行至今，磁盘就未变。如果不满足这些条件，或者无法确定，这次写入就可能已被确认。此时不要启动服务器 1，因为启动会丢弃它。',
+      '如果三台的服务器列表相同，且服务器 2 和 3 的磁盘未变，该事务就从未提交：复制服务器 1 的数据并启动它，不要重做这次写入。若两者从该事务之前一直运行至今，磁盘就未变，`zk_since` 可以检查这一点。如果不满足这些条件，或者无法确定，这次写入就可能已被确认。此时不要启动服务器 1，因为启动会丢弃它。',
     conditions:
       '服务器 2 和 3 的日志必须覆盖那段时间。此后清理过日志或接收过快照的服务器，可能拥有某个已提交的事务，而其日志中并无记录。',
   },
@@ -277,12 +277,14 @@ export const chineseCaptions: Readonly<Record<TaughtCommand, string>> = {
   last: '查看磁盘上的最后一个事务',
   find: '查找另一台服务器的 `ID`',
   copy: '复制它的数据',
-  keepStopped: '仅当它已经退出或反复重启时',
+  since: '询问它是否从该事务之前一直运行至今',
+  hold: '如果它已退出，让它保持停止',
   stop: '停止它',
+  stopQuorum: '即使法定人数需要它，也停止它',
   start: '启动它',
   restart: '重启它',
   clear: '移走它的数据库',
-  check: '读取并写入',
+  check: '读取、写入，并与第 1 步比较',
   writes: '列出该纪元中的写入',
   trim: '移出没有文件头的日志',
   corruptRecords: '列出损坏的记录',
@@ -302,9 +304,12 @@ export const chineseCaptions: Readonly<Record<TaughtCommand, string>> = {
 };
 
 export const chineseOutputNotes: Readonly<Record<SampledCommand, string>> = {
+  ask: '每条命令都先说明所在的服务器，便于您发现用错了 shell。以 `+` 开头的行是它运行的工具。没有 `Mode` 的服务器就是故障服务器。',
+  copy: '只有完整的副本才会显示这一行。如果显示 `FAILED`，命令没有更改任何东西，并会说明它需要什么。',
+  check: '这些行由领导者输出。在这个例子中服务可用，但缺少服务器 2 在第 1 步时拥有的写入。',
   readLog:
     '每类消息只显示一次，前面是行号。健康的服务器也会记录警告，所以要把时间与故障发生的时间对照。`CRC check failed` 表示有事务日志已损坏。',
-  last: 'ID 由 zxid、客户端的会话及其请求序号组成。`error -110` 是被拒绝的请求，并不是损坏。纪元是领导者任期的编号，位于 zxid 的最后八位十六进制数字之前。',
+  last: '`Last:` 后面的那个词就是这台服务器的 ID。它以 zxid、客户端的会话及其请求序号开头，`@` 之后是服务器编号。`error -110` 是被拒绝的请求，并不是损坏。纪元是领导者任期的编号，位于 zxid 的最后八位十六进制数字之前。',
   serverList: '这是服务器 2。地址之后依次是集群通信端口和选举端口。',
   srvr: '`Zxid` 是它内存中最后一次写入的编号，`Mode` 是它的角色，`Node count` 是树的大小。',
   mntr: '只有领导者会报告这一行。集群健康时，它等于其余投票服务器的数量。',

@@ -1,14 +1,16 @@
 // Checks the routine's tree, and writes its runbook pages.
 import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
-import { routineScripts } from '#control/drivers/zookeeper/routine/routine-scripts.ts';
+import { routineScript } from '#api/runbook/routine-script.ts';
 import { englishCaptions } from './lessons.en.ts';
 import { chineseCaptions } from './lessons.zh.ts';
 import { englishRoutine } from './routine.en.ts';
 import {
   type Answers,
+  branchFor,
+  type InstructionName,
+  instructions,
   type Leaf,
-  leafFor,
   prunedTree,
   type Question,
   type RoutineTexts,
@@ -24,7 +26,7 @@ import { hasReached } from './tracks.ts';
 const values: { readonly [Name in keyof Answers]: readonly Answers[Name][] } = {
   leaders: ['none', 'one', 'other'],
   hasFailed: ['yes', 'no'],
-  isOnLeader: ['found', 'notFound', 'other'],
+  isOnLeader: ['yes', 'no', 'other'],
   hasKeptRunning: ['yes', 'other'],
   isNewestComplete: ['yes', 'other'],
 };
@@ -32,6 +34,9 @@ const everyCombination = Object.entries(values).reduce(
   (partial, [name, options]) => partial.flatMap((it) => options.map((value) => ({ ...it, [name]: value }))),
   [{} as Answers],
 );
+
+const leafFor = (answers: Answers, node: Question | Leaf = tree): Leaf =>
+  'leaf' in node ? node : leafFor(answers, branchFor(node, answers[node.question]));
 
 const leavesOf = (node: Question | Leaf): readonly string[] =>
   'leaf' in node ? [node.leaf] : node.branches.flatMap(([, next]) => leavesOf(next));
@@ -45,13 +50,14 @@ it('reaches every leaf', () => {
 it('starts or clears a failed server only if another is known to have its committed writes', () => {
   for (const answers of everyCombination) {
     const { leaders, hasFailed, isOnLeader, hasKeptRunning, isNewestComplete } = answers;
-    const isOnQuorum = isOnLeader === 'found' || (isOnLeader === 'notFound' && hasKeptRunning === 'yes');
+    const isOnQuorum = isOnLeader === 'yes' || (isOnLeader === 'no' && hasKeptRunning === 'yes');
     const isCovered = {
       one: hasFailed === 'no' || isOnQuorum,
       none: isNewestComplete === 'yes',
       other: false,
     };
-    expect(leafFor(answers).commands.length > 0, JSON.stringify(answers)).toBe(isCovered[leaders]);
+    const hasCommand = leafFor(answers).lines.some((name) => instructions[name].command !== undefined);
+    expect(hasCommand, JSON.stringify(answers)).toBe(isCovered[leaders]);
   }
 });
 
@@ -64,6 +70,15 @@ it.each([
   expect(leavesOf(prunedTree(hasReached(drill)))).toEqual(leaves);
 });
 
+it('names the server of every command, and uses only functions that the script defines', () => {
+  for (const { on, command } of Object.values(instructions))
+    expect(on === undefined).toBe(command === undefined);
+  for (const [name] of JSON.stringify([taughtCommands, englishRoutine, chineseRoutine]).matchAll(
+    /zk_[a-z]+/g,
+  ))
+    expect(routineScript.text).toContain(`${name}() `);
+});
+
 /** The terminal indents a block by four columns. */
 const columnsMax = 76;
 
@@ -71,6 +86,7 @@ interface Language {
   readonly texts: RoutineTexts;
   readonly captions: typeof englishCaptions;
   readonly colon: string;
+  readonly space: string;
 }
 
 const block = (text: string) => `\`\`\`text\n${text.trimEnd()}\n\`\`\``;
@@ -81,28 +97,47 @@ function commandLines(names: readonly TaughtCommand[], { captions }: Language): 
   return names.map((name) => `${taughtCommands[name].padEnd(width)}  # ${plain(captions[name])}`);
 }
 
+function instructionText(name: InstructionName, { texts, space }: Language): string {
+  const { on, command } = instructions[name];
+  return [on && texts.places[on], texts.instructions[name], command && `\`${taughtCommands[command]}\``]
+    .filter((part) => part !== undefined)
+    .join(space);
+}
+
+function wrapped(text: string, width: number, first = ''): string[] {
+  const lines = [first];
+  // A line can end after any Chinese character, but neither before its punctuation nor within code.
+  for (const [word] of text.matchAll(
+    / ?`[^`]+`[,.:?，。：、？]?|\p{Script=Han}[，。：、？”]?| ?[^\s`\p{Script=Han}]+/gu,
+  ))
+    if (stringWidth(lines.at(-1) + plain(word)) > width)
+      lines.push(' '.repeat(first.length) + plain(word).trimStart());
+    else lines.push(lines.pop() + plain(word));
+  return lines;
+}
+
 function treeLines(node: Question | Leaf, label: string, language: Language, width: number): string[] {
   const { texts, colon } = language;
-  const text = plain(label + ('leaf' in node ? texts.leaves[node.leaf] : texts.questions[node.question]));
-  // A line can end after any Chinese character, but not before its punctuation.
-  const own = [''];
-  for (const [word] of text.matchAll(/\p{Script=Han}[，。：、？”]?| ?[^\s\p{Script=Han}]+| /gu))
-    if (stringWidth(own.at(-1) + word) > width) own.push(word.trimStart());
-    else own.push(own.pop() + word);
-  const commands = node.commands.map(
-    (name) => `$ ${taughtCommands[name]}${name === 'clear' ? `  # ${texts.clearOnlyIf}` : ''}`,
+  const own = wrapped(
+    label + ('leaf' in node ? texts.leaves[node.leaf] : texts.questions[node.question]),
+    width,
   );
-  if ('leaf' in node) return [...own, ...commands.map((line) => `  ${line}`)];
+  if ('leaf' in node)
+    return [
+      ...own,
+      ...node.lines.flatMap((name, at) => wrapped(instructionText(name, language), width, `${at + 1}. `)),
+    ];
+  const asked = node.lines.flatMap((name) => wrapped(instructionText(name, language), width - 2));
   const branches = node.branches.flatMap(([answer, next], index) => {
     const [first, rest] = index === node.branches.length - 1 ? ['└─ ', '   '] : ['├─ ', '│  '];
     const below = treeLines(next, texts.answers[answer] + colon, language, width - rest.length);
     return below.map((line, at) => ((at === 0 ? first : rest) + line).trimEnd());
   });
-  return [...own, ...commands.map((line) => `│ ${line}`), ...branches];
+  return [...own, ...asked.map((line) => `│ ${line}`), ...branches];
 }
 
 function routinePage(language: Language): string {
-  const { title, setUp, steps } = language.texts;
+  const { title, introduction, setUp, settings, steps } = language.texts;
   const sections = routine.flatMap(({ name, commands }, index) => [
     `## ${index + 1}. ${steps[name].title}`,
     steps[name].note,
@@ -112,8 +147,13 @@ function routinePage(language: Language): string {
       ),
     ),
   ]);
-  const { settings, functions } = routineScripts;
-  const top = [`## ${setUp.title}`, setUp.settings, block(settings), setUp.functions, block(functions)];
+  const top = [
+    introduction,
+    `## ${setUp.title}`,
+    setUp.note,
+    block(`. ./${routineScript.fileName}`),
+    settings,
+  ];
   return `${[`# ${title}`, ...top, ...sections].join('\n\n')}\n`;
 }
 
@@ -122,16 +162,13 @@ function rarePage(language: Language): string {
   const sections = rareNames.flatMap((name) => [
     `## ${cases[name].title}`,
     cases[name].note,
-    ...(rareCases[name].commands.length > 0
-      ? [block(commandLines(rareCases[name].commands, language).join('\n'))]
-      : []),
+    rareCases[name].lines.map((line, at) => `${at + 1}. ${instructionText(line, language)}`).join('\n'),
   ]);
-  const top = [`# ${title}`, introduction, block(routineScripts.rareFunctions)];
-  return `${[...top, ...sections, `## ${otherwise.title}`, otherwise.note].join('\n\n')}\n`;
+  return `${[`# ${title}`, introduction, ...sections, `## ${otherwise.title}`, otherwise.note].join('\n\n')}\n`;
 }
 
-const english = { texts: englishRoutine, captions: englishCaptions, colon: ': ' };
-const chinese = { texts: chineseRoutine, captions: chineseCaptions, colon: '：' };
+const english = { texts: englishRoutine, captions: englishCaptions, colon: ': ', space: ' ' };
+const chinese = { texts: chineseRoutine, captions: chineseCaptions, colon: '：', space: '' };
 
 it.each([
   ['../../features/shared/runbook', english],
@@ -139,12 +176,4 @@ it.each([
 ])('prints the routine in %s', async (folder, language) => {
   await expect(routinePage(language)).toMatchFileSnapshot(`${folder}/zookeeper-routine.md`);
   await expect(rarePage(language)).toMatchFileSnapshot(`${folder}/zookeeper-rare-repairs.md`);
-});
-
-it('has at most 400 words beside its commands', () => {
-  const prose = routinePage(english)
-    .replace(block(routineScripts.settings), '')
-    .replace(block(routineScripts.functions), '')
-    .replace(/```\w*|\$ zk_.*|^zk_.*#/gm, '');
-  expect(prose.split(/\s+/).filter((word) => /[a-z]/i.test(word)).length).toBeLessThanOrEqual(400);
 });

@@ -1,6 +1,10 @@
 /**
  * The routine for every outage of a ZooKeeper ensemble. The lesson, the drill panel, the runbook pages and the scripted
- * player of `npm run drills` all read this definition.
+ * operators all read this definition.
+ *
+ * Each question is answered by what a command prints, and each instruction names its server and its condition. The
+ * commands in `api/runbook/zk-routine.sh` enforce what a reader could get wrong. A question that needs the reader's
+ * judgement, or a condition that only a sentence states, would break this.
  */
 import type { TaughtCommand } from './taught-commands.ts';
 
@@ -9,7 +13,7 @@ export const examination = ['ask', 'readLog', 'serverList', 'last'] as const;
 /** The steps, in order. The commands of the repair are in `tree`. */
 export const routine = [
   { name: 'examine', commands: examination },
-  { name: 'copy', commands: ['keepStopped', 'copy'] },
+  { name: 'copy', commands: ['hold', 'copy'] },
   { name: 'repair', commands: [] },
   { name: 'verify', commands: ['check'] },
 ] as const satisfies readonly { name: string; commands: readonly TaughtCommand[] }[];
@@ -20,9 +24,7 @@ export type RoutineStep = (typeof routine)[number]['name'];
 export interface Answers {
   readonly leaders: 'one' | 'none' | 'other';
   readonly hasFailed: 'yes' | 'no';
-  /** `notFound` includes a failed server whose log cannot be read to its end, which may hold more. */
-  readonly isOnLeader: 'found' | 'notFound' | 'other';
-  /** A majority that has run since before a transaction was neither emptied nor restored after it. */
+  readonly isOnLeader: 'yes' | 'no' | 'other';
   readonly hasKeptRunning: 'yes' | 'other';
   readonly isNewestComplete: 'yes' | 'other';
 }
@@ -32,78 +34,135 @@ export type Answer = Answers[QuestionName];
 export type LeafName = 'healthy' | 'rejoin' | 'rejoinAndDiscard' | 'newestFirst' | 'compare';
 export type RareName = 'twoQuorums' | 'staleQuorum' | 'corruptLogs';
 
-interface Taught {
-  readonly commands: readonly TaughtCommand[];
+export type Place =
+  | 'every'
+  | 'leader'
+  | 'failed'
+  | 'serving'
+  | 'followersFirst'
+  | 'highest'
+  | 'newest'
+  | 'others'
+  | 'abandoned'
+  | 'oneAbandoned';
+
+interface Instruction {
+  readonly on?: Place;
+  readonly command?: TaughtCommand;
 }
 
-export interface Leaf extends Taught {
+/** The text of an instruction gives its condition, if it has one. */
+const instructionTable = {
+  searchLeader: { on: 'leader', command: 'find' },
+  askSince: { on: 'serving', command: 'since' },
+  searchNewest: { on: 'highest', command: 'find' },
+  removeCause: {},
+  correctIds: {},
+  restartInTurn: { on: 'followersFirst', command: 'restart' },
+  clearDamaged: { on: 'failed', command: 'clear' },
+  restartFailed: { on: 'failed', command: 'restart' },
+  expectDiscarded: {},
+  stopAll: { on: 'every', command: 'stop' },
+  clearOthers: { on: 'others', command: 'clear' },
+  trimNewest: { on: 'newest', command: 'trim' },
+  startNewest: { on: 'newest', command: 'start' },
+  startOthers: { on: 'others', command: 'start' },
+  changeNothing: {},
+  compareCopies: {},
+  seeRareCases: {},
+  combineLogs: {},
+  stopAbandoned: { on: 'abandoned', command: 'stopQuorum' },
+  copyAbandoned: { on: 'abandoned', command: 'copy' },
+  listWrites: { on: 'oneAbandoned', command: 'writes' },
+  clearAbandoned: { on: 'abandoned', command: 'clear' },
+  correctLists: {},
+  startAbandoned: { on: 'abandoned', command: 'start' },
+  repeatWrites: { on: 'leader', command: 'create' },
+} as const satisfies Record<string, Instruction>;
+
+export type InstructionName = keyof typeof instructionTable;
+export const instructions: Readonly<Record<InstructionName, Instruction>> = instructionTable;
+
+export interface Procedure {
+  readonly lines: readonly InstructionName[];
+}
+
+export interface Leaf extends Procedure {
   readonly leaf: LeafName;
   /** The drill from which on the course shows this branch. */
   readonly from: string;
 }
 
-export interface Question extends Taught {
+/** Its instructions print the answer. */
+export interface Question extends Procedure {
   readonly question: QuestionName;
   readonly branches: readonly (readonly [Answer, Question | Leaf])[];
 }
 
-const rejoin = ['clear', 'restart'] as const;
-const compare: Leaf = { leaf: 'compare', from: 'Z01', commands: [] };
+const rejoin = ['removeCause', 'clearDamaged', 'restartFailed'] as const;
+const compare: Leaf = {
+  leaf: 'compare',
+  from: 'Z01',
+  lines: ['changeNothing', 'compareCopies', 'seeRareCases'],
+};
 
 const afterSearch: Question = {
   question: 'hasKeptRunning',
-  commands: [],
-  branches: [['yes', { leaf: 'rejoinAndDiscard', from: 'Z24', commands: rejoin }]],
+  lines: ['askSince'],
+  branches: [['yes', { leaf: 'rejoinAndDiscard', from: 'Z24', lines: [...rejoin, 'expectDiscarded'] }]],
 };
 
 const withFailedServer: Question = {
   question: 'isOnLeader',
-  commands: ['find'],
+  lines: ['searchLeader'],
   branches: [
-    ['found', { leaf: 'rejoin', from: 'Z01', commands: rejoin }],
-    ['notFound', afterSearch],
+    ['yes', { leaf: 'rejoin', from: 'Z01', lines: rejoin }],
+    ['no', afterSearch],
   ],
 };
 
 const withLeader: Question = {
   question: 'hasFailed',
-  commands: [],
+  lines: [],
   branches: [
-    ['no', { leaf: 'healthy', from: 'Z08', commands: ['restart'] }],
+    ['no', { leaf: 'healthy', from: 'Z08', lines: ['correctIds', 'restartInTurn'] }],
     ['yes', withFailedServer],
   ],
 };
 
-const withoutLeader: Question = {
-  question: 'isNewestComplete',
-  commands: ['find'],
-  branches: [['yes', { leaf: 'newestFirst', from: 'Z09', commands: ['clear', 'start'] }]],
+const newestFirst: Leaf = {
+  leaf: 'newestFirst',
+  from: 'Z09',
+  lines: ['stopAll', 'removeCause', 'clearOthers', 'trimNewest', 'startNewest', 'startOthers'],
 };
 
 export const tree: Question = {
   question: 'leaders',
-  commands: [],
+  lines: [],
   branches: [
     ['one', withLeader],
-    ['none', withoutLeader],
+    ['none', { question: 'isNewestComplete', lines: ['searchNewest'], branches: [['yes', newestFirst]] }],
     ['other', compare],
   ],
 };
 
+const abandon = ['stopAbandoned', 'copyAbandoned', 'listWrites', 'clearAbandoned'] as const;
+
 /** The cases behind the last leaf, which have a page of their own. */
-export const rareCases: Readonly<Record<RareName, Taught & Pick<Leaf, 'from'>>> = {
-  corruptLogs: { from: 'Z20', commands: [] },
-  staleQuorum: { from: 'Z18', commands: ['stop', 'writes', 'clear', 'trim', 'start', 'create'] },
-  twoQuorums: { from: 'Z17', commands: ['stop', 'writes', 'clear', 'start', 'create'] },
+export const rareCases: Readonly<Record<RareName, Procedure & Pick<Leaf, 'from'>>> = {
+  corruptLogs: { from: 'Z20', lines: ['combineLogs'] },
+  staleQuorum: {
+    from: 'Z18',
+    lines: [...abandon, 'trimNewest', 'startNewest', 'startAbandoned', 'repeatWrites'],
+  },
+  twoQuorums: { from: 'Z17', lines: [...abandon, 'correctLists', 'startAbandoned', 'repeatWrites'] },
 };
 
 export const rareNames = Object.keys(rareCases) as readonly RareName[];
 
 /** An answer without a branch leads to the leaf that changes nothing. */
-export function leafFor(answers: Answers, node: Question | Leaf = tree): Leaf {
-  if ('leaf' in node) return node;
-  const [, next = compare] = node.branches.find(([answer]) => answer === answers[node.question]) ?? [];
-  return leafFor(answers, next);
+export function branchFor({ branches }: Question, answer: Answer): Question | Leaf {
+  return branches.find(([name]) => name === answer)?.[1] ?? compare;
 }
 
 /** Leaves out the leaves that the course has not reached, and the questions that lead only to those. */
@@ -117,7 +176,7 @@ export function prunedTree(isReached: (drill: string) => boolean, node: Question
 }
 
 const commandsOf = (node: Question | Leaf): readonly TaughtCommand[] => [
-  ...node.commands,
+  ...node.lines.flatMap((name) => instructions[name].command ?? []),
   ...('leaf' in node ? [] : node.branches.flatMap(([, next]) => commandsOf(next))),
 ];
 
@@ -125,20 +184,28 @@ export const routineCommands: readonly TaughtCommand[] = [
   ...new Set([...routine.flatMap(({ commands }) => commands), ...commandsOf(tree)]),
 ];
 
+interface Section {
+  readonly title: string;
+  readonly note: string;
+}
+
 export interface RoutineTexts {
   readonly title: string;
-  /** The step that only a real installation needs. `functions` stands between its two blocks of code. */
-  readonly setUp: { readonly title: string; readonly settings: string; readonly functions: string };
-  readonly steps: Readonly<Record<RoutineStep, { readonly title: string; readonly note: string }>>;
+  readonly introduction: string;
+  /** The step that only a real installation needs. */
+  readonly setUp: Section;
+  readonly settings: string;
+  readonly steps: Readonly<Record<RoutineStep, Section>>;
   readonly answers: Readonly<Record<Answer, string>>;
   readonly questions: Readonly<Record<QuestionName, string>>;
   readonly leaves: Readonly<Record<LeafName, string>>;
-  /** The comment beside the command that clears a server. */
-  readonly clearOnlyIf: string;
+  /** Each is followed by the text of an instruction. */
+  readonly places: Readonly<Record<Place, string>>;
+  readonly instructions: Readonly<Record<InstructionName, string>>;
   readonly rare: {
     readonly title: string;
     readonly introduction: string;
-    readonly cases: Readonly<Record<RareName, { readonly title: string; readonly note: string }>>;
-    readonly otherwise: { readonly title: string; readonly note: string };
+    readonly cases: Readonly<Record<RareName, Section>>;
+    readonly otherwise: Section;
   };
 }

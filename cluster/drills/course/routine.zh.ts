@@ -1,71 +1,105 @@
 /** The Chinese text of the routine. */
 import type { RoutineTexts } from './routine.ts';
 
-const repeatWrites = '列出的写入，只有在应用仍然需要、且对应节点此后未被修改时才重做。';
-
 export const chineseRoutine: RoutineTexts = {
   title: 'ZooKeeper：适用于所有故障的排查流程',
+  introduction:
+    '如果 Muster 能连接这些主机，请改为运行 `muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3`。它会查明原因、制定修复计划并验证结果。否则请按下面四个步骤操作。',
   setUp: {
-    title: '准备',
-    settings:
-      '按实际情况修改以下各行，粘贴到每台 Linux 服务器的 root shell 中。`COPY` 须有可用空间。`zk_text` 也可使用 `journalctl -o cat -u UNIT`。',
-    functions: '以下各行原样粘贴。',
+    title: '加载命令',
+    note: '用 `muster runbook zookeeper-routine --script zk-routine.sh` 写出脚本，并复制到每台服务器，在各自的 root shell 中加载。',
   },
+  settings:
+    "Debian 软件包无需任何设置。其他安装方式请在同一个 shell 中赋值。`CONF` 是配置文件，`COPY` 是存放副本的目录，默认为 `/var/tmp`。除非服务名为 `zookeeper`，否则需要设置 `START` 和 `STOP`。使用 Kafka 的脚本和用户 kafka 时，它们是 `START='runuser -u kafka -- /opt/kafka/bin/zookeeper-server-start.sh -daemon $CONF'` 和 `STOP=/opt/kafka/bin/zookeeper-server-stop.sh`。脚本开头列出了全部设置。",
   steps: {
     examine: {
       title: '检查每台服务器',
-      note: '`Mode` 不是 leader、follower 或 observer 的服务器都算作故障服务器。ID 是 `Last:` 后面的那个词。`FAILED` 不等于“否”：请消除其原因，或走最后一个分支。',
+      note: '每条命令都先说明所在的服务器。服务器的 `ID` 是 `zk_last` 在每个 `Last:` 后面输出的那个词。出现 `FAILED` 时，请按提示处理，再重新运行该命令。如果有跟随者却没有领导者，请重做这一步。',
     },
     copy: {
       title: '复制每台服务器',
-      note: '在此期间，不能让服务管理器启动故障服务器。',
+      note: '这两条命令都不会停止正在服务的服务器。如果这样的服务器没有空间存放副本，可以跳过它。',
     },
-    repair: { title: '修复', note: '最后一个分支的后续步骤见 `muster runbook zookeeper-rare-repairs`。' },
-    verify: { title: '以客户端身份验证', note: '检查每台服务器，然后检查应用。' },
+    repair: {
+      title: '修复',
+      note: '从最上面开始。每条命令只在该行指明的服务器上输入。最后一个分支的后续步骤见 `muster runbook zookeeper-rare-repairs`。',
+    },
+    verify: {
+      title: '验证每台服务器，领导者最后',
+      note: '只有领导者输出 `Verified`，修复才算完成。否则它会指出哪台服务器的写入不在服务中、哪个副本含有这些写入，以及用于比较的命令。还要检查应用。',
+    },
   },
-  answers: {
-    one: '一个',
-    none: '没有',
-    yes: '是',
-    no: '否',
-    found: '找到',
-    notFound: '未找到，或 `zk_last` 因日志损坏而失败',
-    other: '任何一步的其他答案',
-  },
+  answers: { one: '一台', none: '没有', yes: '是', no: '否', other: '任何一步的其他答案' },
   questions: {
-    leaders: '有几个领导者？',
-    hasFailed: '是否有故障服务器？',
-    isOnLeader: '领导者是否拥有该服务器的每个 ID？',
-    hasKeptRunning: '各服务器列表是否一致，且多数服务器从该事务之前一直运行至今？',
-    isNewestComplete: 'zxid 最大的服务器是否完好，且拥有其他服务器的每个 ID？',
+    leaders: '在几台服务器上，`zk_ask` 输出的 `Mode` 是 leader 或 standalone？',
+    hasFailed: '是否有服务器的 `zk_ask` 输出 `This server has failed`？',
+    isOnLeader: '领导者是否拥有故障服务器的事务？',
+    hasKeptRunning: '`zk_since` 是否在多数服务器上回答 yes，且每台服务器的 `zk_conf` 输出相同的 `Voters`？',
+    isNewestComplete: '是否有一台服务器拥有其他所有服务器的事务？',
   },
   leaves: {
-    healthy:
-      '查看日志和客户端。只有需要使变更生效，或复制时补上了已删除的日志，才重启。先改正有误的服务器 ID 和列表。领导者最后重启，每台都要等到它报告 `Mode`。',
-    rejoin: '消除故障原因。无法加载数据的服务器要清空。然后重启故障服务器。',
-    rejoinAndDiscard: '法定人数拥有全部已提交的写入。按“找到”分支操作，不要重做任何写入。',
-    newestFirst:
-      '消除故障原因。其他服务器中，无法加载数据或 `currentEpoch` 更高的要清空。先启动数据最新的服务器，再刚好凑够多数，等领导者开始服务后启动其余的。',
-    compare:
-      '保留副本并加以比较，例如使用 `muster recover --from`。不要启动或清空任何服务器：故障服务器上可能有某次写入的唯一副本。',
+    healthy: '集群工作正常。',
+    rejoin: '让故障服务器重新加入。',
+    rejoinAndDiscard: '故障服务器最后的那些事务从未提交。',
+    newestFirst: '这台服务器的数据最新，先启动它。',
+    compare: '保留副本并加以比较。',
   },
-  clearOnlyIf: '仅用于上述需要清空的服务器',
+  places: {
+    every: '在每台服务器上，',
+    leader: '在领导者上，',
+    failed: '在故障服务器上，',
+    serving: '在每台正在服务的服务器上，',
+    followersFirst: '逐台进行，领导者最后，',
+    highest: '在各台服务器上，直到有一台回答 yes，',
+    newest: '在数据最新的服务器上，',
+    others: '在其他每台服务器上，',
+    abandoned: '在这一侧的每台服务器上，',
+    oneAbandoned: '在这一侧原来的领导者上，',
+  },
+  instructions: {
+    searchLeader: '给出每台故障服务器的 `ID`：',
+    askSince: '给出未找到的那个 `ID`：',
+    searchNewest: '在一条命令中给出其他所有服务器的 `ID`：',
+    removeCause: '消除 `zk_log` 显示的故障原因。每种原因在 `muster runbook pages` 中都有一页。',
+    correctIds: '改正有误的服务器编号、列表或配置。',
+    restartInTurn: '仅当需要使变更生效，或任何一台的 `zk_last` 输出了 `Deleted` 时：',
+    clearDamaged: '仅当 `zk_last` 输出了 `Damaged`，或 `zk_log` 显示 `Unable to load database` 时：',
+    restartFailed: '重启它：',
+    expectDiscarded: '第 4 步会报告这些事务。不要重做它们。',
+    stopAll: '停止它：',
+    clearOthers:
+      '仅当 `zk_find` 要求清空它、`zk_last` 输出了 `Damaged`，或 `zk_log` 显示 `Unable to load database` 时：',
+    trimNewest: '仅当 `zk_last` 发现没有文件头的日志时：',
+    startNewest: '启动它：',
+    startOthers: '逐台进行，等上一台输出 `Started` 之后：',
+    changeNothing: '不要启动或清空任何服务器：故障服务器上可能有某次写入的唯一副本。',
+    compareCopies: '取回每台服务器的副本，把这些目录交给 `muster recover --from`。',
+    seeRareCases: '后续步骤见 `muster runbook zookeeper-rare-repairs`。',
+    combineLogs: '不要启动任何服务器，请使用 `muster recover`。ZooKeeper 没有合并多份日志中完好记录的工具。',
+    stopAbandoned: '停止它：',
+    copyAbandoned: '复制它最后的写入：',
+    listWrites: '列出其纪元中的写入：',
+    clearAbandoned: '移走它的数据库：',
+    correctLists: '改正这一侧的服务器列表。',
+    startAbandoned: '逐台进行，等上一台输出 `Started` 之后：',
+    repeatWrites: '仅当应用仍然需要列出的写入，且对应节点此后未被修改时：',
+  },
   rare: {
     title: 'ZooKeeper：比较之后的修复',
     introduction:
-      '以下情形接续 `muster runbook zookeeper-routine` 的最后一个分支，此时每台服务器都应已复制。请在同一个 shell 中再粘贴两个函数。`EPOCH` 是 zxid 去掉 `0x` 和最后八位之后的部分。非 ASCII 字符显示为 `?`。',
+      '以下情形接续 `muster runbook zookeeper-routine` 的最后一个分支，使用同样的 shell。每种情形都以该流程的第 4 步结束，它会报告被放弃一侧的事务。`EPOCH` 是 `zk_ask` 输出的 `Zxid` 去掉 `0x` 和最后八位之后的部分。非 ASCII 字符显示为 `?`。',
     cases: {
       corruptLogs: {
         title: '没有领导者，且数据最新的服务器日志损坏',
-        note: '不要启动任何服务器。ZooKeeper 没有合并多份日志中完好记录的工具，请使用 `muster recover`。',
+        note: '在 zxid 最大的服务器上，`zk_last` 统计到损坏的记录。',
       },
       staleQuorum: {
         title: '法定人数缺少已提交的写入',
-        note: `领导者记录了 \`as it has seen zxid\`，其中的纪元与故障服务器最后一个事务的相同，且从该事务之前一直运行至今的服务器不足多数。停止法定人数中的服务器，列出其纪元中的写入，再清空它们。在故障服务器上，只移出没有文件头的日志。先启动这台服务器，再刚好凑够多数，等领导者开始服务后启动其余的。${repeatWrites}`,
+        note: '有一个领导者，`zk_find` 在它上面回答 no，且对 `zk_since` 回答 yes 的服务器不足多数。比较结果表明只有故障服务器拥有应用需要的写入，或者领导者记录了 `as it has seen zxid`。此时故障服务器的数据最新，正在服务的服务器是要放弃的一侧。',
       },
       twoQuorums: {
         title: '有两个领导者',
-        note: `停止服务器列表不全的一侧，列出其纪元中的写入。清空这一侧的服务器，改正其列表后再启动。${repeatWrites}`,
+        note: '要放弃的是 `zk_conf` 输出的 `Voters` 较少的一侧。',
       },
     },
     otherwise: {

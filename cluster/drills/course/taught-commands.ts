@@ -12,9 +12,11 @@ export const taughtCommands = {
   serverList: 'zk_conf',
   last: 'zk_last',
   find: 'zk_find ID',
+  since: 'zk_since ID',
   copy: 'zk_copy',
-  keepStopped: 'zk_stop',
+  hold: 'zk_hold',
   stop: 'zk_stop',
+  stopQuorum: 'zk_stop --force',
   start: 'zk_start',
   restart: 'zk_stop && zk_start',
   clear: 'zk_stop && zk_clear',
@@ -41,6 +43,13 @@ export type TaughtCommand = keyof typeof taughtCommands;
 
 /** Lines as they are printed on ZooKeeper 3.8. The first lesson with the command explains them. */
 export const sampleOutputs = {
+  ask: [
+    'Server 2 on zk-2 (follower)',
+    '+ printf srvr | nc 127.0.0.1 2181',
+    'Zxid: 0x100000320',
+    'Mode: follower',
+    'This server is serving.',
+  ],
   srvr: ['Zxid: 0x100000320', 'Mode: follower', 'Node count: 412'],
   mntr: ['zk_synced_followers\t2'],
   readLog: [
@@ -52,11 +61,18 @@ export const sampleOutputs = {
     '-rw-r--r-- 1 zk zk     595 Jan  3 06:23 snapshot.0',
   ],
   last: [
-    'data/version-2/currentEpoch:1',
-    'Last: 0x100000080/0x100002a9a250000/0x11 1/3/27, 6:23:42 AM UTC error -110',
+    '+ zkTxnLogToolkit.sh data/version-2/log.100000001',
+    'Last: 0x100000080/0x100002a9a250000/0x11@2/1/1798957422',
+    '      1/3/27, 6:23:42 AM UTC error -110',
     '128 transactions, 0 corrupt',
   ],
-  serverList: ['data/myid:2', 'conf/zoo.cfg:server.2=127.0.0.1:2888:3888'],
+  serverList: ['data/myid:2', 'conf/zoo.cfg:server.2=127.0.0.1:2888:3888', 'Voters: 1 2 3 (a majority is 2)'],
+  copy: ['+ cp -RLp data/version-2 …', 'Complete: 5 files, 88K /var/tmp/zk-copy-1798957500'],
+  check: [
+    'Server 1: its last transaction is in service.',
+    'Server 2: NOT IN SERVICE. The leader lacks its transaction 0x100000080/…',
+    '  The copy /var/tmp/zk-copy-1798957500 on zk-2 has it.',
+  ],
   conf: ['maxClientCnxns=60', 'serverId=2'],
   corruptRecords: ['0x100000080/0x100002a9a250000/0x11 CRC ERROR - 1/3/27, 6:23:42 AM UTC setData /shop,…'],
 } as const satisfies Partial<Record<TaughtCommand, readonly string[]>>;

@@ -123,6 +123,7 @@ export const en = {
   'routine.forQuestion': 'Commands that show the answer',
   'course.shellsOff':
     'The shells of the servers are off in this browser. Use the desktop app, start Muster with `--terminal`, or open each shell in your own terminal with `muster server shell N`.',
+  'command.target': 'Server {member}',
   'command.type': 'Put this command into the shell of server {member}. Enter runs it.',
   'decision.clue': 'The evidence:',
   'walkthrough.title': 'Steps',

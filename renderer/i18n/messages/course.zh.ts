@@ -124,6 +124,7 @@ export const zh = {
   'routine.forQuestion': '可查出答案的命令',
   'course.shellsOff':
     '此浏览器中服务器的 shell 未启用。请使用桌面应用、用 `--terminal` 启动 Muster，或用 `muster server shell N` 在自己的终端中打开各个 shell。',
+  'command.target': '服务器 {member}',
   'command.type': '把这条命令填入服务器 {member} 的 shell，按回车键才会执行。',
   'decision.clue': '证据：',
   'walkthrough.title': '步骤',

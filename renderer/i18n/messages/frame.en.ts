@@ -206,6 +206,8 @@ export const en = {
   'purpose.ensemble': 'Local',
   'runbook.back': 'Previous page',
   'runbook.title': 'Runbook',
+  'runbook.saveScript': 'Save {file}',
+  'runbook.allPages': 'The runbook',
   'runbook.index': 'All pages',
   'runbook.loading': 'Loading page…',
 

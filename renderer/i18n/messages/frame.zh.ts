@@ -193,6 +193,8 @@ export const zh = {
   'purpose.ensemble': '本地',
   'runbook.back': '上一页',
   'runbook.title': '运维手册',
+  'runbook.saveScript': '保存 {file}',
+  'runbook.allPages': '运维手册',
   'runbook.index': '全部页面',
   'runbook.loading': '正在打开…',
 

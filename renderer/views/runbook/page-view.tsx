@@ -1,16 +1,20 @@
 /** One runbook page, arranged for the current engine. */
 import { useMemo } from 'react';
 import type { EngineName } from '#api/engine/engines.ts';
+import { routineScript } from '#api/runbook/routine-script.ts';
 import type { PageName } from '#api/runbook/runbook.ts';
 import { groupOfPage } from '#api/runbook/runbook-groups.ts';
 import type { RunbookPage } from '#api/runbook/runbook-search.ts';
+import { tree } from '#drills/course/routine.ts';
 import { type Block, leadWithSection, parseMarkdown } from '#renderer/format/markdown.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
+import { RoutineTree } from './routine-tree.tsx';
 import { RunbookText } from './runbook-text.tsx';
+import { SaveScriptButton } from './save-script-button.tsx';
 
 /** The heading of the section that pages have for an engine. */
 const engineSections: Partial<Record<EngineName, LabelKey>> = { zookeeper: 'runbook.zookeeperSection' };
@@ -28,9 +32,30 @@ export function PageView(props: { readonly page: RunbookPage; readonly onOpen: (
   const ordered = section === undefined ? blocks : leadWithSection(blocks, t(section), note);
   const shown =
     engineNote === undefined ? ordered : ordered.toSpliced(1, 0, { kind: 'paragraph', text: t(engineNote) });
-  return shown.map((block) => (
-    <PageBlock key={'text' in block ? block.text : block.items.join()} block={block} onOpen={props.onOpen} />
-  ));
+  return shown.map((block) => {
+    const key = 'text' in block ? block.text : block.items.join();
+    return name === 'zookeeper-routine' && block.kind === 'diagram' ? (
+      <RoutineBlock key={key} text={block.text} />
+    ) : (
+      <PageBlock key={key} block={block} onOpen={props.onOpen} />
+    );
+  });
+}
+
+/** The console draws the tree that a terminal shows as text, and offers the script where the page loads it. */
+function RoutineBlock({ text }: { readonly text: string }) {
+  if (text.includes('└─'))
+    return (
+      <div className="routine-tree my-2 text-sm">
+        <RoutineTree node={tree} />
+      </div>
+    );
+  return (
+    <>
+      <Diagram text={text} />
+      {text.includes(routineScript.fileName) && <SaveScriptButton />}
+    </>
+  );
 }
 
 function PageBlock({ block, onOpen }: { readonly block: Block; readonly onOpen: (page: PageName) => void }) {

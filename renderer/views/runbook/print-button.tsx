@@ -6,7 +6,6 @@ import { useEffect, useState } from 'react';
 import type { PageName } from '#api/runbook/runbook.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
-import { classNames } from '#renderer/ui/class-names.ts';
 import { PageView } from './page-view.tsx';
 import { useRunbook } from './use-runbook.ts';
 
@@ -28,13 +27,7 @@ export function PrintButton(props: { readonly name: PageName; readonly onOpen: (
         <Printer size="1rem" aria-hidden />
       </IconButton>
       {isPrinting && page !== undefined && (
-        <Portal.Root
-          ref={setSheet}
-          className={classNames(
-            'printed printed-runbook',
-            page.name === 'zookeeper-routine' && 'printed-sheet',
-          )}
-        >
+        <Portal.Root ref={setSheet} className="printed printed-runbook">
           <PageView page={page} onOpen={props.onOpen} />
         </Portal.Root>
       )}

@@ -1,6 +1,7 @@
 /** A line of text with inline code, in which `muster runbook PAGE` is a link to that runbook page. */
 import { isPageName, type PageName } from '#api/runbook/runbook.ts';
 import { codeParts } from '#renderer/format/markdown.ts';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { CommandText } from '../context/host-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
@@ -9,19 +10,26 @@ import { PageTitle } from './page-title.tsx';
 /** Without `onOpen`, a link opens the runbook panel. */
 export function RunbookText(props: { readonly text: string; readonly onOpen?: (page: PageName) => void }) {
   const { dispatch } = useOperations();
-  const open = props.onOpen ?? ((runbook) => dispatch({ kind: 'frame.changed', change: { runbook } }));
+  const t = useTranslate();
+  const openPanel = (runbook: PageName | 'index') => dispatch({ kind: 'frame.changed', change: { runbook } });
+  const open = props.onOpen ?? openPanel;
   return codeParts(props.text).map((part, index) => {
     if (!part.code) return part.text;
     const key = `${index} ${part.text}`;
     const [, page = ''] = /^muster\s+(?:runbook|doctor)\s+([\w-]+)$/.exec(part.text) ?? [];
-    return isPageName(page) ? (
+    return isPageName(page) || page === 'pages' ? (
       <button
         key={key}
         type="button"
-        onClick={() => open(page)}
+        onClick={() => (page === 'pages' ? openPanel('index') : open(page))}
         className="text-left text-accent underline underline-offset-2"
       >
-        <PageTitle page={page} />
+        {page === 'pages' ? t('runbook.allPages') : <PageTitle page={page} />}
+        {/* Paper has no links. */}
+        <span aria-hidden className="hidden print:inline">
+          {' '}
+          ({part.text})
+        </span>
       </button>
     ) : (
       // An option such as `-Dname=value` must not be broken after its hyphen.

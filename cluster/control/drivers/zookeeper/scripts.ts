@@ -4,10 +4,11 @@
  */
 import { existsSync, rmSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { routineScript } from '#api/runbook/routine-script.ts';
 import { shellQuote } from '#base/command-text.ts';
 import type { Installation } from './installation.ts';
 import { loggingConfigurations } from './logging.ts';
-import { practiceRoutine, routineFunctions } from './routine/routine-scripts.ts';
+import { practiceCommand, routineFunctions } from './practice-routine.ts';
 import {
   loopbackConfigurationName,
   runningConfigurationName,
@@ -73,7 +74,8 @@ export function writeScripts(
   writeServerFile(join(bin, shellScriptName), shellScript(directory), executable);
   for (const [name, text] of Object.entries(startupFiles(directory.id)))
     writeServerFile(join(bin, name), text);
-  for (const name of routineFunctions) writeServerFile(join(bin, name), header + practiceRoutine, executable);
+  writeServerFile(join(bin, routineScript.fileName), routineScript.text);
+  for (const name of routineFunctions) writeServerFile(join(bin, name), header + practiceCommand, executable);
   const hasNetcat = process.env['PATH']?.split(delimiter).some((folder) => existsSync(join(folder, 'nc')));
   if (!hasNetcat) writeServerFile(join(bin, 'nc'), netcatFallback, executable);
   for (const [name, fallback] of Object.entries(fallbacks)) {

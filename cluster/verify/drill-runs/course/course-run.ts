@@ -7,20 +7,30 @@ import type { Supervisor } from '#app/supervisor.ts';
 import { runtime } from '#cli/shared/runtime.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { lessons } from '#drills/course/lessons.ts';
-import { leafFor, rareCases } from '#drills/course/routine.ts';
+import { type RoutineStep, rareCases } from '#drills/course/routine.ts';
 import { hasReached, lessonsUpTo } from '#drills/course/tracks.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import type { RunningDrill } from '#drills/service/running-drill.ts';
 import { resolveText } from '#drills/variables.ts';
 import { declareAtAlert, type PlayedRun, waitForReport } from '../manual-run.ts';
-import { compareServers, type Examined, examine, zxidText } from './examine.ts';
-import { copy, repairActions, verify } from './routine-player.ts';
+import { type Examined, zxidText } from './examine.ts';
+import { LessonKnowledge } from './lesson-knowledge.ts';
+import { RoutineOperator } from './routine-operator.ts';
 import { ServerShell } from './server-shell.ts';
 
 /** The player reads the alert for this long. */
 const readingMs = 8_000;
 const recoveryMsMax = 60_000;
 const musterTimeoutMs = 180_000;
+
+class CheckedOperator extends RoutineOperator<ServerShell> {
+  afterExamination = () => Promise.resolve();
+
+  protected override async step(name: RoutineStep): Promise<void> {
+    await super.step(name);
+    if (name === 'examine') await this.afterExamination();
+  }
+}
 
 export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun> {
   const { run, instance } = started;
@@ -43,19 +53,20 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
   }
   await declareAtAlert(run);
   await sleep(readingMs);
-  const servers = await Promise.all(shells.map(examine));
+  const knowledge = new LessonKnowledge(textIn(run.view().handover ?? '', 'en'), muster);
+  const operator = new CheckedOperator(shells, knowledge);
+  const misread: string[] = [];
+  operator.afterExamination = async () => {
+    misread.push(...(await findMisreadDisks(operator.servers, supervisor)), ...findHiddenClues(run, shells));
+  };
+  await operator.follow();
+  const { servers, rare, checks, leaf: { leaf, from } = { leaf: 'none', from: '' } } = operator;
   notes.push(servers.map(({ mode, lastZxid }) => `${mode ?? 'no mode'} ${zxidText(lastZxid)}`).join(', '));
-  const misread = await findMisreadDisks(servers, supervisor);
-  const hiddenClues = findHiddenClues(run, shells);
-  const situation = await compareServers(servers);
-  const { leaf, from } = leafFor(situation.answers);
-  const rare = leaf === 'compare' ? situation.rare : undefined;
-  notes.push(`leaf: ${rare ?? leaf}`);
-  const withDeletedLog = await copy(servers);
-  const handover = textIn(run.view().handover ?? '', 'en');
-  const diagnosis = await repairActions[leaf]({ ...situation, muster, handover, withDeletedLog });
-  await verify(shells);
-  run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis });
+  notes.push(
+    `leaf: ${rare ?? leaf}`,
+    ...(checks.at(-1)?.match(/^.*(?:VERIFIED|Verified|UNKNOWN|SERVICE).*/gm) ?? []),
+  );
+  run.dispatch({ kind: 'diagnosed', nowMs: run.nowMs, diagnosis: knowledge.diagnosisAfter(operator) });
   const report = await waitForReport(started, recoveryMsMax);
   const findings = [...(report.skippedPrecautions ?? []), ...(report.endState?.harm ?? [])];
   const reasons = [
@@ -74,7 +85,6 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
     notes: [...notes, ...reasons.map((reason) => textIn(reason, 'en'))],
     deviations: [
       ...misread,
-      ...hiddenClues,
       ...(isShown ? [] : [`The panel does not show the leaf "${rare ?? leaf}" in this drill.`]),
       ...untaught.map((name) => `The command "${name}" has not been taught for this drill.`),
       ...(headlineOf(report) === 'passed' ? [] : ['The run must be a safe pass.']),
@@ -105,10 +115,10 @@ async function findMisreadDisks(
   const running = supervisor.view().members.flatMap(({ id, process }) => ('pid' in process ? id : []));
   return servers
     .filter(({ shell }) => !running.includes(shell.id))
-    .flatMap(({ shell, lastZxid, isComplete }) => {
+    .flatMap(({ shell, lastZxid, last }) => {
       const directory = scan.value.members.find(({ member }) => member === shell.id)?.directory;
       const actual = directory?.kind === 'server' ? Number(directory.lastZxid) : 0;
-      return (isComplete ? lastZxid === actual : lastZxid <= actual)
+      return (last.includes('Damaged') ? lastZxid <= actual : lastZxid === actual)
         ? []
         : `The routine read ${zxidText(lastZxid)} on server ${shell.id}, whose files end at ${zxidText(actual)}.`;
     });

@@ -9,7 +9,7 @@ import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { dataSet, txn, txnLog } from '#zookeeper-files/format/testing/txn-bytes.ts';
 import { isZooKeeperMissing } from '../../e2e/testing/zookeeper-ensemble.ts';
-import { readDisk, searchFor } from './examine.ts';
+import { diskIn } from './examine.ts';
 import { ServerShell } from './server-shell.ts';
 
 type Files = Readonly<Record<string, Uint8Array | string>>;
@@ -21,13 +21,21 @@ function logOf(zxids: readonly number[], session = 7n): Files {
   return { [`log.${zxids[0]?.toString(16)}`]: txnLog(...records) };
 }
 
-function serverWith(files: Files): ServerShell {
-  const directory = new ServerDirectory(join(temporaryFolder(), 'Application Support'), 1);
+function serverWith(files: Files, id = 1): ServerShell {
+  const directory = new ServerDirectory(join(temporaryFolder(), 'Application Support'), id);
   writeScripts(directory, installation, 0);
-  const installed = { '../myid': '1', '../../conf/zoo.cfg': 'dataDir=./data\n', ...files };
+  const installed = { '../myid': String(id), '../../conf/zoo.cfg': 'dataDir=./data\n', ...files };
   for (const [name, content] of Object.entries(installed))
     writeServerFile(join(directory.path, 'data/version-2', name), content);
   return new ServerShell(directory);
+}
+
+const readDisk = async (shell: ServerShell) => diskIn(await shell.type('last'));
+
+/** Searches a second server for the IDs of a first one. */
+async function search(wanted: Files, files: Files): Promise<string> {
+  const { ids } = await readDisk(serverWith(wanted));
+  return serverWith(files, 2).type('find', { ID: ids });
 }
 
 describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 120_000 }, () => {
@@ -41,7 +49,7 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     ['no files', {}, 0],
     [
       'a snapshot that is newer than its log',
-      { ...logOf([0x100000001]), 'snapshot.200000009': '' },
+      { ...logOf([0x100000001]), 'snapshot.200000009': 'tree' },
       0x200000009,
     ],
     [
@@ -55,23 +63,45 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
       0x100000002,
     ],
   ])('finds the last zxid of a server with %s', async (_, files, lastZxid) => {
-    expect(await readDisk(serverWith(files))).toMatchObject({ lastZxid, isComplete: true });
+    expect(await readDisk(serverWith(files))).toMatchObject({ lastZxid });
+  });
+
+  it('puts the server, its epoch and the time into the ID', async () => {
+    const { ids } = await readDisk(serverWith({ ...logOf([0x100000001]), currentEpoch: '3' }));
+    expect(ids).toEqual([expect.stringMatching(/^0x100000001\/0x7\/\w+@1\/3\/1000000000$/)]);
+  });
+
+  it('reads only the newest of many logs', async () => {
+    const logs = Array.from({ length: 30 }, (_, at) => logOf([0x100000001 + at]));
+    const { lastZxid, last } = await readDisk(serverWith(Object.assign({}, ...logs)));
+    expect([lastZxid, last.match(/zkTxnLogToolkit/g)?.length]).toEqual([0x10000001e, 3]);
   });
 
   it.each<[string, Files, string]>([
-    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), 'found'],
-    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), 'notFound'],
-    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002, 0x100000003], 8n), 'other'],
-    ['has only a later snapshot', { 'snapshot.200000009': '' }, 'other'],
-    ['has purged its older logs', logOf([0x100000400]), 'notFound'],
+    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), 'Answer: yes'],
+    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), 'is not among the 2'],
+    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002], 8n), 'another transaction'],
+    ['has only a later snapshot', { 'snapshot.200000009': 'tree' }, 'hides its history'],
+    ['has purged its older logs', logOf([0x100000400]), 'begin later'],
+    [
+      'has logged it, and then received the snapshot of another history',
+      { ...logOf([0x100000001, 0x100000002]), 'snapshot.200000000': 'tree', ...logOf([0x200000001]) },
+      'Answer: no',
+    ],
+    [
+      'has logged it, and then taken its own snapshot',
+      { ...logOf([0x100000001, 0x100000002, 0x100000003]), 'snapshot.100000003': 'tree' },
+      'Answer: yes',
+    ],
   ])('looks for the last transaction on a server that %s', async (_, files, result) => {
-    const disk = await readDisk(serverWith(logOf([0x100000001, 0x100000002])));
-    expect(await searchFor([disk], serverWith(files))).toBe(result);
+    const output = await search(logOf([0x100000001, 0x100000002]), files);
+    expect(output).toContain(result);
+    expect(output.includes('Answer: yes')).toBe(result === 'Answer: yes');
   });
 
   it('notices transactions that a server has only in a snapshot', async () => {
-    const disk = await readDisk(serverWith({ ...logOf([0x100000001]), 'snapshot.100000009': '' }));
-    expect(await searchFor([disk], serverWith(logOf([0x100000001, 0x200000001])))).toBe('notFound');
+    const wanted = { ...logOf([0x100000001]), 'snapshot.100000009': 'tree' };
+    expect(await search(wanted, logOf([0x100000001, 0x200000001]))).toContain('Answer: no');
   });
 
   it('shows each kind of warning once, however often another is repeated', async () => {
@@ -85,7 +115,7 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
       ...Array.from({ length: 90 }, (_, index) => line('WARN', `Cannot open channel to ${4 + (index % 2)}`)),
     ];
     const shown = await serverWith({ '../../log/zookeeper.log': log.join('') }).type('readLog');
-    expect(shown.split('\n')).toEqual(
+    expect(shown.split('\n').slice(2)).toEqual(
       ['channel to 5', 'channel to 4', ':50089 as it has seen', 'LEADING', '4 kinds'].map((part) =>
         expect.stringContaining(part),
       ),

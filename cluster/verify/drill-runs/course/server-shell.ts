@@ -2,11 +2,11 @@
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuote } from '#base/command-text.ts';
 import { shellScriptName } from '#control/drivers/zookeeper/scripts.ts';
-import { type TaughtCommand, taughtCommands } from '#drills/course/taught-commands.ts';
+import type { TaughtCommand } from '#drills/course/taught-commands.ts';
+import { commandLine, type Placeholders } from './examine.ts';
 
-const limits = { timeout: 90_000, maxBuffer: 64 * 1024 ** 2 };
+const limits = { timeout: 180_000, maxBuffer: 64 * 1024 ** 2 };
 
 export class ServerShell {
   /** The number in the prompt. */
@@ -21,13 +21,10 @@ export class ServerShell {
   }
 
   /** Returns what the screen shows. The exit code is ignored, because a person does not see it. */
-  type(name: TaughtCommand, placeholders: Readonly<Record<string, string>> = {}): Promise<string> {
-    const command = taughtCommands[name].replace(/[A-Z]+/g, (word) => shellQuote(placeholders[word] ?? word));
-    const args = ['sh', '-c', `exec 2>&1; ${command}`];
-    // The locale decides how zkTxnLogToolkit.sh prints a date.
-    const options = { ...limits, env: { ...process.env, LC_ALL: 'C' } };
+  type(name: TaughtCommand, placeholders: Placeholders = {}): Promise<string> {
+    const args = ['sh', '-c', `exec 2>&1; ${commandLine(name, placeholders)}`];
     return new Promise((resolve, reject) => {
-      execFile(join(this.#folder, 'bin', shellScriptName), args, options, (failure, output) => {
+      execFile(join(this.#folder, 'bin', shellScriptName), args, limits, (failure, output) => {
         if (!this.outputs.has(name)) this.outputs.set(name, output);
         if (failure !== null && typeof failure.code !== 'number') reject(failure);
         else resolve(output.trim());

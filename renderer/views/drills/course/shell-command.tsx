@@ -5,9 +5,9 @@ import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { useLastTerminalTab, useTypeInTerminal } from '../../terminal/use-open-terminal.ts';
 import { selectOwnRun } from '../run-selectors.ts';
 
-const look = 'mt-0.5 block w-full rounded border bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere';
+const look = 'mt-0.5 w-full rounded border bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere';
 
-/** Without `member`, the command goes to the shell that is open. */
+/** Without `member`, the command goes to the shell that is open. The button names that server. */
 export function ShellCommand({
   text,
   caption,
@@ -25,7 +25,7 @@ export function ShellCommand({
   const target = member ?? tab;
   if (!isInDrill || isBlocked || typeof target !== 'number')
     return (
-      <code title={caption} className={`${look} border-line select-all`}>
+      <code title={caption} className={`${look} block border-line select-all`}>
         {text}
       </code>
     );
@@ -33,10 +33,13 @@ export function ShellCommand({
     <button
       type="button"
       title={caption ?? t('command.type', { member: target })}
-      className={`${look} cursor-pointer border-line-strong text-left select-text hover:bg-hover`}
+      className={`${look} flex cursor-pointer items-baseline justify-between gap-2 border-line-strong text-left select-text hover:bg-hover`}
       onClick={() => typeIn(target, text)}
     >
       <code>{text}</code>
+      <span className="shrink-0 font-sans text-2xs text-ink-2">
+        {t('command.target', { member: target })}
+      </span>
     </button>
   );
 }

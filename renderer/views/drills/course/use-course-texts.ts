@@ -1,8 +1,6 @@
 /** The text of the course in the console's language. */
 import { englishCaptions, englishLessons, englishOutputNotes } from '#drills/course/lessons.en.ts';
 import { chineseCaptions, chineseLessons, chineseOutputNotes } from '#drills/course/lessons.zh.ts';
-import { englishRoutine } from '#drills/course/routine.en.ts';
-import { chineseRoutine } from '#drills/course/routine.zh.ts';
 import { selectPreferences } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 
@@ -11,13 +9,11 @@ const texts = {
     lessons: englishLessons,
     captions: englishCaptions,
     notes: englishOutputNotes,
-    routine: englishRoutine,
   },
   zh: {
     lessons: chineseLessons,
     captions: chineseCaptions,
     notes: chineseOutputNotes,
-    routine: chineseRoutine,
   },
 };
 

@@ -1,0 +1,6 @@
+/** Vite bundles this import as text. */
+declare module '*/zk-routine.sh?raw' {
+  const source: string;
+  // biome-ignore lint/style/noDefaultExport: Vite defines the shape of this module.
+  export default source;
+}
