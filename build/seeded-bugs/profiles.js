@@ -10,7 +10,7 @@
 
 /**
  * @typedef {'crashes' | 'elections' | 'slowDisks' | 'divergence' | 'reads' | 'badNetwork' | 'damage' | 'damagedVotes' | 'amnesia' | 'brokenDisks'
- *   | 'changes' | 'slowChanges' | 'snapshots' | 'sessions' | 'fallingLeaders' | 'newLeaderReads'} ProfileName
+ *   | 'changes' | 'slowChanges' | 'snapshots' | 'sessions' | 'idleSessions' | 'fallingLeaders' | 'newLeaderReads'} ProfileName
  */
 
 const network = { delayMinMs: 0, delayMaxMs: 5, loss: 0.01, duplication: 0.01 };
@@ -218,6 +218,17 @@ export const profiles = {
       mix: { append: 2, multi: 3, register: 1, freshRead: 1, read: 2, watch: 4, ephemeral: 4 },
       faultEveryMs: 1_500,
       faults: { crash: 2, pause: 4, partition: 4, clientCut: 5, transfer: 1 },
+    },
+  },
+  /** Short sessions that mostly ping, on members that are cut off while their ticks are late. */
+  idleSessions: {
+    ticks: 6_000,
+    options: {
+      ...common,
+      sessionTimeoutMs: 4_000,
+      thinkMs: 10_000,
+      faultEveryMs: 1_500,
+      faults: { partition: 4, oneWay: 1, lateTicks: 4 },
     },
   },
   /**

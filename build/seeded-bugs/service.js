@@ -99,11 +99,25 @@ export const service = [
     profile: 'sessions',
   },
   {
+    name: 'lease-never-lapses',
+    breaks: 'a member disconnects a client before a leader can expire its session',
+    edits: [
+      {
+        file: 'cluster/engine/replica/sessions/session-lease.ts',
+        original: "? 'lapsed' : 'renew'",
+        replacement: "? 'renew' : 'renew'",
+      },
+    ],
+    caughtBy: ['a lock has one holder'],
+    seeds: 50,
+    profile: 'idleSessions',
+  },
+  {
     name: 'expiry-without-grace',
     breaks: 'a new leader grants every session its full timeout',
     edits: [
       {
-        file: 'cluster/engine/replica/maintenance/session-tracker.ts',
+        file: 'cluster/engine/replica/sessions/session-tracker.ts',
         original:
           'this.#deadlines.clear();\n    for (const session of sessions) this.opened(session.id, session.timeoutMs);',
         replacement:

@@ -8,8 +8,8 @@ import type { LoadedState } from '#engine/store/store-loader.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { LogReader } from './log-reader.ts';
 import type { Checkpoints } from './maintenance/checkpoints.ts';
-import type { SessionTracker } from './maintenance/session-tracker.ts';
 import type { Clients } from './requests/clients.ts';
+import type { SessionTracker } from './sessions/session-tracker.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Vitals } from './vitals.ts';
 

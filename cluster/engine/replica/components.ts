@@ -18,8 +18,6 @@ import { ConfigPublisher } from './maintenance/config-publisher.ts';
 import { DiskMonitor } from './maintenance/disk-monitor.ts';
 import { Eligibility } from './maintenance/eligibility.ts';
 import { PeriodicTasks } from './maintenance/periodic-tasks.ts';
-import { RunningTime } from './maintenance/running-time.ts';
-import { SessionTracker } from './maintenance/session-tracker.ts';
 import { SlowDiskPolicy } from './maintenance/slow-disk.ts';
 import { PeerDispatcher } from './peers/dispatcher.ts';
 import { Links } from './peers/links.ts';
@@ -28,6 +26,9 @@ import { PeerSender } from './peers/peer-sender.ts';
 import type { RecoveredState } from './recover-state.ts';
 import { Barriers } from './requests/barriers.ts';
 import { Clients } from './requests/clients.ts';
+import { RunningTime } from './sessions/running-time.ts';
+import { SessionTracker } from './sessions/session-tracker.ts';
+import { TouchService } from './sessions/touch-service.ts';
 import { Compaction } from './snapshots/compaction.ts';
 import { trimRestoredLog } from './snapshots/retention.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
@@ -155,7 +156,7 @@ function createGuards(
 
 type Guards = ReturnType<typeof createGuards>;
 
-/** Components that send writes and read barriers to the leader. */
+/** Components that send writes, touches and read barriers to the leader. */
 function createForwarding(core: CoreComponents, driver: ConsensusDriver, status: () => ConsensusStatus) {
   const { clock, origin, consensus, sender } = core;
   const propose = (payloads: readonly Uint8Array[]): boolean => {
@@ -167,9 +168,11 @@ function createForwarding(core: CoreComponents, driver: ConsensusDriver, status:
     const { commit, last } = status();
     return commit < last;
   };
+  const intake = new CommandIntake({ ...core, propose, isCommitting });
   return {
     forwarder: new Forwarder({ origin, term: consensus.status().term, clock, sender }),
-    intake: new CommandIntake({ ...core, propose, isCommitting }),
+    intake,
+    touchService: new TouchService({ ...core, status, openTerm: () => intake.openTerm }),
     barriers: new Barriers({ clock, request: (id) => void driver.step({ kind: 'readRequested', id }) }),
   };
 }

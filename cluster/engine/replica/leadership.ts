@@ -11,9 +11,9 @@ import type { Trace } from '#engine/ports/trace.ts';
 import type { Store } from '#engine/store/store.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { CommandIntake } from './forwarding/intake.ts';
-import type { SessionTracker } from './maintenance/session-tracker.ts';
 import type { Links } from './peers/links.ts';
 import type { PeerRegistry } from './peers/peer-registry.ts';
+import type { SessionTracker } from './sessions/session-tracker.ts';
 import type { Vitals } from './vitals.ts';
 
 /** A follower that has been silent for this many ticks has missed several heartbeats. */

@@ -80,6 +80,8 @@ const sentences: Readonly<Record<string, string | ((fields: TraceFields) => stri
   clientRefused: 'Rejected a connection from {address}: {reason}[ (limit {limit})][: {problem}]',
   connectRefused: 'Rejected a session request from {client}: {reason}',
   clientFrameRefused: 'Closing the connection of {client} (session {session}): {reason}',
+  leaseLapsed:
+    'Closing the connection of client {client}: no leader has confirmed session {session}, whose timeout is {reason} ms',
   clientTooSlow:
     'Closing the connection of {client} (session {session}): {reason} bytes of responses are unread',
   authenticationRefused: 'Authentication failed for {address}: {reason}',

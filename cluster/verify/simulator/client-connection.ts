@@ -61,6 +61,8 @@ export class SimConnection {
   readonly #client: SimClientListener;
   readonly #handler: ClientHandler;
   #open = true;
+  #heardAtMs: number;
+  #longestSilenceMs = 0;
 
   constructor(options: {
     readonly wire: ClientNetworkPath;
@@ -72,14 +74,32 @@ export class SimConnection {
     this.#wire = options.wire;
     this.#memberClock = options.memberClock;
     this.#client = options.client;
+    this.#heardAtMs = options.memberClock.monotonicMs();
     this.#handler = options.replica.accept(this.#createLink(options.label));
+  }
+
+  /**
+   * Whether a ZooKeeper client would rely on this connection, and its member could have closed it. Such a client
+   * gives up after a silence of two thirds of its timeout, and a paused member can close nothing.
+   */
+  isReliedOn(timeoutMs: number): boolean {
+    return (
+      this.#open && this.#silenceMs < (timeoutMs * 2) / 3 && this.#memberClock.uninterruptedMs > timeoutMs
+    );
+  }
+
+  get #silenceMs(): number {
+    return Math.max(this.#longestSilenceMs, this.#memberClock.monotonicMs() - this.#heardAtMs);
   }
 
   /** Sends to the member. A paused member receives the bytes when it resumes. */
   send(bytes: Uint8Array): void {
     this.#wire.transmit(() =>
       this.#memberClock.run(() => {
-        if (this.#open) this.#handler.received(bytes);
+        if (!this.#open) return;
+        this.#longestSilenceMs = this.#silenceMs;
+        this.#heardAtMs = this.#memberClock.monotonicMs();
+        this.#handler.received(bytes);
       }),
     );
   }

@@ -4,7 +4,7 @@
  */
 import { ByteReader, ByteWriter } from '#base/bytes.ts';
 import { createFrameSplitter, type FrameSplitter } from '#base/frames.ts';
-import { zxid } from '#base/ids.ts';
+import { type SessionId, zxid } from '#base/ids.ts';
 import { clientFrameBytesMax } from '#base/limits.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import {
@@ -87,6 +87,17 @@ export class SimClient {
   /** Drops the connection and all in-flight requests. */
   disconnect(): void {
     if (this.#link !== null) this.#onDisconnect(this.#link, this.#reconnectDelayMs());
+  }
+
+  /** Another client can take this one's locks as soon as the expiry is committed. */
+  checkDisconnectedFrom(expired: SessionId): void {
+    const link = this.#link;
+    if (link === null || link.state === 'handshake' || sessionIdOf(this.#session) !== expired) return;
+    if (link.connection?.isReliedOn(this.#options.sessionTimeoutMs))
+      throw new Violation(
+        'a lock has one holder',
+        `${this.name} is connected to its expired session ${expired}`,
+      );
   }
 
   /** Repeats the workload setup, which a forced recovery may have lost. */

@@ -13,15 +13,23 @@ export const wallEpochMs = 1_767_225_600_000;
 export class ProcessCrashed extends Error {}
 
 export class SimClock implements Clock {
+  /** Lengthens every period, while messages are still handled at once. */
+  lateMs = 0;
   readonly #scheduler: Scheduler;
   readonly #onCrash: () => void;
   #state: 'running' | 'paused' | 'dead' = 'running';
   #deferred: (() => void)[] = [];
+  #resumedAtMs = Number.NEGATIVE_INFINITY;
 
   /** `onCrash` is called when a callback throws `ProcessCrashed`. */
   constructor(scheduler: Scheduler, onCrash: () => void = () => undefined) {
     this.#scheduler = scheduler;
     this.#onCrash = onCrash;
+  }
+
+  /** The time since the process was last paused. */
+  get uninterruptedMs(): number {
+    return this.#state === 'running' ? this.#scheduler.nowMs - this.#resumedAtMs : 0;
   }
 
   monotonicMs(): number {
@@ -54,7 +62,7 @@ export class SimClock implements Clock {
     let missed = false;
     const tick = () => {
       if (stopped || this.#state === 'dead') return;
-      this.#scheduler.after(periodMs, tick);
+      this.#scheduler.after(periodMs + this.lateMs, tick);
       if (this.#state === 'running') this.#call(callback);
       else if (!missed) {
         missed = true;
@@ -83,6 +91,7 @@ export class SimClock implements Clock {
   resume(): void {
     if (this.#state !== 'paused') return;
     this.#state = 'running';
+    this.#resumedAtMs = this.#scheduler.nowMs;
     const deferred = this.#deferred;
     this.#deferred = [];
     for (const callback of deferred) this.soon(callback);

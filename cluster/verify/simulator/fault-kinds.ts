@@ -8,6 +8,8 @@ export const faultKinds = [
   'powerCut',
   'blackout',
   'pause',
+  // Ticks come late, as on a busy computer.
+  'lateTicks',
   // Committed entries are not applied.
   'stalledApply',
   // Wall clock faults.

@@ -146,6 +146,11 @@ export class SimMember implements ClientHost {
     this.#paused = false;
   }
 
+  /** Lasts until the next call, or until the process ends. */
+  delayTicks(lateMs: number): void {
+    if (this.#process !== null) this.#process.clock.lateMs = lateMs;
+  }
+
   /** Returns a function that heals the fault. */
   injectFault(fault: Partial<MemberFaults>): () => void {
     const heal = (): void => {

@@ -93,8 +93,11 @@ function drawMix(random: SeededRandom): RequestMix {
 /** Enables a random subset, so that faults are tested both alone and in combination. */
 function drawFaults(random: SeededRandom): Readonly<Record<FaultKind, number>> {
   const share = random.pick([0.15, 0.4, 0.7]);
+  const drawWeight = (source: SeededRandom) =>
+    source.chance(share) ? source.between({ min: 1, max: 4 }) : 0;
+  // The fork keeps the other options of the saved seeds.
   return Object.fromEntries(
-    faultKinds.map((kind) => [kind, random.chance(share) ? random.between({ min: 1, max: 4 }) : 0]),
+    faultKinds.map((kind) => [kind, drawWeight(kind === 'lateTicks' ? random.fork(kind) : random)]),
   ) as Record<FaultKind, number>;
 }
 

@@ -80,7 +80,7 @@ class Simulation {
     this.#checkers = new StoreCheckers(scheduler, options.settings);
     this.#consensus = new ConsensusCheckers({
       engine: request.engine,
-      onCommit: (entry) => this.#checkers.onCommit(entry),
+      onCommit: (entry) => this.#onCommit(entry),
       onElected: (term) => this.#checkers.onElected(term),
       isDamaged: (member) => this.#ensemble.member(member).damaged,
     });
@@ -199,6 +199,11 @@ class Simulation {
     this.#lastChecked.set(id, { replica, applied });
     replica.checkInvariants();
     this.#checkers.observeStore(id, replica.store);
+  }
+
+  #onCommit(entry: Entry): void {
+    const expired = this.#checkers.onCommit(entry);
+    if (expired !== null) for (const client of this.#clients) client.checkDisconnectedFrom(expired);
   }
 
   #onForcedRecovery(lastKept: LogIndex, log: readonly Entry[]): void {

@@ -1,7 +1,7 @@
 /** The store and client consistency checkers shared by all clients of a run. */
 import type { EnsembleSettings } from '#api/ensemble/settings.ts';
 import type { Entry } from '#base/entry.ts';
-import { type MemberId, type Term, type Zxid, zxid } from '#base/ids.ts';
+import { type MemberId, type SessionId, type Term, type Zxid, zxid } from '#base/ids.ts';
 import { decodeCommand } from '#engine/store/command-codec.ts';
 import type { Applied, Store } from '#engine/store/store.ts';
 import { AcknowledgedWrites } from '#features/shared/checkers/acknowledged-writes.ts';
@@ -61,7 +61,8 @@ export class StoreCheckers {
     return now > this.#zxidBeforeRecovery ? now : this.#zxidBeforeRecovery;
   }
 
-  onCommit(entry: Entry): void {
+  /** Returns the session that the entry has expired, if any. */
+  onCommit(entry: Entry): SessionId | null {
     const highestSeen = this.order.startRequest();
     const applied = this.#apply(entry);
     if (entry.kind === 'membership' && applied.zxid <= highestSeen && this.#zxidBeforeRecovery > 0)
@@ -76,10 +77,11 @@ export class StoreCheckers {
     if (openedSession !== null) {
       this.#sessions.opened(openedSession, this.reference.timeoutMs(openedSession));
     }
-    if (applied.closedSessions.length > 0 && entry.kind === 'command') {
-      const { body } = decodeCommand(entry.payload);
-      if (body.kind === 'expireSession') this.#sessions.expired(body.session, { term: entry.term, atMs });
-    }
+    if (applied.closedSessions.length === 0 || entry.kind !== 'command') return null;
+    const { body } = decodeCommand(entry.payload);
+    if (body.kind !== 'expireSession') return null;
+    this.#sessions.expired(body.session, { term: entry.term, atMs });
+    return body.session;
   }
 
   /**

@@ -187,11 +187,12 @@ export class Forwarder {
     this.#flushing = true;
     this.#clock.soon(() => {
       this.#flushing = false;
-      this.#flush();
+      this.flush();
     });
   }
 
-  #flush(): void {
+  /** Sends the submitted commands now, rather than at the end of this turn of the event loop. */
+  flush(): void {
     if (!this.#connected || this.#leader === null) return;
     const leader = this.#leader;
     const last = this.#applied + this.pending;

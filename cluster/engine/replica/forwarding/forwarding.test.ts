@@ -127,7 +127,7 @@ describe('CommandIntake', () => {
     const log = { isCommitting: false, isFull: false, proposals: 0 };
     const scheduler = new Scheduler();
     const intake = new CommandIntake({
-      sessionTracker: { touch: () => undefined },
+      sessionTracker: { touch: () => true },
       store: createStore(),
       clock: new SimClock(scheduler),
       trace: nullTrace,

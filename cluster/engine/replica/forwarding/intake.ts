@@ -15,8 +15,8 @@ import type { Trace } from '#engine/ports/trace.ts';
 import type { Origin } from '#engine/store/command.ts';
 import { decodeOrigin, sessionAttachedBy, stampCommands } from '#engine/store/command-codec.ts';
 import type { Store } from '#engine/store/store.ts';
-import type { SessionTracker } from '../maintenance/session-tracker.ts';
 import type { PeerSender } from '../peers/peer-sender.ts';
+import type { SessionTracker } from '../sessions/session-tracker.ts';
 
 interface OriginProgress {
   readonly life: number;

@@ -3,6 +3,7 @@ import type { Term } from '#base/ids.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import type { ConsensusStatus } from '#engine/ports/consensus.ts';
 import type { Trace } from '#engine/ports/trace.ts';
+import type { Origin } from '#engine/store/command.ts';
 import type { Store } from '#engine/store/store.ts';
 import type { Ticks } from '../config.ts';
 import type { CurrentSettings } from '../current-settings.ts';
@@ -12,14 +13,15 @@ import type { Links } from '../peers/links.ts';
 import type { PeerRegistry } from '../peers/peer-registry.ts';
 import type { PeerSender } from '../peers/peer-sender.ts';
 import type { Clients } from '../requests/clients.ts';
+import type { RunningTime } from '../sessions/running-time.ts';
+import { sessionCheckPeriodMs } from '../sessions/session-lease.ts';
+import type { SessionTracker } from '../sessions/session-tracker.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Vitals } from '../vitals.ts';
 import type { Checkpoints } from './checkpoints.ts';
 import type { ConfigPublisher } from './config-publisher.ts';
 import type { DiskMonitor } from './disk-monitor.ts';
-import type { RunningTime } from './running-time.ts';
 import { ServingState } from './serving-state.ts';
-import type { SessionTracker } from './session-tracker.ts';
 import type { SlowDiskPolicy } from './slow-disk.ts';
 
 /**
@@ -50,9 +52,6 @@ class CommitStallDetector {
   }
 }
 
-const expiryPeriodMs = 100;
-/** Well below the shortest session timeout. */
-const touchPeriodMs = 500;
 const probePeriodMs = 500;
 /** Each probe wakes every member. Must stay below the two seconds after which a link counts as down. */
 const idleProbePeriodMs = 1_000;
@@ -68,6 +67,7 @@ export interface PeriodicTasksOptions {
   readonly clock: Clock;
   readonly trace: Trace;
   readonly tickMs: number;
+  readonly origin: Origin;
   readonly store: Store;
   readonly currentSettings: CurrentSettings;
   readonly sender: PeerSender;
@@ -124,10 +124,12 @@ export class PeriodicTasks {
     for (let done = 0; done < count; done += 1) this.#tickComponents(status);
     this.#updateServing(elapsedMs);
     this.#resetQuotaStats();
-    if (this.#dueOnTime(expiryPeriodMs) && intake.openTerm !== null) this.#expireSessions(intake.openTerm);
+    if (this.#dueOnTime(sessionCheckPeriodMs)) {
+      this.#checkLeases(status);
+      if (intake.openTerm !== null) this.#expireSessions(intake.openTerm);
+    }
     if (this.#due(this.#options.currentSettings.clients.containerCheckMs)) this.#deleteExpiredZnodes();
     if (this.#due(quotaPeriodMs)) this.#reportExceededQuota();
-    if (this.#dueOnTime(touchPeriodMs) && status.leader !== null) this.#touch(status.leader);
     if (this.#due(isIdle ? idleProbePeriodMs : probePeriodMs)) links.probe();
     if (this.#due(secondMs)) {
       clients.updateRequestRates();
@@ -185,11 +187,15 @@ export class PeriodicTasks {
 
   #expireSessions(term: Term): void {
     if (this.#commitStall.isStalled) return;
-    for (const session of this.#options.sessionTracker.takeExpired()) {
-      this.#options.trace.emit('info', 'sessionExpired', { session });
-      this.#options.vitals.sessionsExpired += 1;
-      this.#options.forwarder.submit({ kind: 'expireSession', session, term }, () => undefined);
+    const { sessionTracker, trace, vitals, forwarder } = this.#options;
+    const expired = sessionTracker.takeExpired();
+    for (const session of expired) {
+      trace.emit('info', 'sessionExpired', { session });
+      vitals.sessionsExpired += 1;
+      forwarder.submit({ kind: 'expireSession', session, term }, () => undefined);
     }
+    // An entry that resumes one of these sessions must not overtake its expiry, because its commit starts a lease.
+    if (expired.length > 0) forwarder.flush();
   }
 
   /** Deletes emptied containers and expired TTL znodes. Duplicate deletions are harmless. */
@@ -216,8 +222,11 @@ export class PeriodicTasks {
     if (path !== null && intake.openTerm !== null) trace.emit('warn', 'quotaExceeded', { path });
   }
 
-  #touch(leader: NonNullable<ConsensusStatus['leader']>): void {
-    const sessions = this.#options.clients.takeActiveSessions();
-    if (sessions.length > 0) this.#options.sender.send(leader, { kind: 'touch', sessions });
+  #checkLeases({ leader, term }: ConsensusStatus): void {
+    const { clock, clients, origin, sender } = this.#options;
+    const sentAtMs = Math.floor(clock.monotonicMs());
+    const sessions = clients.checkLeases(sentAtMs);
+    if (leader !== null && sessions.length > 0)
+      sender.send(leader, { kind: 'touch', term, life: origin.life, sentAtMs, sessions });
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RunningTime } from './running-time.ts';
+import { RunningTime } from '../sessions/running-time.ts';
 import { leaderlessGraceMs, ServingState } from './serving-state.ts';
 
 const tickMs = 10;
@@ -51,7 +51,7 @@ describe('ServingState', () => {
     expect(changes).toEqual(['ended']);
   });
 
-  it('stops serving before the shortest session could expire', () => {
+  it('has a shorter grace period if sessions can be short', () => {
     const service = createService({ shortestSessionMs: 2_000 });
     service.tick(working);
     for (let waitedMs = 0; waitedMs < 1_000; waitedMs += tickMs) service.tick(leaderless);

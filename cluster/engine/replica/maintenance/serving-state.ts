@@ -1,11 +1,12 @@
 /**
  * Decides whether this member serves clients, which requires a leader that commits its commands. Unlike
- * ZooKeeper, it keeps serving for a grace period, so an election does not disconnect clients.
+ * ZooKeeper, it keeps serving for a grace period, so an election does not disconnect clients. A session that
+ * could expire within that period is disconnected earlier, by its lease (`sessions/session-lease.ts`).
  */
 
 /** The maximum grace period. A low minimum session timeout shortens it. */
 export const leaderlessGraceMs = 3_000;
-/** Clients are disconnected this long before another leader could expire the shortest session. */
+/** A client with the shortest session has this long to reach another member. */
 const sessionMarginMs = 1_000;
 
 export class ServingState {

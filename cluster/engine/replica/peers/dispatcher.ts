@@ -4,12 +4,14 @@ import { unreachable } from '#base/assert.ts';
 import type { MemberIdentity } from '#base/membership.ts';
 import type { Network } from '#engine/ports/network.ts';
 import type { Trace } from '#engine/ports/trace.ts';
+import type { Origin } from '#engine/store/command.ts';
 import type { ConsensusDriver } from '../driver.ts';
 import type { Fence } from '../fence.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 import type { CommandIntake } from '../forwarding/intake.ts';
 import type { Checkpoints } from '../maintenance/checkpoints.ts';
-import type { SessionTracker } from '../maintenance/session-tracker.ts';
+import type { Clients } from '../requests/clients.ts';
+import type { TouchService } from '../sessions/touch-service.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Links } from './links.ts';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './peer-message.ts';
@@ -27,7 +29,9 @@ export interface PeerDispatcherOptions {
   readonly driver: ConsensusDriver;
   readonly intake: CommandIntake;
   readonly forwarder: Forwarder;
-  readonly sessionTracker: SessionTracker;
+  readonly origin: Origin;
+  readonly clients: Clients;
+  readonly touchService: TouchService;
   readonly snapshots: Snapshots;
   readonly checkpoints: Checkpoints;
   readonly safeguards: Safeguards;
@@ -88,7 +92,16 @@ export class PeerDispatcher {
         options.intake.forward(id, message.term, message.commands);
         break;
       case 'touch':
-        for (const session of message.sessions) options.sessionTracker.touch(session);
+        options.touchService.touch(from, message);
+        break;
+      case 'touchReply':
+        if (message.life === options.origin.life) options.clients.confirmLeases(message);
+        break;
+      case 'termRequest':
+        options.touchService.termRequested(id, message);
+        break;
+      case 'termReply':
+        options.touchService.termReplied(from, message);
         break;
       case 'probe':
         options.sender.send(id, { kind: 'probeReply', token: message.token });

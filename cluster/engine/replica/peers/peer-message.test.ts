@@ -17,6 +17,11 @@ const command = fc.record({ origin, sequence: fc.nat(), password: bytes }).map((
   const { password, ...tagged } = fields;
   return encodeCommand({ ...tagged, body: { kind: 'createSession', timeoutMs: 4_000, password } });
 });
+const touched = {
+  life: fc.nat(),
+  sentAtMs: fc.nat(),
+  sessions: fc.array(fc.nat().map(sessionId), { maxLength: 5 }),
+};
 const message: fc.Arbitrary<PeerMessage> = fc.oneof(
   fc.record({ kind: fc.constant('consensus' as const), message: bytes }),
   fc.record({ kind: fc.constant('hello' as const), term: anyTerm, origin }),
@@ -28,7 +33,14 @@ const message: fc.Arbitrary<PeerMessage> = fc.oneof(
   }),
   fc.record({
     kind: fc.constant('touch' as const),
-    sessions: fc.array(fc.nat().map(sessionId), { maxLength: 5 }),
+    term: anyTerm,
+    ...touched,
+  }),
+  fc.record({ kind: fc.constant('touchReply' as const), ...touched }),
+  fc.record({
+    kind: fc.constantFrom('termRequest' as const, 'termReply' as const),
+    term: anyTerm,
+    round: fc.nat(),
   }),
   fc.record({ kind: fc.constantFrom('probe' as const, 'probeReply' as const), token: fc.nat() }),
   fc.record({

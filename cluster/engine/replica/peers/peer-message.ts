@@ -18,6 +18,13 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { Origin } from '#engine/store/command.ts';
 import { checkCommand } from '#engine/store/command-codec.ts';
 
+interface Touched {
+  /** The boot of the member whose monotonic clock gave `sentAtMs`. */
+  readonly life: number;
+  readonly sentAtMs: number;
+  readonly sessions: readonly SessionId[];
+}
+
 export type PeerMessage =
   | { readonly kind: 'consensus'; readonly message: Uint8Array }
   /** Asks the leader of `term` where this origin should resume forwarding. */
@@ -26,8 +33,13 @@ export type PeerMessage =
   | { readonly kind: 'welcome'; readonly term: Term; readonly origin: Origin; readonly sequence: number }
   /** Encoded commands with consecutive sequences. */
   | { readonly kind: 'forward'; readonly term: Term; readonly commands: readonly Uint8Array[] }
-  /** Sessions with client activity since the last `touch`. */
-  | { readonly kind: 'touch'; readonly sessions: readonly SessionId[] }
+  /** Tells the leader of `term` which sessions have been active. */
+  | ({ readonly kind: 'touch'; readonly term: Term } & Touched)
+  /** The sessions of a `touch` that no leader can expire within their timeout from `sentAtMs`. */
+  | ({ readonly kind: 'touchReply' } & Touched)
+  /** The leader of `term` asks for a `termReply` from each member that knows no newer term. */
+  | { readonly kind: 'termRequest'; readonly term: Term; readonly round: number }
+  | { readonly kind: 'termReply'; readonly term: Term; readonly round: number }
   /** Measures a link's round trip; `token` comes back in the reply. */
   | { readonly kind: 'probe'; readonly token: number }
   | { readonly kind: 'probeReply'; readonly token: number }
@@ -71,6 +83,9 @@ const kindBytes = {
   digest: 11,
   removed: 12,
   handOver: 13,
+  touchReply: 14,
+  termRequest: 15,
+  termReply: 16,
 } as const;
 
 const digestPattern = /^[0-9a-f]{16}$/;
@@ -105,8 +120,16 @@ function encodeBody(writer: ByteWriter, message: Exclude<PeerMessage, PeerMessag
       for (const command of message.commands) writer.writeBuffer(command);
       break;
     case 'touch':
-      writer.writeInt32(message.sessions.length);
-      for (const session of message.sessions) writer.writeInt64(session);
+      writer.writeInt32(message.term);
+      writeTouched(writer, message);
+      break;
+    case 'touchReply':
+      writeTouched(writer, message);
+      break;
+    case 'termRequest':
+    case 'termReply':
+      writer.writeInt32(message.term);
+      writer.writeInt64(message.round);
       break;
     case 'probe':
     case 'probeReply':
@@ -183,12 +206,14 @@ function decodeBody(kind: number, reader: ByteReader): PeerMessage {
       }
       return { kind: 'forward', term: leaderTerm, commands };
     }
-    case kindBytes.touch: {
-      const sessions: SessionId[] = [];
-      for (let left = reader.readCount(8); left > 0; left -= 1)
-        sessions.push(sessionId(reader.readSafeInteger()));
-      return { kind: 'touch', sessions };
-    }
+    case kindBytes.touch:
+      return { kind: 'touch', term: readTerm(reader), ...readTouched(reader) };
+    case kindBytes.touchReply:
+      return { kind: 'touchReply', ...readTouched(reader) };
+    case kindBytes.termRequest:
+      return { kind: 'termRequest', term: readTerm(reader), round: reader.readSafeInteger() };
+    case kindBytes.termReply:
+      return { kind: 'termReply', term: readTerm(reader), round: reader.readSafeInteger() };
     case kindBytes.probe:
       return { kind: 'probe', token: reader.readSafeInteger() };
     case kindBytes.probeReply:
@@ -251,6 +276,20 @@ function readMemberIdentity(reader: ByteReader): MemberIdentity {
   const rawIncarnation = reader.readSafeInteger();
   if (id === 0 || rawIncarnation >= 2 ** 48) throw new MalformedInput('invalid member identity');
   return { id: memberId(id), incarnation: incarnation(rawIncarnation) };
+}
+
+function writeTouched(writer: ByteWriter, { life, sentAtMs, sessions }: Touched): void {
+  writer.writeInt64(life);
+  writer.writeInt64(sentAtMs);
+  writer.writeInt32(sessions.length);
+  for (const session of sessions) writer.writeInt64(session);
+}
+
+function readTouched(reader: ByteReader): Touched {
+  const life = reader.readSafeInteger();
+  const sentAtMs = reader.readSafeInteger();
+  const sessions = Array.from({ length: reader.readCount(8) }, () => sessionId(reader.readSafeInteger()));
+  return { life, sentAtMs, sessions };
 }
 
 function writeOrigin(writer: ByteWriter, origin: Origin): void {

@@ -15,6 +15,7 @@ import { textBlocks } from '#engine/store/admin/text-blocks.ts';
 import type { Acl } from '#engine/store/records.ts';
 import type { ConnectResponse } from '#engine/store/requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from '#engine/store/wire/connect.ts';
+import { SessionLease } from '../sessions/session-lease.ts';
 import type { ConnectionHost, SessionConnection } from './connection-host.ts';
 import { type ConnectResult, expiredResponse, processConnect } from './handshake.ts';
 import { SessionRequests } from './session-requests.ts';
@@ -70,7 +71,7 @@ type Phase =
   | { readonly kind: 'word'; readonly response: TextResponse }
   | { readonly kind: 'handshake' }
   /** Waiting for the entry that creates or resumes the session to be applied. */
-  | { readonly kind: 'joining'; readonly session: SessionId }
+  | { readonly kind: 'joining'; readonly session: SessionId; readonly submittedAtMs: number }
   | { readonly kind: 'open'; readonly requests: SessionRequests }
   | { readonly kind: 'closed' };
 
@@ -82,6 +83,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   #phase: Phase = { kind: 'fresh', first: new FirstBytes() };
   #session: SessionId = noSession;
   #timeoutMs = 0;
+  #lease: SessionLease | null = null;
   #frames: Uint8Array[] = [];
   #nextFrame = 0;
   #paused = false;
@@ -103,8 +105,16 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return this.#session;
   }
 
-  get resumingSession(): SessionId {
-    return this.#phase.kind === 'joining' ? this.#phase.session : noSession;
+  get lease(): SessionLease | null {
+    return this.#lease;
+  }
+
+  /** A session must not expire while the entry that resumes it is being committed. */
+  checkLease(nowMs: number): SessionId | null {
+    if (this.#phase.kind === 'joining') return this.#phase.session === noSession ? null : this.#phase.session;
+    const state = this.#lease?.check(nowMs);
+    if (state === 'lapsed') this.#reject('leaseLapsed', this.#timeoutMs);
+    return state === 'renew' ? this.#session : null;
   }
 
   get isOpen(): boolean {
@@ -265,6 +275,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       this.#received += 1;
       this.#receivedSincePoll += 1;
       this.#host.vitals.receivedPacket(frame.length);
+      this.#lease?.markActive();
       if (this.#phase.kind === 'open') this.#phase.requests.receive(frame);
       else if (this.#phase.kind === 'handshake') this.#connect(frame);
     }
@@ -293,7 +304,8 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       return;
     }
     this.#host.vitals.connectRequests += 1;
-    this.#phase = { kind: 'joining', session: decoded.value.sessionId };
+    const submittedAtMs = this.#host.clock.monotonicMs();
+    this.#phase = { kind: 'joining', session: decoded.value.sessionId, submittedAtMs };
     processConnect(this.#host, decoded.value, (result) =>
       this.#finishConnect(result, decoded.value.readOnly !== null),
     );
@@ -302,7 +314,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   #finishConnect(result: ConnectResult, hasReadOnly: boolean): void {
     if (this.#phase.kind !== 'joining') return;
     if (result.kind === 'accepted') {
-      this.#open(result.response, hasReadOnly);
+      this.#open(result.response, hasReadOnly, this.#phase);
     } else if (result.kind === 'expired') {
       this.send(encodeConnectResponse(expiredResponse, hasReadOnly));
       this.end();
@@ -311,7 +323,11 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     }
   }
 
-  #open(response: ConnectResponse, hasReadOnly: boolean): void {
+  #open(
+    response: ConnectResponse,
+    hasReadOnly: boolean,
+    joining: Phase & { readonly kind: 'joining' },
+  ): void {
     this.#session = response.sessionId;
     this.#timeoutMs = response.timeoutMs;
     const requests = new SessionRequests({
@@ -321,7 +337,13 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       link: this.#link,
       readOnly: response.readOnly,
     });
-    if (this.resumingSession === noSession) requests.stats.created(this.#host.store.zxid);
+    if (!response.readOnly) {
+      const { submittedAtMs } = joining;
+      this.#lease = new SessionLease({ session: this.#session, timeoutMs: this.#timeoutMs, submittedAtMs });
+      // The client counts its timeouts from this response, which can be much later than its request.
+      this.#lease.markActive();
+    }
+    if (joining.session === noSession) requests.stats.created(this.#host.store.zxid);
     this.#phase = { kind: 'open', requests };
     this.#host.attach(response.sessionId, this);
     this.#log('info', 'sessionConnected', { timeoutMs: response.timeoutMs });

@@ -28,7 +28,8 @@ export class Clients {
     nodeDataChanged: new Distribution(),
     nodeChildrenChanged: new Distribution(),
   };
-  #activeSessions = new Set<SessionId>();
+  /** Sessions whose connection has closed before the leader confirmed its last request. */
+  readonly #departed = new Set<SessionId>();
   #requestRates = noRequests;
   #drainTicks = 0;
 
@@ -92,6 +93,7 @@ export class Clients {
   detach(connection: SessionConnection): void {
     this.#connections.delete(connection);
     this.watches.removeAll(connection);
+    if (connection.lease?.hasUnconfirmedActivity) this.#departed.add(connection.lease.session);
     if (this.#bySession.get(connection.session) === connection) this.#bySession.delete(connection.session);
   }
 
@@ -100,18 +102,22 @@ export class Clients {
     return connection === undefined || this.#superseded.has(connection) ? undefined : connection;
   }
 
-  markActive(session: SessionId): void {
-    this.#activeSessions.add(session);
+  /** Closes the connections whose lease has lapsed, and returns the sessions that the leader must touch. */
+  checkLeases(nowMs: number): readonly SessionId[] {
+    const touched = new Set<SessionId>();
+    for (const connection of this.#connections) {
+      const session = connection.checkLease(nowMs);
+      if (session !== null) touched.add(session);
+    }
+    for (const session of this.#departed) touched.add(session);
+    this.#departed.clear();
+    return [...touched];
   }
 
-  /** Sessions that were active since the last call or are being resumed. */
-  takeActiveSessions(): readonly SessionId[] {
-    const active = this.#activeSessions;
-    for (const { resumingSession } of this.#connections)
-      if (resumingSession !== 0) active.add(resumingSession);
-    if (active.size === 0) return [];
-    this.#activeSessions = new Set();
-    return [...active];
+  confirmLeases(touch: { readonly sentAtMs: number; readonly sessions: readonly SessionId[] }): void {
+    const confirmed = new Set(touch.sessions);
+    for (const { lease } of this.#connections)
+      if (lease !== null && confirmed.has(lease.session)) lease.confirm(touch.sentAtMs);
   }
 
   /** Triggers watches. Each event is encoded once for all of its watchers. */

@@ -11,6 +11,7 @@ import type { Store } from '#engine/store/store.ts';
 import type { WatchTable } from '#engine/store/watch-table.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
+import type { SessionLease } from '../sessions/session-lease.ts';
 import type { Vitals } from '../vitals.ts';
 import type { Barriers } from './barriers.ts';
 import type { Reconfiguration } from './reconfiguration.ts';
@@ -31,8 +32,6 @@ export interface ConnectionHost {
   runFourLetterWord(command: FourLetterRequest): Iterable<string>;
   attach(session: SessionId, connection: SessionConnection): void;
   detach(connection: SessionConnection): void;
-  /** Records client activity, which keeps the session alive. */
-  markActive(session: SessionId): void;
   /** Total size of all connections' send buffers. */
   readonly unsentBytes: number;
   readonly vitals: Vitals;
@@ -52,8 +51,10 @@ export interface Watcher {
 
 export interface SessionConnection extends Watcher {
   readonly isOpen: boolean;
-  /** The session being resumed during the handshake, otherwise 0. */
-  readonly resumingSession: SessionId;
+  /** Null unless the connection has a session that the leader tracks. */
+  readonly lease: SessionLease | null;
+  /** Closes the connection if its lease has lapsed. Returns its session if the leader must touch it. */
+  checkLease(nowMs: number): SessionId | null;
   readonly readOnly: boolean;
   /** True while responses are paused because the send buffer is full. */
   readonly congested: boolean;

@@ -56,6 +56,5 @@ export function createConnectionHost(
     ownerDigest,
     attach: (session, connection) => clients.attach(session, connection),
     detach: (connection) => clients.detach(connection),
-    markActive: (session) => clients.markActive(session),
   };
 }

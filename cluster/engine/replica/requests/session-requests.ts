@@ -104,7 +104,6 @@ export class SessionRequests {
   }
 
   receive(frame: Uint8Array): void {
-    if (!this.readOnly) this.#host.markActive(this.#session);
     const decoded = decodeRequest(frame);
     if (!decoded.ok) {
       this.#rejectMalformed(decoded.error);

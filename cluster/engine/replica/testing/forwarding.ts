@@ -57,7 +57,7 @@ export class ForwardingHarness {
     const intakeOf = (member: MemberId): [MemberId, CommandIntake] => [
       member,
       new CommandIntake({
-        sessionTracker: { touch: () => undefined },
+        sessionTracker: { touch: () => true },
         store: this.store,
         clock,
         trace: nullTrace,

@@ -117,14 +117,16 @@ export class VirtualEnsemble {
     return follower.id;
   }
 
-  /** Partitions a member from all others until the returned function is called. */
-  isolate(id: MemberId): () => void {
+  /** Partitions these members from all others until the returned function is called. */
+  isolate(...ids: readonly MemberId[]): () => void {
     const links = this.members
-      .filter((other) => other.id !== id)
-      .flatMap((other): Direction[] => [
-        [id, other.id],
-        [other.id, id],
-      ]);
+      .filter((other) => !ids.includes(other.id))
+      .flatMap((other) =>
+        ids.flatMap((id): Direction[] => [
+          [id, other.id],
+          [other.id, id],
+        ]),
+      );
     return this.network.cut(links);
   }
 

@@ -83,6 +83,8 @@ export class Nemesis {
         return processes.blackout(context);
       case 'pause':
         return processes.pause(context);
+      case 'lateTicks':
+        return processes.lateTicks(context);
       case 'crashPoint':
         return processes.crashPoint(context);
       case 'stalledApply':

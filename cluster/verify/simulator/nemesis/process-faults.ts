@@ -78,6 +78,18 @@ export function pause(context: FaultContext): Heal | null {
   return () => target.resume();
 }
 
+/** Affects one member or all. With the longest tick, the gap stays within the 500 ms that a lease allows for. */
+export function lateTicks(context: FaultContext): Heal | null {
+  const { random, ensemble } = context;
+  const targets = random.chance(0.5) ? ensemble.members : [random.pick(ensemble.members)];
+  const lateMs = random.pick([20, 50, 100, 200, 450]);
+  recordFault(context, 'lateTicks', `${targets.map(({ name }) => name).join(', ')} by ${lateMs} ms`);
+  for (const target of targets) target.delayTicks(lateMs);
+  return () => {
+    for (const target of targets) target.delayTicks(0);
+  };
+}
+
 export function clockJump(context: FaultContext): Heal | null {
   const target = context.random.pick(context.ensemble.members);
   const offsetMs = context.random.below(2 * jumpMaxMs) - jumpMaxMs;

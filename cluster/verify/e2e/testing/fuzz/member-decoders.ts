@@ -118,7 +118,7 @@ const peers: readonly FuzzedDecoder[] = [
     samples: [
       encodePeerMessage({ kind: 'forward', term: term(2), commands: encodedCommands }),
       encodePeerMessage({ kind: 'hello', term: term(2), origin }),
-      encodePeerMessage({ kind: 'touch', sessions: [session, session] }),
+      encodePeerMessage({ kind: 'touch', term: term(3), life: 2, sentAtMs: 9, sessions: [session, session] }),
       encodePeerMessage({ kind: 'digest', index: logIndex(4), digest: '0'.repeat(16) }),
       ...shortMessages,
     ],

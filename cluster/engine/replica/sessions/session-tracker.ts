@@ -1,6 +1,7 @@
 /**
  * Tracks session expiry on the leader, like ZooKeeper's SessionTrackerImpl. It counts the running time, so a
  * suspended process expires no sessions on resuming. A new leader grants every session a full timeout.
+ * `session-lease.ts` relies on both, and explains why.
  */
 import { assert } from '#base/assert.ts';
 import type { SessionId } from '#base/ids.ts';
@@ -33,10 +34,12 @@ export class SessionTracker {
     this.#deadlines.delete(id);
   }
 
-  /** Extends the deadline. Cannot cancel an expiry that has already been proposed. */
-  touch(id: SessionId): void {
+  /** Extends the deadline. Returns false if the session is unknown, or if its expiry has already been proposed. */
+  touch(id: SessionId): boolean {
     const deadline = this.#deadlines.get(id);
-    if (deadline !== undefined) deadline.atMs = this.#time.nowMs + deadline.timeoutMs;
+    if (deadline === undefined || deadline.closing) return false;
+    deadline.atMs = this.#time.nowMs + deadline.timeoutMs;
+    return true;
   }
 
   /** Returns 0 for an unknown session. */

@@ -6,9 +6,9 @@ import type { Clock } from '#engine/ports/clock.ts';
 
 /**
  * A longer gap between two ticks counts only for this much. A client pings after a third of its timeout, and its
- * member forwards that within 500 ms, so one gap cannot expire even a session of two seconds.
+ * member forwards that within 100 ms, so one gap cannot expire even a session of two seconds.
  */
-const gapMsMax = 500;
+export const gapMsMax = 500;
 
 export class RunningTime {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
