@@ -1,20 +1,5 @@
 # Tells whether the configuration and the credentials have changed since the server started.
 
-# Prints each folder, link and file that the kernel visits on the way to a path.
-path_parts() {
-  visited= rest=$1 hops=0
-  while [ -n "$rest" ] && [ "$hops" -lt 40 ]; do
-    part=${rest%%/*}
-    case $rest in */*) rest=${rest#*/} ;; *) rest= ;; esac
-    case $part in '' | .) continue ;; ..) visited=${visited%/*} && continue ;; esac
-    printf '%s\n' "$visited/$part"
-    if [ ! -L "$visited/$part" ]; then visited=$visited/$part && continue; fi
-    target=$(readlink "$visited/$part") hops=$((hops + 1))
-    case $target in /*) visited= ;; esac
-    rest=$target/$rest
-  done
-}
-
 # Unlike the modification time, the change time also shows a new owner, or an older file that was moved into place.
 # A new entry sets both times of its folder, and a rename of the folder only the change time. So does a container's
 # first write below a folder of its image.
@@ -50,13 +35,14 @@ differs() {
 }
 
 # The fact that reports the result needs a name that `changeFact` in reported-changes.ts matches.
-has_changed() { differs "$(fingerprint "$1")" "$({ is_edited "$1" || may_be_removed "$1"; } && echo yes)"; }
+has_changed() { ! answers "$1" || differs "$(fingerprint "$1")" "$({ is_edited "$1" || may_be_removed "$1"; } && echo yes)"; }
 
-is_unedited_copy() { [ -f "$1" ] && [ -r "$1" ] && [ -f "$2" ] && ! is_edited "$2" && [ "$(cksum <"$1")" = "$(cksum <"$2")" ]; }
+is_unedited_copy() { answers "$2" && [ -f "$1" ] && [ -r "$1" ] && [ -f "$2" ] && ! is_edited "$2" && [ "$(cksum <"$1")" = "$(cksum <"$2")" ]; }
 
 # is_as_read PATH RUNNING_PATH is true for a copy of the file that the process has read. After an upgrade has switched a
 # link on the way to that file, the open jars show the former target.
 is_as_read() {
+  answers "$1" "$2" || return 1
   if [ "$1" != "$2" ] && is_unedited_copy "$1" "$2"; then return 0; fi
   for former in $(printf '%s\n' "$descriptors" | sed -En 's#(/libs?)?/[^/]*[.]jar$##p' | sort -u); do
     switched=$2
@@ -72,7 +58,7 @@ print_other_changes() {
   others=
   for named in $(logical_lines "$config" | sed -En '/^oraclePath/d; s|^[^=:[:space:]]+[=:[:space:]]+(/[^*?[:space:]]*)[[:space:]]*$|\1|p'); do
     case $newline$judged$newline in *"$newline$named$newline"* | *"$newline$(absolute "$named" /)$newline"*) continue ;; esac
-    if [ -f "$named" ] && has_changed "$named" && ! is_as_read "$named" "$named"; then others=$others$newline$named; fi
+    if { ! answers "$named" || [ -f "$named" ]; } && has_changed "$named" && ! is_as_read "$named" "$named"; then others=$others$newline$named; fi
   done
   print_list changedFiles "$others"
   # The collected configuration hides this value, so only an earlier check can show that it has stayed the same.

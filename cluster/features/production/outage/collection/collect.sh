@@ -28,14 +28,6 @@ ignore_login_settings() {
   done
 }
 
-# bounded SECONDS COMMAND prints the output of a command, and does not wait for one that is blocked in the kernel.
-bounded() {
-  if [ -z "$has_timeout" ]; then shift && "$@"; return 0; fi
-  seconds=$1 && shift
-  case " $configurable_tools " in *" $1 "*) eval "set -- $plain_environment \"\$@\"" ;; esac
-  (exec 3>&- 4>&- && timeout -s KILL $((seconds + 1)) "$@" &) | timeout "$seconds" cat
-} 2>/dev/null
-
 # Records what could not be collected.
 missing() {
   problems="${problems}missing=$1$newline"
@@ -165,7 +157,7 @@ read_plain_settings() {
 # absolute PATH BASE resolves `..` and symbolic links in the folders of a path.
 absolute() {
   case $1 in /*) path=$1 ;; *) path=$2/$1 ;; esac
-  (cd -P "${path%/*}/" 2>/dev/null && printf '%s/%s' "${PWD%/}" "${path##*/}") || printf %s "$path"
+  (answers "$path" && cd -P "${path%/*}/" 2>/dev/null && printf '%s/%s' "${PWD%/}" "${path##*/}") || printf %s "$path"
 }
 
 # A plan has installed recovered files, and no server has created a file among them since.
@@ -179,7 +171,10 @@ local_addresses() { sed -n '/32 host LOCAL/{x;s/.* //p;};h' /proc/net/fib_trie 2
 add_manifest() {
   owned=$data_dir
   if [ -n "$pid" ] && [ -d /proc/self ]; then owned=/proc/$pid; fi
-  user=$(ls -Lld -- "$owned" 2>/dev/null | { read -r _ _ owner _ && echo "$owner"; })
+  # The names of users can come from a directory service that is down.
+  owner_line=$(bounded 5 'user database' ls -Lld -- "$owned")
+  if [ $? -eq 124 ]; then numeric_owners=n owner_line=$(ls -Lldn -- "$owned"); fi
+  user=$(printf '%s\n' "$owner_line" | { read -r _ _ owner _ && echo "$owner"; })
   add_text '' manifest.txt "# muster collect
 version=2
 name=$name
@@ -230,7 +225,7 @@ add_configuration() {
   add_text /conf "$2" "$(printf '%s\n' "$lines" | sed "$kept${newline}s/[=:[:space:]].*/=[removed]/")"
 }
 
-physical() { (cd -P "$1" 2>/dev/null && pwd) || printf %s "$1"; }
+physical() { (answers "$1" && cd -P "$1" 2>/dev/null && pwd) || printf %s "$1"; }
 
 # mount_of PATH [PROCESS] prints the line of mountinfo for the mount that has this path.
 mount_of() {
@@ -246,7 +241,8 @@ add_volumes() {
   for folder; do
     case "$(mount_of "$folder/version-2") " in *' ro'[,\ ]*) read_only=$folder ;; esac
   done
-  usage=$(bounded 5 df -Pk "$@") || missing '`df` did not answer within 5 seconds. Check the mounts of this host.'
+  usage=$(bounded 5 'program df' df -Pk "$@")
+  [ $? -ne 124 ] || missing '`df` did not answer within 5 seconds. Check the mounts of this host.'
   add_text '' df.txt "$usage"
   free_kib=$(printf '%s\n' "$usage" | sed -En 's/.* ([0-9]+) +[0-9]+% .*/\1/p' | sort -n | head -n 1)
 }
@@ -291,22 +287,22 @@ find_renamed_file() {
   done
 }
 
-# In a container, root lacks the capability to inspect a process of another user.
-as_owner() { "$@" || chroot --userspec="$(stat -c %u:%g "/proc/$pid")" / "$@"; } 2>/dev/null
+# In a container, root lacks the capability to inspect a process of another user. A plus sign avoids a look-up.
+as_owner() { "$@" || chroot --userspec="$(stat -c +%u:+%g "/proc/$pid")" / "$@"; } 2>/dev/null
 
-open_files() { as_owner ls -l "/proc/$pid/fd/" | sed -n 's/^[^>]* -> //p'; }
+open_files() { as_owner ls -ln "/proc/$pid/fd/" | sed -n 's/^[^>]* -> //p'; }
 
 # A server keeps writing to a transaction log that was deleted or moved.
 find_open_files() {
   open=$(open_files | grep -E '/(log|snapshot)\.[0-9a-f]+[^/]*$')
   deleted=$(printf '%s\n' "$open" | sed -n 's|.*/\(.*\) (deleted)$|\1|p' | sort -u | tr '\n' ' ')
   file=$(printf '%s\n' "$open" | grep -v ' (deleted)$' | head -n 1)
-  if [ -f "$file" ] && ! is_in_data_folder "$file"; then renamed=$file; fi
+  if answers "$file" && [ -f "$file" ] && ! is_in_data_folder "$file"; then renamed=$file; fi
 }
 
 # Prints the logs in the data folder that the process has open, or `none`. A mount can hide an open file with that name.
 open_logs() {
-  links=$(as_owner ls -l "/proc/${pid:-0}/fd/" | grep -F ' -> ') || return 0
+  links=$(as_owner ls -ln "/proc/${pid:-0}/fd/" | grep -F ' -> ') || return 0
   printf '%s\n' "$links" | sed -n 's|.* \([0-9]*\) -> .*/\(log[.][0-9a-f]*\)$|\1 \2|p' | while read -r descriptor file; do
     ! as_owner test "/proc/$pid/fd/$descriptor" -ef "$data_log_dir/version-2/$file" || printf '%s ' "$file"
   done | grep . || echo none
@@ -447,10 +443,10 @@ add_entries() {
   zxid_before=$(printf '%s\n' "$first_status" | sed -n 's/^Zxid: \(0x[0-9a-f]*\).*/\1/p')
   set -- "$data_dir"
   [ "${data_log_dir:-$data_dir}" = "$data_dir" ] || set -- "$data_dir" "$data_log_dir"
-  check_folders "$@"
+  if [ -z "$silent_folder" ]; then check_folders "$@"; else incomplete "The volume of $silent_folder does not answer. Restore it, and collect again."; fi
   [ ! -e "$data_dir/myid" ] || add_file /data "$data_dir/myid" || denied "$data_dir/myid"
   if [ -n "$data_dir" ]; then
-    add_text '' listing.txt "$(for folder; do ls -ld "$folder" && ls -la "$folder/version-2/"; done 2>/dev/null)"
+    add_text '' listing.txt "$(for folder; do ls "-ld$numeric_owners" "$folder" && ls "-la$numeric_owners" "$folder/version-2/"; done 2>/dev/null)"
     add_volumes "$@"
   fi
   running=$([ -z "$pid" ] || [ -n "$newest_snapshots" ] || running_state)
@@ -462,7 +458,7 @@ add_entries() {
   if [ -z "$newest_snapshots" ] || [ -n "$log_seconds" ]; then add_logs; fi
   add_status
   process=stopped
-  if [ -n "$pid$status" ]; then process=running; elif [ -z "$config$mode${has_source:+$data_dir}" ]; then process=; fi
+  if [ -n "$pid$status" ]; then process=running; elif [ -n "$hidden_process" ] || [ -z "$config$mode${has_source:+$data_dir}" ]; then process=; fi
   # This entry is the last, so it also shows that the archive is whole.
   add_text '' result.txt "# muster collect
 process=$process
@@ -497,9 +493,12 @@ $problems"
 
 main() {
   ignore_login_settings
+  prepare_time_limits
+  drop_silent_program_folders
+  silent_folder= hidden_process= numeric_owners=
   silence= client_host= first_status=
   file_versions= log_folder= newest_log= log_count= output_file= padding_sum=
-  has_timeout=$(timeout 5 true 2>/dev/null && echo yes) read_only= peer_ports= free_kib= supervisor= other_mount=
+  read_only= peer_ports= free_kib= supervisor= other_mount=
   folders_from=configuration config_option=--config plain_settings=
   [ -z "$has_source" ] || config_option='`?config=PATH`'
   mode=${1-} data_state=complete modified=$(printf %011o "$(date +%s)")
@@ -509,7 +508,13 @@ main() {
     echo 'muster collect: Redirect the output to a file, and do not use the option -t of ssh, docker or kubectl.' >&2
     return 2
   fi
+  if ! answers "$config" "$seen_config"; then
+    echo "muster collect: The volume of ${config:-$seen_config} does not answer. Restore it, and collect again." >&2
+    return 2
+  fi
   find_process
+  [ -z "$pid" ] || hidden_process=
+  [ -z "$hidden_process" ] || incomplete 'A Java process could not be identified, so the server may be running.'
   [ -n "$config" ] || find_configuration
   if [ -n "$choices" ]; then
     echo "muster collect: This host has several servers. Choose one with --config: $choices" >&2
@@ -522,6 +527,7 @@ main() {
   name=$(printf %s "${name:-$(uname -n)}" | tr -c 'A-Za-z0-9._-' _ | cut -c 1-100)
   dynamic=$(setting dynamicConfigFile)
   dynamic=${dynamic:+$(absolute "$dynamic" "${directory:-$home}")}
+  answers "$dynamic" || { incomplete "The volume of $dynamic does not answer. Restore it, and collect again." && dynamic=; }
   [ -z "$pid" ] || find_other_mount
   find_supervisor
   compress=cat

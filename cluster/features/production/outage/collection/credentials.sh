@@ -8,7 +8,7 @@ next_setting() { configured=$(setting "$1") && printf %s "${configured:-$(next_p
 
 is_true() { case $1 in [Tt][Rr][Uu][Ee]) ;; *) return 1 ;; esac; }
 
-is_readable_file() { [ -f "$1" ] && [ -r "$1" ] && ! is_denied "$1"; }
+is_readable_file() { answers "$1" && [ -f "$1" ] && [ -r "$1" ] && ! is_denied "$1"; }
 
 # ZooKeeper turns its TLS settings into system properties, which the AdminServer lists from 3.6. Only a port of the
 # server's process is asked.
@@ -53,8 +53,10 @@ read_pem_key() {
 }
 
 run_keytool() {
-  STORE_PASSWORD=$store_password JAVA_TOOL_OPTIONS='-Xmx32m -XX:-UsePerfData -XX:TieredStopAtLevel=1 -Duser.language=en' \
-    keytool "$@" -keystore "$store" -storetype "$store_type" -storepass:env STORE_PASSWORD
+  (
+    export STORE_PASSWORD="$store_password" JAVA_TOOL_OPTIONS='-Xmx32m -XX:-UsePerfData -XX:TieredStopAtLevel=1 -Duser.language=en'
+    bounded 30 'program keytool' keytool "$@" -keystore "$store" -storetype "$store_type" -storepass:env STORE_PASSWORD
+  )
 }
 
 # read_java_store ENTRY_TYPE. ZooKeeper opens a key with the password of its store, and signing a request tests that.
@@ -71,7 +73,7 @@ read_java_store() {
   case $key_alias in
     '') ;;
     *"$newline"*) store_state=unverified ;;
-    *) run_keytool -certreq -alias "$key_alias" -keypass:env STORE_PASSWORD >/dev/null || store_state=unusable ;;
+    *) run_keytool -certreq -alias "$key_alias" -keypass:env STORE_PASSWORD >/dev/null || case $? in 124) store_state=unverified ;; *) store_state=unusable ;; esac ;;
   esac
 }
 
@@ -82,7 +84,7 @@ print_store() {
   [ -n "$store_type" ] || case $store in *.jks) store_type=JKS ;; *.pem) store_type=PEM ;; *.p12) store_type=PKCS12 ;; *.bcfks) store_type=BCFKS ;; esac
   password_file=$(data_folder "$(next_setting "$2.passwordPath")")
   if [ -n "$password_file" ]; then
-    store_password=$(cat "$password_file")
+    store_password=$(answers "$password_file" && cat "$password_file")
     describe_file "$1Password" "$password_file" "$password_file" ''
     is_readable_file "$password_file" || store_type=
   fi
@@ -106,8 +108,8 @@ print_store() {
 listed_addresses() {
   have getent && have timeout || return 0
   logical_lines "${dynamic:-$config}" | sed -En 's/^server\.[0-9]+[=:[:space:]]+(\[([^]]+)\]|([A-Za-z0-9][^:]*)):.*/\2\3/p' | while read -r listed; do
-    timeout 2 getent ahosts "$listed" | {
-      read -r resolved _ && printf '%s ' "$listed,$resolved,$(timeout 2 getent hosts "$resolved" | { read -r _ reverse _ && echo "$reverse"; })"
+    bounded 2 "host $listed" getent ahosts "$listed" | {
+      read -r resolved _ && printf '%s ' "$listed,$resolved,$(bounded 2 "host $resolved" getent hosts "$resolved" | { read -r _ reverse _ && echo "$reverse"; })"
     }
   done
 }

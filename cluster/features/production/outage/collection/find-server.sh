@@ -4,12 +4,21 @@ arguments_of() {
   if [ -d /proc/self ]; then tr '\000' '\n' <"/proc/$1/cmdline"; else ps -ww -o args= -p "$1" | tr ' ' '\n'; fi 2>/dev/null
 }
 
+# Reading the arguments of a hung process can block, but reading its name cannot. The word `hidden` stands for such a JVM.
 server_processes() {
-  if [ -d /proc/self ]; then
-    grep -l 'org[.]apache[.]zookeeper[.]server[.]' /proc/[0-9]*/cmdline 2>/dev/null | cut -d/ -f3
-  else
-    ps -A -ww -o pid= -o args= | sed -n 's/^ *\([0-9]*\) .*org[.]apache[.]zookeeper[.]server[.].*/\1/p'
+  package='org[.]apache[.]zookeeper[.]server[.]'
+  if [ ! -d /proc/self ]; then
+    ps -A -ww -o pid= -o args= | sed -n "s/^ *\([0-9]*\) .*$package.*/\1/p"
+    return
   fi
+  {
+    bounded 5 'process list' grep -l "$package" /proc/[0-9]*/cmdline
+    [ $? -ne 124 ] || for file in $(grep -lx java /proc/[0-9]*/comm 2>/dev/null); do
+      candidate=${file#/proc/}
+      bounded 2 "process ${candidate%/*}" grep -l "$package" "${file%/*}/cmdline"
+      [ $? -ne 124 ] || echo hidden
+    done
+  } | cut -d/ -f3
 }
 
 # match_processes TEST takes the process that passes the test, which sees its configuration as `found`.
@@ -17,8 +26,10 @@ match_processes() {
   for candidate in $candidates; do
     argument=$(main='org[.]apache[.][a-z.]*(QuorumPeer|ZooKeeperServer)Main' && config_of "$candidate" 2>/dev/null)
     case $argument in '' | */muster-trial.*) continue ;; esac
-    folder=$(cd -P "/proc/$candidate/cwd" 2>/dev/null && pwd)
+    folder=$(readlink "/proc/$candidate/cwd" 2>/dev/null)
+    case $folder in *' (deleted)') folder= ;; esac
     found=$(absolute "$argument" "$folder")
+    if ! answers "$found"; then [ -n "$wanted" ] || hidden_process=yes; continue; fi
     "$1" || continue
     [ -z "$pid" ] || [ "$config" = "$found" ] || choices="${choices:-$config} $found"
     # A wrapper, such as sudo, has the same arguments as its JVM.
@@ -33,18 +44,37 @@ has_wanted_config() { [ "${wanted:-$found}" = "$found" ] || [ "$wanted" -ef "$fo
 
 has_wanted_data() {
   used=$(setting dataDir "$found")
-  [ -n "$used" ] || { [ -z "$wanted" ] || ls -l "/proc/$candidate/fd/" 2>/dev/null | grep -qF " $wanted_data/version-2/"; return; }
-  [ "$(absolute "$used" "$folder")" -ef "$wanted_data" ]
+  [ -n "$used" ] || { [ -z "$wanted" ] || ls -ln "/proc/$candidate/fd/" 2>/dev/null | grep -qF " $wanted_data/version-2/"; return; }
+  used=$(absolute "$used" "$folder")
+  [ "$used" = "$wanted_data" ] || { answers "$used" "$wanted_data" && [ "$used" -ef "$wanted_data" ]; }
 }
 
 # A supervisor may write the configuration to a new folder at each start, so the data folder identifies the server too.
 find_process() {
   candidates=$(server_processes) wanted=${config:-$seen_config} start_config= wanted_data=${has_source:+$data_dir}
+  case $candidates in *hidden*) hidden_process=yes candidates=$(printf '%s\n' "$candidates" | grep -v hidden) ;; esac
   wanted=${wanted:+$(absolute "$wanted" "$PWD")}
   if [ -n "$wanted" ] || [ -z "$wanted_data" ]; then match_processes has_wanted_config; fi
   [ -z "$pid" ] && [ -n "$candidates" ] || return 0
   : "${wanted_data:=${seen_data:-$(setting dataDir "$wanted")}}"
   case $wanted_data in /*) match_processes has_wanted_data ;; esac
+}
+
+# The patterns lead into folders such as /home, where any entry can be a silent mount.
+usual_configuration_files() {
+  set -f
+  for pattern in $usual_configurations; do
+    set +f
+    existing_files "${pattern#/}" ''
+  done
+}
+
+# existing_files PATTERN FOLDER expands a relative pattern one part at a time.
+existing_files() {
+  for entry in "$2"/${1%%/*}; do
+    answers "$entry" && [ -e "$entry" ] || continue
+    case $1 in */*) existing_files "${1#*/}" "$entry" ;; *) printf '%s\n' "$entry" ;; esac
+  done
 }
 
 # Of several files, those that list servers are preferred, then those whose dataDir is in use, and then a peer's path.
@@ -57,10 +87,11 @@ find_configuration() {
   in_units=$(unit_files | while read -r file; do grep -h '^ExecStart=' "$file"; done 2>/dev/null | tr "= '\"" '\n\n\n\n' |
     sed 's|/bin/zkServer\.sh$|/conf/zoo.cfg|' | grep -E '^/.*/(zoo[^/]*\.cfg|zookeeper[^/]*\.properties)$')
   for file in "$peer_start_config" "$peer_config" "${ZOOCFGDIR-}/zoo.cfg" "${ZOOKEEPER_HOME-}/conf/zoo.cfg" "${KAFKA_HOME-}/config/zookeeper.properties" \
-    "${on_path%/*}/../conf/zoo.cfg" conf/zoo.cfg $in_units $usual_configurations; do
-    [ -f "$file" ] || continue
+    "${on_path%/*}/../conf/zoo.cfg" conf/zoo.cfg $in_units $(usual_configuration_files); do
+    answers "$file" && [ -f "$file" ] || continue
     found=$(absolute "$file" "$PWD")
     folder=$(setting dataDir "$found")
+    answers "$folder" "$data_dir" || folder=
     [ -z "${has_source:+$data_dir}" ] || [ "$folder" -ef "$data_dir" ] || continue
     score=0
     if [ "$file" = "$peer_config" ]; then score=1; fi
@@ -86,7 +117,7 @@ logical() {
   short=$(printf '%s\n' "$path" | sed -E ':a
 s#/\.?/#/#; ta
 s#/[^/]*[^/.][^/]*/\.\./#/#; ta')
-  if [ "$short" -ef "$path" ] || [ ! -e "$path" ]; then printf %s "$short"; else printf %s "$path"; fi
+  if ! answers "$path" || [ "$short" -ef "$path" ] || [ ! -e "$path" ]; then printf %s "$short"; else printf %s "$path"; fi
 }
 
 process_variable() { last_value "$process_environment" "$1="; }
@@ -98,6 +129,8 @@ find_start_path() {
     process_arguments=$(arguments_of "$pid")
     process_environment=$(as_owner cat "/proc/$pid/environ" | tr '\000' '\n')
     shell_folder=$(process_variable PWD)
+    # A server is often started from a home folder, which its next start does not need.
+    answers "$directory" "$shell_folder" || shell_folder= start_folder=
     if [ -d "$shell_folder" ] && [ "$(physical "$shell_folder")" != "$shell_folder" ]; then start_folder=$shell_folder; fi
     start_config=$(logical "$start_config" "$start_folder")
     [ ! -f "$start_config" ] || config=$start_config
@@ -114,6 +147,7 @@ find_inner_script() {
   [ -n "$pid" ] || return 0
   folder=$({ arguments_of "$pid" | sed -En '/^-(cp|classpath)$/{n;p;}' && process_variable CLASSPATH; } |
     tr : '\n' | sed -n 's|bin/\.\./.*|bin|p' | head -n 1)
+  answers "$folder" || return 0
   for file in zkServer.sh zookeeper-server-start.sh; do
     if [ -n "$folder" ] && [ -e "$(logical "$folder/$file" "$start_folder")" ]; then inner_script=$(logical "$folder/$file" "$start_folder"); fi
   done
@@ -130,6 +164,7 @@ script_beside() {
 # `expected_script` is also set if the script has been removed since it started this process.
 find_installation() {
   home=${config%/*/*} start_script=$(script_beside "$start_config")
+  answers "$start_script" "$seen_start_script" || { start_script= inner_script= expected_script= && return; }
   [ -d "${start_script%/*}" ] || start_script=$(script_beside "$config")
   find_inner_script
   if [ -x "$start_script" ] && [ -x "${inner_script:-$seen_start_script}" ]; then start_script=${inner_script:-$seen_start_script}; fi
@@ -251,6 +286,9 @@ find_folders() {
     folders_from=image
     find_image_folders
   fi
+  for folder in "$data_dir" "$data_log_dir" "$(data_folder "$configured_data")" "$(data_folder "$configured_logs")"; do
+    answers "${folder:+$folder/version-2}" || { silent_folder=$folder data_dir= data_log_dir= && return; }
+  done
   configured_data=$(configured_folder "$configured_data") configured_logs=$(configured_folder "$configured_logs")
   if [ -n "$volumes" ] && [ -z "${config_text:+$configured_data}" ]; then find_volume_folders; fi
   data_dir=$(chosen_folder "$data_dir" "$configured_data")

@@ -2,7 +2,7 @@
 
 start_command='zkServer(\.sh)?"? +(--config +[^ ]+ +)?(start|"?\$)|zookeeper-server-start|QuorumPeerMain|ZooKeeperServerMain|ZOOMAIN'
 
-systemctl() { bounded 10 env systemctl "$@"; }
+systemctl() { bounded 10 'program systemctl' env systemctl "$@"; }
 
 find_supervisor() {
   if [ -z "${SSH_CONNECTION-}" ] && [ -n "${KUBERNETES_SERVICE_HOST-}" ]; then
@@ -72,12 +72,12 @@ words_of() { printf '%s\n' "$1" | tr "=:;'\" \t" '\n\n\n\n\n\n\n' | sed -n 's|^[
 
 # unit_text FILE prints the start command and the variables of a unit, and the wrappers and files that they name.
 unit_text() {
-  text=$(for part in "$1" "/etc/systemd/system/${1##*/}.d"/*.conf; do logical_lines "$part"; done |
+  text=$(for unit_part in "$1" "/etc/systemd/system/${1##*/}.d"/*.conf; do logical_lines "$unit_part"; done |
     grep -E '^(ExecStart|Environment|EnvironmentFile|WorkingDirectory)=')
   printf '%s\n' "$text"
   for word in $(words_of "$text"); do
     case $word in */zkServer.sh | */zookeeper-server-start* | */java | *.jar | *.cfg | *.properties | *.log | *.out) continue ;; esac
-    [ ! -f "$word" ] || head -c 65536 "$word" | grep -Iv '^[[:space:]]*#'
+    ! answers "$word" || [ ! -f "$word" ] || head -c 65536 "$word" | grep -Iv '^[[:space:]]*#'
   done
 } 2>/dev/null
 
@@ -91,6 +91,7 @@ relation_to() {
   of_config= of_home=
   if is_package_script "$1"; then case $config in /etc/zookeeper/*) of_home=2 ;; *) of_home=0 ;; esac; fi
   for word in $(words_of "$1"); do
+    answers "$word" || continue
     if [ "$word" -ef "$config" ] || [ "$word/zoo.cfg" -ef "$config" ]; then of_config=3; fi
     case $word in
       *.cfg | */zookeeper*.properties) : "${of_config:=0}" ;;

@@ -3,14 +3,16 @@
 system_folder=/etc mount_table=/proc/self/mountinfo
 
 # Prints each mount point in fstab and in systemd's mount units, and after a tab its source if fstab gives one.
+# A point can be a link. It is followed only as far as the first mount that is not among these paths, and so not on the way.
 configured_mounts() {
+  answering_mounts=$newline$1$newline doubtful_mounts=$mounted silent_mounts=$mounted$newline
   {
     sed -En "s|^[[:space:]]*([^#[:space:]]+)[[:space:]]+(/[^[:space:]]*).*|\\2$tab\\1|p" "$system_folder/fstab" | sed 's/\\040/ /g'
     for mount_unit in "$system_folder"/systemd/system/*.mount "$system_folder"/systemd/system/*/*.mount; do
       sed -En 's|^[[:space:]]*Where[[:space:]]*=[[:space:]]*(/.*[^[:space:]])[[:space:]]*$|\1|p' "$mount_unit"
     done
   } | while IFS=$tab read -r point origin; do
-    point=$(physical "$point")
+    if path_parts "$point" >/dev/null; then point=$visited; fi
     printf '%s\t%s\n' "${point%/}" "$origin"
   done
 } 2>/dev/null
@@ -31,7 +33,7 @@ first_unmounted() {
     done
     origin=${origin%%"$newline"*}
     if [ -n "$absent" ]; then printf '%s\n' "$absent"
-    elif [ -d "$origin" ] && [ "${2:-0}" -lt 3 ]; then first_unmounted "$origin" $((${2:-0} + 1)); fi
+    elif answers "$origin" && [ -d "$origin" ] && [ "${2:-0}" -lt 3 ]; then first_unmounted "$origin" $((${2:-0} + 1)); fi
   }
 }
 
@@ -40,6 +42,6 @@ unmounted_volumes() (
   tab=$(printf '\t')
   mounted=$newline$(cut -d ' ' -f 5 "$mount_table" 2>/dev/null | sed 's/\\040/ /g')
   [ "$mounted" != "$newline" ] || return 0
-  configured=$newline$(configured_mounts)
+  configured=$newline$(configured_mounts "$(for folder; do path_parts "$folder/version-2"; done)")
   for folder; do first_unmounted "$folder/version-2"; done
 )

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import mounts from './mounts.sh?raw';
-import { collectionFunctions } from './script.ts';
+import timeLimits from './time-limits.sh?raw';
 
 interface Host {
   readonly fstab?: string;
@@ -29,8 +29,7 @@ function unmounted({ fstab = '', unit = '', mounted = [], folders = ['@/srv/zk']
     mountinfo: table,
   });
   const script = `newline='\n'
-${collectionFunctions(['path_parts'])}
-physical() { (cd -P "$1" 2>/dev/null && pwd) || printf %s "$1"; }
+${timeLimits}
 ${mounts}
 system_folder=${system} mount_table=${system}/mountinfo
 unmounted_volumes "$@"`;

@@ -61,7 +61,7 @@ print_changed_files() {
   # ZooKeeper does not trim the line.
   if head -n 1 "$data_dir/myid" | grep -q '[[:blank:]]\|^$'; then echo paddedMyid=yes; fi
   open_log=$(printf '%s\n' "$descriptors" | grep -E '/version-2/log[.][0-9a-f]+$' | head -n 1)
-  [ -z "$open_log" ] || [ "${open_log%/*}" -ef "$data_log_dir/version-2" ] || echo "otherLogFolder=${open_log%/*/*}"
+  [ -z "$open_log" ] || ! answers "$open_log" || [ "${open_log%/*}" -ef "$data_log_dir/version-2" ] || echo "otherLogFolder=${open_log%/*/*}"
   print_credentials
   print_other_changes
   echo "editedConfig=$is_config_changed"
@@ -83,12 +83,13 @@ print_start_clues() {
 look_up_hosts() {
   hosts_file=$(data_folder "$(property jdk.net.hosts.file)")
   [ -n "$hosts_file" ] || { have getent && have timeout; } || return 0
+  answers "$hosts_file" || return 0
   sed -n 's/^server[.][0-9]* *= *\([A-Za-z][A-Za-z0-9._-]*\):.*/\1/p' "${dynamic:-$config}" | sort -u | while read -r peer; do
     if [ -n "$hosts_file" ]; then
       ! is_denied "$hosts_file" && sed 's/#.*//' "$hosts_file" | tr -s ' \t' '\n\n' | grep -Fqix "$peer" && echo "$peer=yes" || echo "$peer=no"
     else
-      timeout 2 getent ahosts "$peer" >/dev/null
-      case $? in 0) echo "$peer=yes" ;; 2) echo "$peer=no" ;; esac
+      bounded 2 "host $peer" getent ahosts "$peer" >/dev/null
+      case $? in 0) echo "$peer=yes" ;; 1) echo "$peer=no" ;; esac
     fi
   done
 }

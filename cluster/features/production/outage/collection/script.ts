@@ -18,6 +18,7 @@ import runningServer from './running-server.sh?raw';
 import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
 import textLogs from './text-logs.sh?raw';
+import timeLimits from './time-limits.sh?raw';
 
 export interface CollectSettings {
   /** For the check before a restart: the fingerprints of the files that earlier checks have seen in use. */
@@ -76,7 +77,7 @@ const comparisonKey = randomUUID();
 
 /** Other scripts for a server's host reuse these functions. */
 export const collectionFunctions = (names: readonly string[]): string =>
-  functionsOf([body, startFacts, runningServer, changedFiles].join('\n'), names);
+  functionsOf([body, timeLimits, startFacts, runningServer, changedFiles].join('\n'), names);
 
 /** Only the properties of ZooKeeper, Java and JMX, switches and sizes keep their values. It is a POSIX pattern. */
 const shownFlag =
@@ -146,6 +147,7 @@ export function collectScript(settings: CollectSettings): string {
     ...variables.map(([variable, value = '']) => `${variable}=${shellQuote(value)}`),
     '',
     body,
+    timeLimits,
     selectData,
     leftovers,
     textLogs,
@@ -159,6 +161,6 @@ export function collectScript(settings: CollectSettings): string {
     changedFiles,
     credentials,
     '# The shell reads this script from standard input, which no command may consume.',
-    'main "$@" </dev/null\n',
+    'main "$@" </dev/null 9>&2\n',
   ].join('\n');
 }

@@ -28,7 +28,7 @@ check_permissions() {
     user_id=$(sed -En 's/^Uid:[[:space:]]*([0-9]+).*/\1/p' "/proc/$pid/status")
     group_ids=$(sed -En 's/^(Gid|Groups)://p' "/proc/$pid/status" | tr '\t\n' '  ')
   else
-    user_id=$(id -u "$user") group_ids=$(id -G "$user")
+    user_id=$(bounded 5 'user database' id -u "$user") && group_ids=$(bounded 5 'user database' id -G "$user") || user_id=
   fi
   [ "${user_id:-0}" -ne 0 ] || return 0
   for folder; do
@@ -36,12 +36,14 @@ check_permissions() {
     if [ -d "$folder/version-2" ]; then denied_path 'rw[xst]' "$folder/version-2"; else denied_path 'rw[xst]' "$folder"; fi
     denied_path r "$folder"/version-2/*Epoch "$folder"/version-2/snapshot.* "$folder"/version-2/log.*
   done
-  denied_path r "$config" "$dynamic" "$data_dir/myid" "$login_file"
+  denied_path r "$config" "$dynamic" "$data_dir/myid"
+  ! answers "$login_file" || denied_path r "$login_file"
 } 2>/dev/null
 
 # A file in a folder that this user cannot enter may well exist.
 is_absent() {
   case $1 in /*) existing=$1 ;; *) return 1 ;; esac
+  answers "$1" || return 1
   until [ -e "${existing:-/}" ]; do existing=${existing%/*}; done
   [ "$existing" != "$1" ] && [ -x "${existing:-/}" ]
 }

@@ -28,6 +28,7 @@ own_log_folders() {
 add_log_folder() {
   case $seen in *"$newline$1/$newline"*) return 0 ;; esac
   seen=$seen$1/$newline
+  answers "$1" || return 0
   set -- "$1" "$1"/zookeeper*.log* "$1"/zookeeper*.out*
   [ $# -gt 3 ] || [ -e "$2" ] || [ -e "$3" ] || return 0
   for file in $(ls -t "$1" | grep -E '^zookeeper[^ ]*\.(log|out)([.-][0-9._-]*)?$' |
@@ -53,9 +54,9 @@ add_logs() {
   # These two may belong to another installation.
   for folder in /var/log/zookeeper /var/log/kafka; do [ "$log_count" -gt 0 ] || add_log_folder "$folder"; done
   output=$(readlink "/proc/$pid/fd/1" 2>/dev/null)
-  if [ -n "$pid" ] && [ -f "$output" ]; then output_file=$output; else output_file=$seen_output_file; fi
-  [ ! -f "$output_file" ] || add_log "$output_file"
-  if [ -n "$unit" ] && journal=$(journalctl -q -u "$unit" -o short-iso -n 20000 ${logs_since:+"--since=@$logs_since"}) && [ -n "$journal" ]; then
+  if [ -n "$pid" ] && answers "$output" && [ -f "$output" ]; then output_file=$output; else output_file=$seen_output_file; fi
+  ! answers "$output_file" || [ ! -f "$output_file" ] || add_log "$output_file"
+  if [ -n "$unit" ] && journal=$(bounded 30 'program journalctl' journalctl -q -u "$unit" -o short-iso -n 20000 ${logs_since:+"--since=@$logs_since"}) && [ -n "$journal" ]; then
     add_text /logs journal.log "$journal"
   elif [ "$log_count" -eq 0 ] && [ -z "$container" ]; then
     missing 'No log file was found. For a container, save the output of `docker logs` or `kubectl logs` beside the archive.'

@@ -45,7 +45,7 @@ const thisComputer = () => [
 /** Behind a jump host or in a cluster's network, only the server itself can resolve a name. */
 async function lookUpOn(host: Host, name: string): Promise<readonly string[]> {
   const script = `timeout ${resolveMsMax / 1_000} getent ahosts -- ${quote(name)}`;
-  const { exitCode, output } = await controlOf(host).run({ script, place: 'server' });
+  const { exitCode, output } = await controlOf(host).run({ script, place: 'server', isProbe: true });
   return exitCode === 0
     ? output.split('\n').flatMap((line) => /^\S+(?= +(?:STREAM|DGRAM))/.exec(line)?.[0] ?? [])
     : [];
@@ -56,7 +56,9 @@ async function namesSameData({ config, dataDir }: Source, host: Host, facts: Ser
   if (config === undefined && dataDir === undefined) return true;
   const configured = `$(sed -n 's/[[:space:]]*$//; s/^[[:space:]]*dataDir[=:[:space:]]*//p' ${quote(config ?? '')} | tail -n 1)`;
   const script = `d=${dataDir === undefined ? configured : quote(dataDir)}; [ ! -d "$d" ] || [ "$d" -ef ${quote(facts.get('dataDir') ?? '')} ] || exit ${otherServerExitCode}`;
-  return (await controlOf(host).run({ script, place: 'server' })).exitCode !== otherServerExitCode;
+  return (
+    (await controlOf(host).run({ script, place: 'server', isProbe: true })).exitCode !== otherServerExitCode
+  );
 }
 
 /** One collected server, to which sources and client addresses are compared. */

@@ -9,6 +9,8 @@ export interface ScriptRequest {
   readonly place: 'files' | 'server';
   /** On a host: the user that must run it, with sudo if that is not the login. By default, the one that collects. */
   readonly user?: string | undefined;
+  /** The script changes nothing and transfers no data, so it must end within `probeSecondsMax`. */
+  readonly isProbe?: boolean;
   /** Local files that form its standard input. */
   readonly input?: readonly string[] | undefined;
   /** Consumes its standard output, which is then not part of the result. */

@@ -322,7 +322,9 @@ describe('a host', { tags: ['posix'] }, () => {
 
   it('keeps the answer of a query out of the journal, because it can hold passwords', async () => {
     const onCommand = vi.fn();
-    const asked = await new ProgramRunner({ ...testOptions(), onCommand }).ask(['cat'], 'hunter22');
+    const asked = await new ProgramRunner({ ...testOptions(), onCommand }).ask(['cat'], {
+      input: 'hunter22',
+    });
     expect([asked.answer, onCommand.mock.calls]).toEqual([
       'hunter22',
       [[['cat'], { exitCode: 0, output: '' }]],

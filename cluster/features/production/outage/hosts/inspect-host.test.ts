@@ -37,6 +37,7 @@ function sampleInspection(next: object | null, changes: object = {}) {
     inspector: { read, describe },
     collect,
     onScript: vi.fn(),
+    onOutput: vi.fn(),
   } as unknown as Inspection;
   return { read, collect, run: () => inspectNextStart(platform, inspection), values: () => valuesOf(folder) };
 }

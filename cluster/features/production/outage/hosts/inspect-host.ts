@@ -21,30 +21,33 @@ interface Inspection {
   readonly inspector: StartInspector;
   /** Replaces the collection with a new one. */
   collect(settings: CollectSettings): Promise<ApiError | null>;
-  onScript(): void;
+  onScript(kind: 'facts' | 'trial'): void;
+  /** Receives the standard error of a script. */
+  onOutput(output: string): void;
 }
 
 function inspectedHost(
   { container, source, runner, shell }: Platform,
-  { onScript }: Inspection,
+  { onScript, onOutput }: Inspection,
 ): InspectedHost {
   const { onProgress, onNotice = onProgress, onTrial = onNotice } = runner.options;
   const isOther = container !== null || source.supervisor === 'manual';
-  async function run(script: string) {
+  async function run(kind: 'facts' | 'trial', script: string) {
     let output = '';
-    onScript();
-    const { exitCode } = await runner.run(shell([]), {
+    onScript(kind);
+    const result = await runner.run(shell([]), {
       input: withMarker(script),
       async read(chunks) {
         output = await readText(afterMarker(chunks));
       },
     });
-    return exitCode === 0 ? output : null;
+    onOutput(result.output);
+    return result.exitCode === 0 ? output : null;
   }
   return {
     supervisor: isOther ? 'other' : source.supervisor === 'script' ? 'script' : 'host',
-    readFacts: (request) => run(factsScript(request)),
-    runTrial: (variables) => run(trialScript(variables)),
+    readFacts: (request) => run('facts', factsScript(request)),
+    runTrial: (variables) => run('trial', trialScript(variables)),
     readMountedFiles: async (paths) => (await container?.readMountedFiles?.(paths)) ?? [],
     announceTrial: () => onTrial(messages.startingTrial),
   };

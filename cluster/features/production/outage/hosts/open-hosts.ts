@@ -18,9 +18,11 @@ import { identityOf } from './identity.ts';
 import { openMachine } from './machine.ts';
 import type { Container, Platform } from './platform.ts';
 import { currentKubernetesContext, openPods } from './pod.ts';
+import { probeSecondsMax } from './program-runner.ts';
 import { collectHost } from './run-collection.ts';
 import { refused } from './run-sequence.ts';
 import { formatSource, parseSource, type Source } from './sources.ts';
+import { UnansweredProbes } from './unanswered.ts';
 
 const containerPlatforms = {
   docker: { currentContext: currentDockerContext, open: openContainer },
@@ -116,6 +118,7 @@ export function createHost(platform: Platform, name: string): ControlledHost {
   let folders: readonly string[] = [];
   let identity: string | undefined;
   const inspector = new StartInspector();
+  const unanswered = new UnansweredProbes(name, runner.options);
   const refusal = () => container && refusalOf(container, folders);
   return {
     id: formatSource(source),
@@ -139,18 +142,22 @@ export function createHost(platform: Platform, name: string): ControlledHost {
       start: container.start,
       describe: container.describe,
     },
-    async run({ script, place, user, input = [], read }) {
+    async run({ script, place, user, input = [], read, isProbe }) {
       const helper = place === 'files' ? await container?.helperShell() : undefined;
       if (helper?.ok === false)
         return { exitCode: null, output: `${helper.error.what} ${helper.error.todo}` };
       const command =
         helper === undefined ? platform.shell(['-c', script], user) : [...helper.value, '-c', script];
-      return runner.run(command, { input: concatenate(input), ...(read && { read }) });
+      return runner.run(command, {
+        input: concatenate(input),
+        secondsMax: isProbe ? probeSecondsMax : undefined,
+        ...(read && { read }),
+      });
     },
     ...(container && { publishedPorts: () => container.publishedPorts() }),
     forward: (client) => forward(platform, client),
     async collect(request) {
-      const result = await collectHost(platform, name, { ...request, inspector });
+      const result = await collectHost(platform, name, { ...request, inspector, unanswered });
       const values = valuesOf(join(request.folder, name));
       identity = identityOf(values) ?? identity;
       if (values.has('dataDir'))

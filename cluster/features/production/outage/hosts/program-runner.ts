@@ -1,5 +1,6 @@
 /** Runs the user's `ssh`, `docker` and `kubectl` from argument lists, without a local shell. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
@@ -12,6 +13,8 @@ import { type Arguments, printCommand } from '../repair-plan/steps/command-seque
 import type { CommandResult, HostOptions } from './host.ts';
 
 const silenceMinutesMax = 15;
+/** The limit for a command that changes nothing and transfers no data, such as `docker inspect`. */
+export const probeSecondsMax = 60;
 const cleanUpMsMax = 60_000;
 /** A background process, such as a shared SSH connection, can keep the pipes open after the command has exited. */
 const pipeDelayMsMax = 2_000;
@@ -24,6 +27,8 @@ interface Streams {
   readonly read?: (chunks: AsyncIterable<Buffer>) => Promise<void>;
   /** The descriptor of a file that receives both outputs in their order. */
   readonly file?: number;
+  /** Ends the command after this time, also if it makes progress. */
+  readonly secondsMax?: number | undefined;
 }
 
 export function problemOf({ exitCode, output }: CommandResult): string {
@@ -87,12 +92,15 @@ export class ProgramRunner {
   }
 
   /** The answer is not reported to `onCommand`, because the description of a container can contain passwords. */
-  async ask(command: Arguments, input?: string): Promise<CommandResult & { readonly answer: string }> {
+  async ask(
+    command: Arguments,
+    { input, secondsMax }: Pick<Streams, 'input' | 'secondsMax'> = { secondsMax: probeSecondsMax },
+  ): Promise<CommandResult & { readonly answer: string }> {
     let answer = '';
     const read = async (chunks: AsyncIterable<Buffer>) => {
       answer = (await readText(chunks)).trim();
     };
-    return { ...(await this.run(command, { input, read })), answer };
+    return { ...(await this.run(command, { input, read, secondsMax })), answer };
   }
 
   async text(command: Arguments): Outcome<string> {
@@ -125,19 +133,32 @@ export async function readText(chunks: AsyncIterable<Buffer>): Promise<string> {
   return Buffer.concat(parts).toString();
 }
 
-async function supervise(child: ChildProcess, { input = '', read }: Streams): Promise<CommandResult> {
+async function supervise(
+  child: ChildProcess,
+  { input = '', read, secondsMax }: Streams,
+): Promise<CommandResult> {
   let output = '';
   let problem: string | undefined;
+  const abandoned = new AbortController();
+  // A process that waits in the kernel does not end with a signal.
+  const givenUp = once(abandoned.signal, 'abort').then(() => sleep(pipeDelayMsMax, null, { ref: false }));
   const abandon = (failure: unknown) => {
     const isMissing = child.pid === undefined && (failure as NodeJS.ErrnoException).code === 'ENOENT';
     problem ??= String(isMissing ? messages.notInstalled({ program: child.spawnfile }) : errorText(failure));
     if (child.pid !== undefined) child.kill();
     child.stdout?.destroy();
+    abandoned.abort();
   };
   const timer = setTimeout(
     () => abandon(new Error(String(messages.silent({ minutes: silenceMinutesMax })))),
     silenceMinutesMax * 60_000,
   );
+  const deadline =
+    secondsMax &&
+    setTimeout(
+      () => abandon(new Error(String(messages.overdue({ program: child.spawnfile, seconds: secondsMax })))),
+      secondsMax * 1_000,
+    );
   async function* watched(chunks: AsyncIterable<Buffer>) {
     for await (const chunk of chunks) {
       timer.refresh();
@@ -157,9 +178,11 @@ async function supervise(child: ChildProcess, { input = '', read }: Streams): Pr
   const source = Readable.from(typeof input === 'string' ? [input] : watched(input)).on('error', abandon);
   if (child.stdin) source.pipe(child.stdin);
   if (child.stdout) await read?.(watched(child.stdout)).catch(abandon);
-  const exitCode = await exited;
+  const exitCode = await Promise.race([exited, givenUp]);
+  child.unref();
   await Promise.race([closed, sleep(pipeDelayMsMax, undefined, { ref: false })]);
   clearTimeout(timer);
+  clearTimeout(deadline);
   for (const stream of [source, ...child.stdio]) stream?.destroy();
   return problem === undefined
     ? { exitCode, output }

@@ -1,7 +1,7 @@
 /** Runs the collection script on one server, and stores its evidence with what the platform knows. */
 
 import { existsSync, statSync } from 'node:fs';
-import { mkdir, open, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { join, posix, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError, Outcome } from '#api/errors.ts';
@@ -27,9 +27,13 @@ import type { Container, Platform } from './platform.ts';
 import { type ProgramRunner, problemOf } from './program-runner.ts';
 import { SilenceWatch } from './silence-watch.ts';
 import { formatSource } from './sources.ts';
+import type { UnansweredProbes } from './unanswered.ts';
 
 export type CollectRequest = Parameters<Host['collect']>[0];
-type HostRequest = CollectRequest & { readonly inspector: StartInspector };
+type HostRequest = CollectRequest & {
+  readonly inspector: StartInspector;
+  readonly unanswered: UnansweredProbes;
+};
 
 const progressBytes = 2 ** 24;
 const statusPollsMax = 15;
@@ -153,7 +157,8 @@ class Collection {
       check,
       inspector,
       collect,
-      onScript: () => this.#watch.restart('transferring'),
+      onScript: (kind) => this.#watch.restart(kind === 'trial' ? 'transferring' : 'reading'),
+      onOutput: (output) => void this.#request.unanswered.read(output),
     });
   }
 
@@ -178,7 +183,11 @@ class Collection {
       input: withMarker(script),
       read: (chunks) => unpack(afterMarker(chunks, onOutput), { folder, known, onBytes }),
     });
-    if (result.exitCode !== null && existsSync(join(folder, 'result.txt'))) return null;
+    const unanswered = this.#request.unanswered.read(result.output).map((text) => `missing=${text}\n`);
+    if (result.exitCode !== null && existsSync(join(folder, 'result.txt'))) {
+      await appendFile(join(folder, 'result.txt'), unanswered.join(''));
+      return null;
+    }
     const [, configs] = /has several servers\..*?: (.*)/.exec(problemOf(result)) ?? [];
     if (configs === undefined)
       return hostsErrors.notCollected({ name, problem: withLocalNetworkAdvice(problemOf(result)) });

@@ -34,7 +34,8 @@ export async function runSequence(sequence: CommandSequence, runner: ProgramRunn
 
   async function pipe([command, ...rest]: readonly Arguments[], input?: string): Promise<CommandResult> {
     if (command === undefined) return success;
-    const result = await runner.ask(command.map(fill), input);
+    // A change, such as the stop of a container, can take longer than a question.
+    const result = await runner.ask(command.map(fill), { input });
     return result.exitCode === 0 ? pipe(rest, result.answer) : result;
   }
 

@@ -51,7 +51,7 @@ function isObstacle({ kind }: StartProblem, { site, state }: Member, own: readon
 /** Returns the parameters of a message about the failure, or null. */
 async function attempt(host: Host, site: Site, step: { command: string; user: string | undefined }) {
   const script = shellScript([], { checks: [`${step.command} || exit`], site });
-  const result = await controlOf(host).run({ script, place: 'files', user: step.user });
+  const result = await controlOf(host).run({ script, place: 'files', user: step.user, isProbe: true });
   return result.exitCode === 0 ? null : { server: site.name, user: step.user, problem: problemOf(result) };
 }
 

@@ -81,6 +81,7 @@ export async function sampleSockets(
   const { exitCode } = await controlOf(host).run({
     script: socketScript(site, seconds),
     place: 'server',
+    isProbe: true,
     read: async (chunks) => {
       output = await readText(chunks);
     },

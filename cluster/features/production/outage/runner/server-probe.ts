@@ -111,7 +111,7 @@ export class ServerProbe {
 
   /** Runs a script that changes nothing. Null for a container without a process. */
   async runBesideProcess(script: string, attempt = 1): Promise<CommandResult | null> {
-    const result = await controlOf(this.#host).run({ script, place: 'server' });
+    const result = await controlOf(this.#host).run({ script, place: 'server', isProbe: true });
     if (result.exitCode === 0 || result.exitCode === refusedExitCode) return result;
     const state = await this.#host.container?.state();
     if (!state?.ok) return result;

@@ -258,7 +258,12 @@ function mountedFiles(files: HostFiles): readonly string[] {
   const points = files.facts
     .record('mounts')
     .split('\n')
-    .flatMap((line) => line.split(' ')[4] ?? []);
+    .flatMap((line) => {
+      const [, , , root, point] = line.split(' ');
+      // A whole file system is no single file, and only one in memory can be a Secret. It may be a share that is down.
+      const isWholeVolume = root === '/' && !/ - (?:tmpfs|ramfs) /.test(line);
+      return point === undefined || isWholeVolume ? [] : point;
+    });
   return points
     .filter((point) => !platformMount.test(point))
     .flatMap((point) => {

@@ -12,7 +12,12 @@ const shared = collectionFunctions([
   'have',
   'ask',
   'is_absent',
+  'bounded',
+  'prepare_time_limits',
+  'mount_answers',
   'path_parts',
+  'answers',
+  'drop_silent_program_folders',
   'group_memory_kib',
   'memory_kib',
 ]);
@@ -24,7 +29,7 @@ const script = (variables: Variables, definitions: string, statements: readonly 
     ...Object.entries({ ...variables, newline: '\n' }).map(([name, value]) => `${name}=${shellQuote(value)}`),
     shared,
     definitions,
-    `{\nread_ids\n${statements.join('\n')}\n} </dev/null 2>/dev/null; :\n`,
+    `{\nprepare_time_limits\ndrop_silent_program_folders\nread_ids\n${statements.join('\n')}\n} </dev/null 9>&2 2>/dev/null; :\n`,
   ].join('\n');
 
 export interface FactsRequest {

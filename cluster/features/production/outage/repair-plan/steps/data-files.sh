@@ -65,7 +65,7 @@ each_older() {
 # Refuses if any program writes to a log in one of these folders, such as a server that is embedded in another.
 # shellcheck disable=SC3013 # Every supported shell has -ef.
 check_no_writer() {
-  ls -l /proc/[0-9]*/fd 2>/dev/null | sed -n 's|^\(/proc/.*\)/fd:$|\1|p; s|^l.w.* -> \(.*\)/log[.][0-9a-f]*$|\1|p' |
+  ls -ln /proc/[0-9]*/fd 2>/dev/null | sed -n 's|^\(/proc/.*\)/fd:$|\1|p; s|^l.w.* -> \(.*\)/log[.][0-9a-f]*$|\1|p' |
     while read -r f; do
       case $f in /proc/*) p=$f && continue ;; esac
       for v in "$@"; do [ ! "$p/root$f" -ef "$v/version-2" ] || refuse "Process ${p##*/} still writes to $v."; done

@@ -15,10 +15,16 @@ check_host() {
 # zkpids CONFIG [DATA_DIR] prints the ids of ZooKeeper's processes, except those that are known to use other files.
 zkpids() {
   main='(QuorumPeer|ZooKeeperServer)Main'
-  for p in $(pgrep -f "$main" || grep -alE "$main" /proc/[0-9]*/cmdline | cut -d/ -f3); do
+  for p in $(matching_processes); do
     a=$(config_of "$p")
     [ -z "$a" ] || (is_other_config "$p" "$a" "$1" && ! uses_data "$p" "$a" "${2-}") || echo "$p"
   done 2>/dev/null
+}
+
+# Reading the arguments of a hung process can block, but reading its name cannot.
+matching_processes() {
+  timeout 5 pgrep -f "$main" && return
+  case $? in 124 | 143) grep -lx java /proc/[0-9]*/comm ;; *) pgrep -f "$main" || grep -alE "$main" /proc/[0-9]*/cmdline ;; esac | cut -d/ -f3
 }
 
 # config_of PID prints the argument after the main class.
@@ -58,7 +64,7 @@ uses_data() {
 # shellcheck disable=SC2010 # Only ls shows both the access mode and the target.
 check_log_not_deleted() {
   real=$(cd -P "$L"/version-2 2>/dev/null && pwd)
-  ! ls -l /proc/[0-9]*/fd 2>/dev/null | grep -F -e "$L"/version-2/log. -e "${real:-$L}/log." |
+  ! ls -ln /proc/[0-9]*/fd 2>/dev/null | grep -F -e "$L"/version-2/log. -e "${real:-$L}/log." |
     grep -q '^l-w.*(deleted)' || refuse 'Its log was deleted, so a stop would lose writes. Do not stop it.'
 }
 
