@@ -101,6 +101,8 @@ export const runEnding = z.object({
   without: z.array(z.number()).optional(),
   /** A rolling restart has ended at a server that lost something, and can continue if that is accepted. */
   hasLosses: z.boolean().optional(),
+  /** A rolling restart cannot continue before a recovery. */
+  needsRecovery: z.boolean().optional(),
 });
 export type RunEnding = z.infer<typeof runEnding>;
 

@@ -23,6 +23,8 @@ const diagnosedCause = z.object({
   state: z.enum(['active', 'resolved']),
   /** The id of the affected server; null if it is unknown or if no single server is affected. */
   member: z.number().nullable(),
+  /** The name of that server. Versions before 0.10 did not give it. */
+  server: displayText.optional(),
   title: displayText,
   what: displayText,
   /** The likeliest fix, with any condition for its safety. Null for a consequence or a resolved cause. */
@@ -145,6 +147,7 @@ export const outageDiagnosis = z.object({
     z.object({
       risk: z.string(),
       member: z.number().nullable(),
+      server: displayText.optional(),
       what: displayText,
       evidence: z.array(evidenceLine),
     }),

@@ -56,6 +56,8 @@ export const planStep = z.object({
   ]),
   /** The server that the step concerns. Null for all, for none, or for one without an id. */
   member: z.number().nullable(),
+  /** The name of that server. Versions before 0.10 did not give it. */
+  server: displayText.optional(),
   /** Where the command runs: on the operator's computer, on the host or in the container of `member`, or on a client. */
   runOn: z.enum(['local', 'server', 'client']),
   user: z.string().nullable(),
@@ -80,7 +82,12 @@ export type PlanStep = z.infer<typeof planStep>;
 const planChoice = z.object({
   kind: z.enum(['import', 'discard', 'restore', 'newestList', 'otherList']),
   id: z.string(),
+  /** The whole choice in sentences, including its notes. */
   text: displayText,
+  /** What it loses or needs beyond that which its kind implies. */
+  notes: z.array(displayText).readonly().optional(),
+  /** Clients that have seen the missing writes stay refused until they are restarted. */
+  refusesClients: z.boolean().optional(),
 });
 export type PlanChoice = z.infer<typeof planChoice>;
 

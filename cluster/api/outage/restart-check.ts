@@ -9,6 +9,10 @@ const restartObstacle = z.object({
   what: displayText,
   /** A rolling restart proceeds if a person accepts it. */
   isConfirmable: z.boolean(),
+  /** The settings that it concerns, if it can come to concern fewer of them. */
+  settings: z.array(z.string()).readonly().optional(),
+  /** Its fix is `muster recover`. */
+  needsRecovery: z.boolean().optional(),
 });
 export type RestartObstacle = z.infer<typeof restartObstacle>;
 

@@ -66,7 +66,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis, options: TextOptions):
     ...section(
       'Risks:',
       limited(
-        risks.map(({ what, member }) => prose(`  * ${member === null ? '' : `Server ${member}: `}${what}`)),
+        risks.map(({ what, server }) => prose(`  * ${server === undefined ? '' : `On ${server}: `}${what}`)),
         isActive ? undefined : risks.length,
       ),
     ),
@@ -198,10 +198,10 @@ function keyLines(evidence: readonly EvidenceLine[], count: number): readonly Ev
   return evidence.filter((line) => kept.includes(line));
 }
 
-function historyLine({ title, member, lastAt, evidence }: DiagnosedCause): string {
+function historyLine({ title, server, lastAt, evidence }: DiagnosedCause): string {
   const time =
     lastAt === null ? '' : `, last at ${new Date(lastAt).toISOString().slice(0, 19).replace('T', ' ')}`;
-  return `  ${title}${member === null ? '' : ` on server ${member}`}${time} (${evidence.slice(-1).map(location)})`;
+  return `  ${title}${server === undefined ? '' : ` on ${server}`}${time} (${evidence.slice(-1).map(location)})`;
 }
 
 /** A file's name can contain a line break. */

@@ -15,7 +15,7 @@ function nextCommand({ isSafe, servers }: RestartCheck, target: readonly string[
     ['muster', name, ...[...target, ...more].map((word) => quoteArgument(word))].join(' ');
   const obstacles = servers.flatMap((server) => server.obstacles);
   if (isSafe) return { heading: 'To restart them one at a time, run:', command: command('restart') };
-  if (obstacles.some(({ what }) => String(what).includes('`muster recover`')))
+  if (obstacles.some(({ needsRecovery }) => needsRecovery))
     return { heading: 'To repair the ensemble, run:', command: command('recover') };
   if (obstacles.every(({ isConfirmable }) => isConfirmable))
     return { heading: 'If that is intended, run:', command: command('restart') };

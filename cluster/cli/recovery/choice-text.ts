@@ -10,35 +10,14 @@ const labels: Partial<Record<PlanChoice['kind'], readonly [label: string, ...eff
   discard: ['Continue without these writes'],
 };
 
-/** The table says what these sentences do. */
-const tabulated = [
-  'plan.chooseRestore',
-  'plan.chooseImport',
-  'plan.chooseDiscard',
-  'plan.clientsRefused',
-  'dataRepair.clientsStayRefused',
-];
-
-const keyOf = (text: DisplayText) => (typeof text === 'string' ? '' : text.key);
-
-function sentencesOf(text: DisplayText): readonly DisplayText[] {
-  if (typeof text === 'string' || text.key !== 'sequence') return [text];
-  const parts = Object.values(text.params);
-  const isList = parts.every((part, index) => (index % 2 === 1) === (String(part) === ' '));
-  return isList ? parts.filter((_, index) => index % 2 === 0).flatMap(sentencesOf) : [text];
-}
-
 /** The further consequences of the options, such as a loss, which must be read before the table. */
 export const choiceNotes = (choices: readonly PlanChoice[]): readonly DisplayText[] =>
-  choices.flatMap(({ kind, text }) =>
-    kind in labels ? sentencesOf(text).filter((it) => !tabulated.includes(keyOf(it))) : [],
-  );
+  choices.flatMap(({ notes = [] }) => notes);
 
 export function choiceTable(choices: readonly PlanChoice[], idText: (id: string) => string): string {
   return indentedTable(
-    choices.map(({ kind, id, text }, index) => {
+    choices.map(({ kind, id, text, refusesClients }, index) => {
       const [label = String(text), ...own] = labels[kind] ?? [];
-      const refusesClients = sentencesOf(text).some((it) => keyOf(it) === 'dataRepair.clientsStayRefused');
       const effects = [
         ...(index === 0 ? ['recommended'] : []),
         ...own,

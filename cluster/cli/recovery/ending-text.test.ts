@@ -1,30 +1,19 @@
 import { expect, it } from 'vitest';
 import { joinText } from '#i18n/message.ts';
 import { dataRepairMessages } from '#i18n/messages/data-repair.en.ts';
-import { diagnosisMessages } from '#i18n/messages/diagnosis.en.ts';
 import { planMessages } from '#i18n/messages/plan.en.ts';
-import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { runnerMessages } from '#i18n/messages/runner.en.ts';
 import { restartCheckText } from '../ensemble/doctor-hosts-text.ts';
-import { withHostNames } from '../shared/server-names.ts';
 import { endingText } from './ending-text.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
 const servers = [1, 2, 12].map((id) => ({ id, name: `zk-${id}` }));
 
-it('gives a server one name, and changes neither a quoted line nor an id', () => {
-  const texts = [
-    runnerMessages.logs({
-      server: diagnosisMessages.serverWithId({ member: 12 }),
-      count: 1,
-      message: 'server 1 is gone',
-    }),
-    runnerMessages.exited({ server: diagnosisMessages.namedServerWithId({ member: 1, name: 'zk-1' }) }),
-    restartMessages.changedMyid({ written: 2, running: 1 }),
-  ];
-  expect(withHostNames(joinText(texts, ' '), servers)).toBe(
-    'zk-12 logs: server 1 is gone The process of zk-1 has exited. `myid` holds 2, but the process runs as server 1. Write 1 into it.',
-  );
+it('prints a quoted line as it was logged', () => {
+  const text = runnerMessages.logs({ server: 'zk-1', count: 1, message: 'server 1 is gone' });
+  expect(
+    endingText({ outcome: 'failed', texts: [text] }, new TerminalOperator({}, new AbortController()), null),
+  ).toBe('zk-1 logs: server 1 is gone');
 });
 
 it('prints a choice as a table below the state, and keeps the loss of an option', () => {
@@ -34,11 +23,13 @@ it('prints a choice as a table below the state, and keeps the loss of an option'
       kind: 'restore',
       id: 'a1',
       text: joinText([planMessages.chooseRestore, planMessages.clientsRefused, loss], ' '),
+      notes: [loss],
     },
     {
       kind: 'discard',
       id: 'b2',
       text: joinText([planMessages.chooseDiscard, dataRepairMessages.clientsStayRefused], ' '),
+      refusesClients: true,
     },
   ] as const;
   const report = {

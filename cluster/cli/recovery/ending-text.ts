@@ -30,7 +30,7 @@ export function endingText(
   const phases = outcome === 'planned' || outcome === 'declined' ? operator.takePhases() : '';
   const lines = [...(operator.proposal?.obstacles ?? []), ...texts]
     .filter((it) => !isRepeated(it))
-    .map(operator.textOf);
+    .map(String);
   const own = [...new Set(lines)].join('\n');
   // The reason of a failure comes before the plan that Muster would have made next.
   const details = outcome === 'failed' ? [own, findings] : [findings, phases, own];

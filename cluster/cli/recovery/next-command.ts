@@ -24,6 +24,7 @@ export interface KeptOptions extends FormatOptions, ConnectionOptions {
 
 function headingOf({ outcome, confirm, choices = [], next, without }: RecoveryEnd): string {
   if (choices.length > 0 || next?.survivor !== undefined) return 'To take the recommended choice, run:';
+  if (next?.without !== undefined) return 'Only if those servers are lost for good, run:';
   if (next?.avoidsLoss) return 'After you have done that, run:';
   if (without !== undefined) return 'The others keep a quorum. To restart only them, run:';
   if (confirm !== undefined) return 'To accept this, run:';
@@ -43,9 +44,15 @@ export function nextStep(
 ): NextCommand | null {
   const { outcome, confirm, next } = ending;
   if (outcome === 'verified' || next === null) return null;
+  const { yes = false, sudo = false, connection, allowWrites } = options;
+  const kept = { yes, sudo, ...(connection && { connection }), ...(allowWrites && { allowWrites }) };
+  if (ending.needsRecovery) {
+    // The approval of a restart is none of a repair, so `--yes` is kept only where nobody can be asked.
+    const recover = { name: 'recover', hasTerminal } as const;
+    const step = nextStep({ outcome, texts: [] }, sources, { ...kept, yes: yes && !hasTerminal }, recover);
+    return step && { ...step, heading: 'To repair the ensemble, run:' };
+  }
   if (next?.restart !== undefined) {
-    const { yes = false, sudo = false, connection, allowWrites } = options;
-    const kept = { yes, sudo, ...(connection && { connection }), ...(allowWrites && { allowWrites }) };
     const restart = { name: 'restart', hasTerminal } as const;
     const step = nextStep({ outcome, texts: [] }, sources, { ...kept, only: next.restart }, restart);
     return step && { ...step, heading: 'To restart it, run:' };
@@ -68,7 +75,7 @@ export function nextStep(
     'allow-writes': options.allowWrites,
     verify: options.verify,
     only: options.only?.join(','),
-    without: (ending.without ?? options.without)?.join(','),
+    without: (ending.without ?? next?.without ?? options.without)?.join(','),
     survivor: next?.survivor ?? options.survivor,
     confirm: [...confirmed].join(','),
   };

@@ -62,8 +62,6 @@ export async function runInTerminal(
   const attempt = async (): Outcome<SessionEnd> => {
     const incident = open();
     if (!incident.ok) return incident;
-    operator.servers = () => incident.value.progress.value.servers;
-    operator.files = verify?.map((path) => resolve(path)) ?? [];
     signals.onForce(() => operator.report(describeForcedEnd(incident.value).join('\n')));
     for (const warning of incident.value.warnings) operator.report(warning);
     const ended = await catchFileErrors(() =>

@@ -17,9 +17,6 @@ export async function recoverSample(options: HostsOptions): Promise<void> {
     () => Incident.lock(Incident.sample(incidentsFolder(hostContext())).folder),
     async (session, operator) => {
       const { incident, signal, onProgress } = session;
-      // The plan runs on the copies, whose names the phases and the ending use.
-      const originals = operator.servers;
-      operator.servers = () => originals().map((server) => ({ ...server, name: `server-${server.id}` }));
       operator.report(messages.sampleIntroduction);
       const filled = await fillSample(incident);
       if (!filled.ok) return filled;

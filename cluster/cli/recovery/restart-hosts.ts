@@ -32,7 +32,6 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
           },
         });
       const checks: RestartCheck[] = [];
-      operator.servers = () => checks.at(-1)?.servers ?? [];
       const ended = await restartSources(
         { ...session, connection, protection },
         {
@@ -46,11 +45,11 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
             acceptsLosses: options.acceptLosses,
             without: options.without && [...options.without],
           },
-          async accept(id) {
+          async accept(id, risks) {
             const [check, isConfirmed] = [checks.at(-1), choices.confirm?.includes(id) === true];
             // The id stands for the obstacles that an earlier run has printed.
             if (check && isConfirmed) operator.showCheck(checkText(check, { areAccepted: true }));
-            return isConfirmed || (!isDryRun && (await operator.acceptLoss(id)) === id);
+            return isConfirmed || (!isDryRun && (await operator.acceptLoss(id, [], risks)) === id);
           },
           show(check) {
             checks.push(check);

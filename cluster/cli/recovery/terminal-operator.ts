@@ -1,6 +1,5 @@
 /** Shows the plan of `muster recover SOURCES` in a terminal, and asks its questions. */
 
-import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { PlanChoice } from '#api/outage/repair-plan.ts';
 import type { Proposal, RecoveryOperator } from '#features/production/outage/incident/recovery-run.ts';
@@ -8,7 +7,6 @@ import type { DisplayText } from '#i18n/message.ts';
 import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
 import { runtime } from '../shared/runtime.ts';
-import { type NamedServer, withHostNames } from '../shared/server-names.ts';
 import { paragraphs } from '../shared/service-text.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 import { choiceNotes, choiceTable } from './choice-text.ts';
@@ -16,7 +14,7 @@ import { choiceNotes, choiceTable } from './choice-text.ts';
 const causesListedMax = 3;
 
 /** The phases show which servers are merely stopped. Servers with the same cause share its line. */
-function causeTexts({ diagnosis }: Proposal, servers: readonly NamedServer[]): readonly string[] {
+function causeTexts({ diagnosis }: Proposal): readonly string[] {
   const causes = diagnosis.causes.filter(
     ({ state, cause, consequenceOf }, _, [first]) =>
       state === 'active' && consequenceOf === null && (cause !== 'serverDown' || cause === first?.cause),
@@ -24,11 +22,9 @@ function causeTexts({ diagnosis }: Proposal, servers: readonly NamedServer[]): r
   const titles = [...new Set(causes.map(({ title }) => String(title)))].slice(0, causesListedMax);
   return titles.map((title) => {
     const [first, ...others] = causes.filter((it) => String(it.title) === title);
-    const names = others.map(
-      ({ member }) => servers.find(({ id }) => id === member)?.name ?? `server ${member}`,
-    );
-    const rest = others.length === 0 ? '' : ` The same applies to ${names.join(', ')}.`;
-    return `${withHostNames(first?.what ?? '', servers)}${rest}`;
+    const names = others.flatMap(({ server }) => server ?? []);
+    const rest = names.length === 0 ? '' : ` The same applies to ${names.join(', ')}.`;
+    return `${first?.what}${rest}`;
   });
 }
 
@@ -40,10 +36,6 @@ export class TerminalOperator implements RecoveryOperator {
   proposal: Proposal | null = null;
   hasPrinted = false;
   readonly isAutomatic: boolean;
-  /** The servers that are known so far. */
-  servers: () => readonly NamedServer[] = () => [];
-  /** The files that the operator has named. A sentence calls each by its name, without its folder. */
-  files: readonly string[] = [];
   readonly #print: (line: string) => void;
   readonly #interruption: AbortController;
   /** A later plan does not repeat these sentences. */
@@ -61,19 +53,13 @@ export class TerminalOperator implements RecoveryOperator {
     [this.isAutomatic, this.#print, this.#interruption] = [yes, json ? printError : printLine, interruption];
   }
 
-  readonly textOf = (text: DisplayText): string =>
-    this.files.reduce(
-      (line, file) => line.replaceAll(file, () => basename(file)),
-      withHostNames(text, this.servers()),
-    );
-
   showProgress(text: DisplayText): void {
-    this.#printProgress(this.textOf(text));
+    this.#printProgress(String(text));
   }
 
   report(text: DisplayText): void {
     this.hasPrinted = true;
-    this.#print(fitTerminal(withInstalledCommand(this.textOf(text)), process.stdout));
+    this.#print(fitTerminal(withInstalledCommand(String(text)), process.stdout));
   }
 
   show(proposal: Proposal): void {
@@ -83,7 +69,7 @@ export class TerminalOperator implements RecoveryOperator {
     const facts = summary.filter((text) => !obstacles.includes(text));
     this.#unshown = isCauseCorrected
       ? { causes: [], facts: [corrected, ...facts] }
-      : { causes: causeTexts(proposal, this.servers()).map(this.textOf), facts };
+      : { causes: causeTexts(proposal), facts };
     this.#unlisted = proposal.phases;
   }
 
@@ -100,7 +86,7 @@ export class TerminalOperator implements RecoveryOperator {
       ...causes.filter(isNew).map((line) => `Cause: ${line}`),
       ...[...facts, ...notes]
         .filter((it) => !isOmitted(it))
-        .map(this.textOf)
+        .map(String)
         .filter(isNew),
     ];
     [this.#unshown, this.#unshownCheck] = [null, ''];
@@ -109,7 +95,7 @@ export class TerminalOperator implements RecoveryOperator {
 
   /** The phases are listed only once it is known that they can run. */
   takePhases(): string {
-    const lines = this.#unlisted.map(({ text }, index) => `  ${index + 1}. ${this.textOf(text)}`);
+    const lines = this.#unlisted.map(({ text }, index) => `  ${index + 1}. ${text}`);
     this.#unlisted = [];
     return lines.join('\n');
   }
@@ -135,8 +121,7 @@ export class TerminalOperator implements RecoveryOperator {
     // Without questions, each phase is printed as it begins.
     this.#printBlocks(this.takeUnshown(), this.isAutomatic ? '' : listed);
     const number = `Phase ${phases.findIndex((it) => it.name === name) + 1}/${phases.length}: `;
-    if (this.proposal !== null || !this.isAutomatic)
-      this.report(`${this.proposal ? number : ''}${this.textOf(text)}`);
+    if (this.proposal !== null || !this.isAutomatic) this.report(`${this.proposal ? number : ''}${text}`);
     for (;;) {
       const answer = this.isAutomatic
         ? 'y'
@@ -150,9 +135,13 @@ export class TerminalOperator implements RecoveryOperator {
     return this.isAutomatic || /^(?:y|yes)$/.test((await this.#ask(`${question} [y/N] `)) ?? '');
   }
 
-  async acceptLoss(id: string, choices: readonly PlanChoice[] = []): Promise<string | null> {
+  async acceptLoss(
+    id: string,
+    choices: readonly PlanChoice[] = [],
+    risks: readonly DisplayText[] = [],
+  ): Promise<string | null> {
     if (!this.#canAsk) return null;
-    this.#printBlocks(this.takeUnshown(choiceNotes(choices)), choiceTable(choices, String));
+    this.#printBlocks(this.takeUnshown([...choiceNotes(choices), ...risks]), choiceTable(choices, String));
     const question =
       choices.length === 0
         ? `To accept the above, type ${id}.`
@@ -163,7 +152,7 @@ export class TerminalOperator implements RecoveryOperator {
   async request(texts: readonly DisplayText[]): Promise<boolean> {
     if (this.#canAsk) this.#printBlocks(this.takeUnshown());
     const answer = await this.#ask(
-      `${fitTerminal(texts.map(this.textOf).join('\n'), process.stdout)}\nPress Enter when this is done, or Ctrl-C to continue later. `,
+      `${fitTerminal(texts.map(String).join('\n'), process.stdout)}\nPress Enter when this is done, or Ctrl-C to continue later. `,
     );
     return answer !== null && !answer.startsWith('n');
   }

@@ -2,29 +2,24 @@
 import type { CheckedServer, RestartCheck } from '#api/outage/restart-check.ts';
 import { escapeControls } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { withHostNames } from './server-names.ts';
 
 export const verdictText = ({ safe }: CheckedServer): string => `safe to restart: ${safe}`;
 
-/** Returns one line for each set of servers with the same sentences. A sentence may name its own server. */
+/** Returns one line for each set of servers with the same sentences. */
 function grouped(
   { servers }: RestartCheck,
   textsOf: (server: CheckedServer) => readonly DisplayText[],
 ): readonly string[] {
-  const ownName = '\0';
   const namesBySentence = new Map<string, string[]>();
   for (const server of servers)
     for (const text of textsOf(server)) {
-      const sentence = withHostNames(text, servers).replaceAll(` ${server.name} `, ` ${ownName} `);
+      const sentence = String(text);
       namesBySentence.set(sentence, [...(namesBySentence.get(sentence) ?? []), escapeControls(server.name)]);
     }
   const lines = new Map<string, string>();
   for (const [sentence, names] of namesBySentence) {
     const subject = names.length === servers.length && names.length > 1 ? 'All servers' : names.join(', ');
-    lines.set(
-      subject,
-      `${lines.get(subject) ?? `${subject}:`} ${sentence.replaceAll(ownName, names.join(', '))}`,
-    );
+    lines.set(subject, `${lines.get(subject) ?? `${subject}:`} ${sentence}`);
   }
   return [...lines.values()];
 }
@@ -42,7 +37,7 @@ export const findingsText = (check: RestartCheck, { areAccepted } = { areAccepte
 export function risksText({ risks, servers }: RestartCheck): string {
   const lines = risks.map(({ member, what }) => {
     const name = servers.find(({ id }) => id === member)?.name ?? `Server ${member}`;
-    return `  * ${member === null ? '' : `${name}: `}${withHostNames(what, servers)}`;
+    return `  * ${member === null ? '' : `${name}: `}${what}`;
   });
   return lines.length === 0 ? '' : ['Risks, most urgent first:', ...lines].join('\n');
 }

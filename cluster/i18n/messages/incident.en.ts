@@ -38,7 +38,6 @@ export const incidentMessages = defineMessages('incident', {
     'Follow the plan. It compares the data of all servers, keeps the newest, and names any loss before it changes anything.',
   applyFix: 'Apply the fix.',
   onlyServer: 'the server',
-  serverIds: { one: 'server {ids}', other: 'servers {ids}' },
   reading: 'Reading the evidence',
   comparing: 'Comparing the data',
   startingCopies: 'Copying the files and starting local servers',
@@ -195,6 +194,8 @@ export const incidentConsoleMessages = defineMessages('incidentConsole', {
     'The evidence does not show which servers are serving now, so their files may have changed. Collect again. If every server was stopped before its files were copied, state that under Decisions.',
   notInList:
     'The leader’s server list does not include {servers}. To remove a server, stop it and give it up under Decisions. To add one, give every server its line, restart the serving ones in turn with the leader last, and collect again.',
+  notInDynamicList:
+    'The leader’s server list does not include {servers}. To remove a server, stop it and give it up under Decisions. To add one, give it a list with its own line, start it, and add it with `reconfig -add` in `zkCli.sh`. The serving ones need no restart.',
   noLogs:
     'The plan stops here, because no server has a transaction log. Mount the volume of `dataLogDir` and collect again. To accept the loss of all writes after the newest snapshot, keep its history on the Data tab.',
   chooseHistory:

@@ -39,7 +39,6 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   followPlan: '请按计划操作。它会比较所有服务器的数据、保留最新的数据，并在做任何更改之前列出可能的损失。',
   applyFix: '实施修复。',
   onlyServer: '该服务器',
-  serverIds: '服务器 {ids}',
   reading: '正在读取证据',
   comparing: '正在比较数据',
   startingCopies: '正在复制文件并启动本地服务器',
@@ -175,6 +174,8 @@ export const incidentConsole: Translation<typeof incidentConsoleMessages> = {
     '证据未显示目前哪些服务器在提供服务，其文件可能已经变化。请重新收集。如果复制文件前所有服务器都已停止，请在“决定”中说明。',
   notInList:
     '领导者的服务器列表中没有{servers}。如要移除服务器，请将其停止并在“决定”中放弃。如要添加，请在每台服务器上加入它的配置行，逐台重启正在服务的服务器（领导者最后），然后重新收集。',
+  notInDynamicList:
+    '领导者的服务器列表中没有{servers}。如要移除服务器，请将其停止并在“决定”中放弃。如要添加，请为它提供包含自身配置行的列表，启动它，然后在 `zkCli.sh` 中用 `reconfig -add` 添加。正在服务的服务器无需重启。',
   noLogs:
     '没有任何服务器有事务日志，计划到此为止。请挂载 `dataLogDir` 的卷并重新收集。如要接受最新快照之后所有写入的丢失，请在“数据”标签页中保留其历史。',
   chooseHistory:

@@ -25,6 +25,11 @@ export const membershipPlanMessages = defineMessages('membershipPlan', {
     other:
       'The newest server list omits {servers}, which do not serve. Nothing shows that they were members. If they are new, add their `server.N` lines to every list, including their own, restart the members in turn, and start them. If they are retired, remove them from the sources.',
   },
+  notInDynamicList: {
+    one: 'The newest server list omits {servers}, which does not serve. Nothing shows that it was a member. If it is new, start it with a list that has its own line, and add it with `reconfig -add`. If it is retired, remove it from the sources.',
+    other:
+      'The newest server list omits {servers}, which do not serve. Nothing shows that they were members. If they are new, start each with a list that has its own line, and add it with `reconfig -add`. If they are retired, remove them from the sources.',
+  },
   notYetListed: {
     one: 'The configurations list {servers}, which does not serve, but the running members still use their old list. Restart the members in turn with the leader last, and start that server.',
     other:

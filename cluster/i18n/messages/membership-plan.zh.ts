@@ -18,6 +18,8 @@ export const membershipPlan: Translation<typeof membershipPlanMessages> = {
     '最新的服务器列表不包含未提供服务的{servers}，因此 Muster 不会改动它们。请将其从来源中移除；如果已经退役，请禁用其服务。',
   notListed:
     '最新的服务器列表不包含未提供服务的{servers}，也没有证据表明其曾是成员。如果是新服务器，请将其 `server.N` 行加入每份列表（包括它自己的列表），依次重启各成员，然后启动它。如果已经退役，请将其从来源中移除。',
+  notInDynamicList:
+    '最新的服务器列表不包含未提供服务的{servers}，也没有证据表明其曾是成员。如果是新服务器，请用包含其自身配置行的列表启动它，再用 `reconfig -add` 添加。如果已经退役，请将其从来源中移除。',
   notYetListed:
     '配置中已列出未提供服务的{servers}，但正在运行的成员仍在使用旧列表。请依次重启各成员（领导者最后），然后启动新列出的服务器。',
   servesUnlisted:

@@ -68,8 +68,8 @@ export const nextStartMessages = defineMessages('nextStart', {
     'Its Java, flags, libraries or settings have changed, and the trial server was left out. Repeat the check with it, or let `muster restart` try them on one follower first.',
   trialInconclusive:
     'The trial server does not start with the changes, but neither without them, so they are untested: {output}',
-  basisUnchanged: 'Nothing that its start reads has changed.',
-  basisNotFollowed: 'Muster cannot follow its whole start, but none of the files that it names has changed.',
+  basisUnchanged: 'The configuration and the start scripts are unchanged.',
+  basisNotFollowed: 'Muster could not read all start scripts. The files that it found are unchanged.',
   basisUnderstood: 'The changes were read. No start was tried.',
   basisTried: 'A trial server started with the changes.',
   basisWithoutPeers: 'A trial server started with the changes. Joining the peers was not tried.',

@@ -60,8 +60,8 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   trialSkipped:
     '它的 Java、参数、库或设置已更改，但本次未启动试用服务器。请带试用服务器重新检查，或让 `muster restart` 先在一台跟随者上尝试。',
   trialInconclusive: '无论是否应用这些更改，试用服务器都无法启动，因此这些更改未经测试：{output}',
-  basisUnchanged: '它启动时读取的内容均未更改。',
-  basisNotFollowed: 'Muster 无法跟踪它的整个启动过程，但其中提到的文件均未更改。',
+  basisUnchanged: '配置和启动脚本均未更改。',
+  basisNotFollowed: 'Muster 未能读取全部启动脚本。已找到的文件均未更改。',
   basisUnderstood: '已读取这些更改，但没有试验启动。',
   basisTried: '试验服务器已带着这些更改启动。',
   basisWithoutPeers: '试验服务器已带着这些更改启动，但没有试验加入其他服务器。',

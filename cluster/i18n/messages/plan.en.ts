@@ -100,6 +100,13 @@ export const planMessages = defineMessages('plan', {
   tooFewIntact: 'Too few servers are serving with intact data to repair the others while they run.',
   quorumBehind:
     'The quorum lacks transactions that another copy has, and every further write makes them harder to combine.',
+  stopWritersFirst:
+    'Before you choose the restore, stop the applications that write, and keep them stopped until the data is verified.',
+  cannotContinue:
+    'The repair needs a stop of all servers, and could not start them again. Muster therefore stops none.',
+  notInDynamicList:
+    'The leader’s server list does not include {servers}. To remove a server, stop it and add `--without ID`. To add one, give it a list with its own line, start it, and add it with `reconfig -add` in `zkCli.sh`. The serving ones need no restart.',
+  noSpareForRestart: 'Any such restart now ends the quorum, so first bring back an absent voter.',
   stopWriters:
     'Stop the applications that write, and keep them stopped until the data is verified. This plan stops all servers and collects their final files; the next one restores the service.',
   standaloneKeepsData: 'The server is standalone and starts on its own data.',
@@ -201,7 +208,7 @@ export const planMessages = defineMessages('plan', {
     'The files of {server} end at zxid {zxid}, and do not have the same transactions as those of the leader, which end at zxid {other}.',
   noSingleLeader: 'The servers do not have exactly one leader.',
   verified: 'Verified: one quorum holds everything in the earlier evidence.',
-  verifiedExcept: 'Verified: apart from that, one quorum holds everything in the earlier evidence.',
+  verifiedExcept: 'Verified: one quorum holds everything in the earlier evidence, except for the following.',
   causeRemains: 'The servers form one quorum with intact files, but a problem remains.',
   notVerified: 'Not verified.',
   givenUpRanges: 'These transactions were given up, apart from any znodes that were imported: {ranges}.',

@@ -87,6 +87,11 @@ export const plan: Translation<typeof planMessages> = {
     '这会停止自行接受写入的{servers}。其余服务器达到法定人数，继续提供服务，随后由您选择是否导入这些写入。',
   tooFewIntact: '数据完好且正在服务的服务器太少，无法在运行期间修复其余服务器。',
   quorumBehind: '法定人数缺少其他副本拥有的事务，而且每多一次写入，合并就更困难。',
+  stopWritersFirst: '选择恢复之前，请先停止执行写入的应用，并保持停止，直到数据验证完成。',
+  cannotContinue: '修复需要停止所有服务器，但之后无法重新启动它们。因此 Muster 不会停止任何服务器。',
+  notInDynamicList:
+    '领导者的服务器列表不包含{servers}。如要移除服务器，请将其停止并使用 `--without ID`。如要添加，请为它提供包含自身配置行的列表，启动它，然后在 `zkCli.sh` 中用 `reconfig -add` 添加。正在服务的服务器无需重启。',
+  noSpareForRestart: '目前任何一次这样的重启都会导致失去法定人数，因此请先恢复一台缺席的投票服务器。',
   stopWriters:
     '请停止执行写入的应用，直到数据验证完成。本计划会停止所有服务器并收集其最终文件，下一个计划将恢复服务。',
   standaloneKeepsData: '该服务器为单机模式，将使用自己的数据启动。',
@@ -167,7 +172,7 @@ export const plan: Translation<typeof planMessages> = {
   differsFromLeader: '{server}的文件截至 zxid {zxid}，与领导者的文件（截至 zxid {other}）包含的事务不同。',
   noSingleLeader: '这些服务器的领导者不是恰好一个。',
   verified: '已验证：同一个法定人数持有之前证据中的全部内容。',
-  verifiedExcept: '已验证：除此之外，同一个法定人数持有之前证据中的全部内容。',
+  verifiedExcept: '已验证：除以下内容外，同一个法定人数持有之前证据中的全部内容。',
   causeRemains: '各服务器同属一个集群并达到法定人数且文件完好，但仍存在问题。',
   notVerified: '未通过验证。',
   givenUpRanges: '已放弃以下事务（已导入的 znode 除外）：{ranges}。',

@@ -48,8 +48,8 @@ export const restartMessages = defineMessages('restart', {
   quorumUnknown:
     'The quorum would depend on servers whose state is unknown: {ids}. Check all servers together.',
   secondQuorum:
-    'Its next start has the voters {next}, while {running} are in use. Each list could form its own quorum. Add or remove one voter at a time.',
-  leaderUnlisted: 'Its server list lacks the leader, server {id}, as a voter. Restore that line.',
+    'Its next start has the voters {next}, while {running} are in use. Each list could form its own quorum. Edit the lists so that they add or remove only one voter. If the removed servers are gone for good, you can instead stop all servers, and start them with `muster recover`.',
+  leaderUnlisted: 'Its server list lacks the leader, {server}, as a voter. Restore that line.',
   listUnknown:
     'The configuration was edited after the start, and the process does not report its server list. Check that the list is unchanged.',
   pendingSetting: '`{name}` changes from {running} to {next}.',
@@ -82,6 +82,22 @@ export const restartMessages = defineMessages('restart', {
   restarted: 'Restarted {servers}.',
   noneStopped: 'No server was stopped.',
   needsConfirmation: 'To accept the reasons above, repeat the command with `--confirm {id}`.',
+  riskOfChange:
+    'If you confirm, Muster tries this on {server} first. That server may not return, or may lock clients out. Keep the previous files, so that you can undo the change.',
+  riskOfList:
+    'If the server list has changed, the first stop can end the quorum. Compare the list with its previous version first, and check that enough of its voters are running.',
+  riskOfInterruption:
+    'Clients have no service until the server returns, and may lose their sessions. Stop the applications that cannot wait before you confirm.',
+  resumeRunning: 'Restart {server}, which has not joined since an earlier restart.',
+  lastServer:
+    'Muster has not stopped {server}, the last server that is known to serve the clients of port {port}. No client has stayed connected to that port of {others}, and Muster cannot use it there.',
+  testPort:
+    'To test that port, connect one of your clients to a restarted server, or add `--connection` with a saved connection that has their credentials. To go on untested, add `--accept-losses`.',
+  testPortInConsole:
+    'To test that port, connect one of your clients to a restarted server, or save their credentials in this connection. To go on untested, accept these losses.',
+  withoutEffect: 'The following is still without effect on {servers}. {reason}',
+  ineffectiveSetting: '`{name}` is {next} in the configuration, but the new process runs with {running}.',
+  overriddenLine: 'A later line replaces `{line}` with the value {value}.',
   accept: 'Accept the reasons above, and continue?',
   notApproved: 'The restart was not approved.',
   changedMeanwhile:
@@ -90,7 +106,7 @@ export const restartMessages = defineMessages('restart', {
   sameProcess: '{server} still has its old process. Check how it is stopped and started.',
   mayBeStopped:
     '{server} may be stopped. Begin the restart again to continue, or repair it with `muster recover`.',
-  takeBack: 'To go back, undo this on {server}: {changes}',
+  takeBack: 'To go back, undo the following on {servers}.',
   interrupted: 'The restart was interrupted. It continues when you begin it again.',
   done: 'The ensemble commits.',
   leftOut: 'Left out and not serving: {servers}.',
@@ -128,7 +144,7 @@ export const restartMessages = defineMessages('restart', {
   stageRequest: 'have a request accepted',
   stageRead: 'read `/`',
   readUntested:
-    'Port {ports} is untested: Muster cannot read there, and no client has tried a restarted server. To test it, name a saved connection with the credentials.',
+    'Port {ports} is untested: Muster cannot read there, and no client has stayed connected to a restarted server. To test it, name a saved connection with the credentials.',
   onlyClientsTested:
     'Muster cannot read through port {ports}, but its clients stay connected to a restarted server.',
   restoreAccess:
@@ -138,7 +154,7 @@ export const restartMessages = defineMessages('restart', {
   lostHeap: '{server} now has a heap of {actual}, and not of {expected}.',
   olderVersion: '{server} now runs {program} {actual}, which is older than {expected}.',
   afterLoss:
-    'No further server was stopped. The next run restarts {servers} first. If this result is intended, add `--accept-losses`.',
+    'Correct the cause. The next run then restarts {servers} first. If this result is intended, add `--accept-losses`.',
   afterLossInConsole:
-    'No further server was stopped. The next restart begins with {servers}. If this result is intended, accept these losses.',
+    'Correct the cause. The next restart then begins with {servers}. If this result is intended, accept these losses.',
 });

@@ -36,8 +36,8 @@ export const restart: Translation<typeof restartMessages> = {
   noQuorum: '其他投票成员将无法构成法定人数。请先修复这些服务器，或更正服务器列表：{ids}。',
   quorumUnknown: '法定人数将取决于状态未知的服务器：{ids}。请同时检查所有服务器。',
   secondQuorum:
-    '它下次启动的投票成员为 {next}，而正在使用的是 {running}。两个列表可能各自形成法定人数。请每次只增删一个投票成员。',
-  leaderUnlisted: '它的服务器列表没有把领导者（服务器 {id}）列为投票成员。请恢复该行。',
+    '它下次启动的投票成员为 {next}，而正在使用的是 {running}。两个列表可能各自形成法定人数。请修改列表，使其每次只增删一个投票成员。如果被移除的服务器已永久下线，也可以停止所有服务器，再用 `muster recover` 启动它们。',
+  leaderUnlisted: '它的服务器列表没有把领导者（{server}）列为投票成员。请恢复该行。',
   listUnknown: '配置在启动后被修改过，而进程未报告其服务器列表。请确认列表没有变化。',
   pendingSetting: '`{name}` 将从 {running} 变为 {next}。',
   pendingFiles: '启动后被修改：{files}。',
@@ -68,13 +68,29 @@ export const restart: Translation<typeof restartMessages> = {
   restarted: '已重启 {servers}。',
   noneStopped: '没有停止任何服务器。',
   needsConfirmation: '如接受上述原因，请加上 `--confirm {id}` 重新运行该命令。',
+  riskOfChange:
+    '如果确认，Muster 会先在{server}上尝试。该服务器可能无法恢复，或使客户端无法接入。请保留之前的文件，以便撤销更改。',
+  riskOfList:
+    '如果服务器列表已更改，第一次停止就可能导致失去法定人数。请先将列表与之前的版本比较，并确认其中有足够的投票成员在运行。',
+  riskOfInterruption:
+    '在该服务器恢复之前，客户端将得不到服务，并可能丢失会话。请在确认之前停止无法等待的应用。',
+  resumeRunning: '重启{server}，它在上一次重启后一直未加入集群。',
+  lastServer:
+    'Muster 没有停止{server}，因为它是已知能为端口 {port} 的客户端提供服务的最后一台服务器。没有客户端与{others}的该端口保持连接，Muster 也无法使用它。',
+  testPort:
+    '如需测试该端口，请让一个客户端连接到已重启的服务器，或用 `--connection` 指定带有其凭据的已保存连接。如需不经测试而继续，请加上 `--accept-losses`。',
+  testPortInConsole:
+    '如需测试该端口，请让一个客户端连接到已重启的服务器，或将其凭据保存到此连接中。如需不经测试而继续，请接受这些损失。',
+  withoutEffect: '以下内容在{servers}上仍未生效。{reason}',
+  ineffectiveSetting: '配置中的 `{name}` 为 {next}，但新进程使用的是 {running}。',
+  overriddenLine: '后面的一行将 `{line}` 的值替换为 {value}。',
   accept: '是否接受上述原因并继续？',
   notApproved: '重启未获批准。',
   changedMeanwhile: '批准之后，某台服务器的设置发生了变化。请重新发起重启以便复核。',
   noCommit: '{server} 上的新会话未被提交。{reason}',
   sameProcess: '{server} 仍是原来的进程。请检查它的停止和启动方式。',
   mayBeStopped: '{server} 可能处于停止状态。请重新发起重启以继续，或用 `muster recover` 修复。',
-  takeBack: '如需回退，请在 {server} 上撤回：{changes}',
+  takeBack: '如需回退，请在{servers}上撤销以下更改。',
   interrupted: '重启已中断。再次发起时将继续。',
   done: '集群可以提交。',
   leftOut: '已跳过且未提供服务：{servers}。',
@@ -111,15 +127,13 @@ export const restart: Translation<typeof restartMessages> = {
   stageRequest: '使请求被接受',
   stageRead: '读取 `/`',
   readUntested:
-    '端口 {ports} 未经测试：Muster 无法通过它读取，也没有客户端尝试过已重启的服务器。如需测试，请指定带有凭据的已保存连接。',
+    '端口 {ports} 未经测试：Muster 无法通过它读取，也没有客户端与已重启的服务器保持连接。如需测试，请指定带有凭据的已保存连接。',
   onlyClientsTested: 'Muster 无法通过端口 {ports} 读取，但该端口的客户端与已重启的服务器保持着连接。',
   restoreAccess: '重启应用了一项使这些客户端无法访问的更改。请在每台服务器上撤销它，并重启上述服务器。',
   lostFlag: '{server} 现在运行时没有参数 `{flag}`。',
   lostSecurity: '由于参数 `{flag}` 已更改，{server} 现在可能接纳之前被拒绝的客户端。',
   lostHeap: '{server} 现在的堆为 {actual}，而不是 {expected}。',
   olderVersion: '{server} 现在运行 {program} {actual}，比 {expected} 更旧。',
-  afterLoss:
-    '没有再停止其他服务器。下一次运行会先重启 {servers}。如果这个结果是有意的，请加上 `--accept-losses`。',
-  afterLossInConsole:
-    '没有再停止其他服务器。下一次重启会从 {servers} 开始。如果这个结果是有意的，请接受这些损失。',
+  afterLoss: '请先纠正原因。下一次运行会先重启{servers}。如果这个结果是有意的，请加上 `--accept-losses`。',
+  afterLossInConsole: '请先纠正原因。下一次重启会从{servers}开始。如果这个结果是有意的，请接受这些损失。',
 };

@@ -8,6 +8,15 @@ export const runnerMessages = defineMessages('runner', {
   waitingToServe: 'Waiting for {server} to serve ({seconds} of {limit} s)',
   waitingForResponse: 'Waiting for {server} to respond ({seconds} of {limit} s)',
   synchronizing: 'Waiting for {server} to synchronize with the leader ({seconds} s)',
+  serviceStopped: {
+    one: 'The service is down, because {servers} has stopped serving too. If it does not return, it needs `muster recover`.',
+    other:
+      'The service is down, because {servers} have stopped serving too. If it does not return, it needs `muster recover`.',
+  },
+  serviceStillStopped: {
+    one: 'Muster has ended its wait, because {servers} is no longer serving either.',
+    other: 'Muster has ended its wait, because {servers} are no longer serving either.',
+  },
   waitExpired: 'After {seconds} s, {server} is still not serving.',
   keepsFailing: 'After {seconds} s, {server} runs, but has not joined.',
   transferRepeated: 'After {seconds} s, the transfer of a snapshot to {server} has begun a second time.',

@@ -9,6 +9,9 @@ export const runner: Translation<typeof runnerMessages> & ErrorTranslation<typeo
   waitingToServe: '正在等待{server}提供服务（{seconds}/{limit} 秒）',
   waitingForResponse: '正在等待{server}响应（{seconds}/{limit} 秒）',
   synchronizing: '正在等待{server}与领导者同步（{seconds} 秒）',
+  serviceStopped:
+    '服务已中断，因为{servers}也已停止提供服务。如果服务没有恢复，则需要运行 `muster recover`。',
+  serviceStillStopped: 'Muster 已结束等待，因为{servers}也不再提供服务。',
   waitExpired: '{seconds} 秒后，{server}仍未提供服务。',
   keepsFailing: '{seconds} 秒后，{server} 仍在运行，但没有加入。',
   transferRepeated: '{seconds} 秒后，向 {server} 传输快照已第二次开始。',

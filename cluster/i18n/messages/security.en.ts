@@ -3,9 +3,9 @@ import { defineMessages } from '../message.ts';
 
 export const securityMessages = defineMessages('security', {
   skippedStage:
-    'With `{next}`, it cannot connect to server {id}, whose process is in another stage of quorum {protocol}. Undo the change, or first restart every server with `{step}`.',
+    'With `{next}`, it cannot connect to {server}, whose process is in another stage of quorum {protocol}. Undo the change, or first restart every server with `{step}`.',
   stageUnknown:
-    'The configuration of server {id} was edited, and its log no longer shows the stage of quorum {protocol} in its process. Check that it works with `{next}`.',
+    'The configuration of {server} was edited, and its log no longer shows the stage of quorum {protocol} in its process. Check that it works with `{next}`.',
   missingStore: 'TLS needs a key store, but the next start has none. Set `{name}`.',
   unusableStore:
     'ZooKeeper cannot load {file}. Check that it is readable and has a certificate, and check its type and password. A PEM key must be an RSA or EC key in PKCS #8.',
@@ -17,15 +17,15 @@ export const securityMessages = defineMessages('security', {
   wrongUsage:
     'The certificate in {file} is not valid for this use. Issue one that allows digitalSignature, {usages}.',
   untrusted:
-    'The trust store {file} of server {verifier} does not trust the certificate of server {presenter}, whose issuer is {issuer}. Use a trusted authority, or first add this one to every trust store and restart the servers.',
+    'The trust store {file} of {verifying} does not trust the certificate of {presenting}, whose issuer is {issuer}. Use a trusted authority, or first add this one to every trust store and restart the servers.',
   wrongNames:
-    'The certificate in {file} of server {id} has none of its host names: {names}. Issue one with those subject alternative names.',
+    'The certificate in {file} of {server} has none of its host names: {names}. Issue one with those subject alternative names.',
   namesUnknown:
-    'The certificate in {file} of server {id} may fail the verification of host names. Check that it has these subject alternative names: {names}.',
+    'The certificate in {file} of {server} may fail the verification of host names. Check that it has these subject alternative names: {names}.',
   storesUnknown:
-    'Muster could not compare the certificate of server {presenter} with the trust store of server {verifier}. Check both stores.',
+    'Muster could not compare the certificate of {presenting} with the trust store of {verifying}. Check both stores.',
   peerFileChanged:
-    '{file} changed on server {id} after its start, so Muster cannot tell which credentials that process uses. Check that the old and the new ones accept each other.',
+    '{file} changed on {server} after its start, so Muster cannot tell which credentials that process uses. Check that the old and the new ones accept each other.',
   changedKeyStore:
     'The key store {subject} has changed. A client that does not trust the new certificate, or that uses a host name which it lacks, could no longer connect. Check its authority and its names.',
   changedTrustStore:
@@ -43,12 +43,12 @@ export const securityMessages = defineMessages('security', {
   unusableKeyTab: 'The keytab {file} is missing or unreadable. Restore it.',
   otherModule: 'Muster can test only digest logins, and {file} is used for another kind. Check that login.',
   wrongLogin:
-    'The JAAS file of server {verifier} does not accept the user and password of server {presenter}. Correct them. To replace a login, first add a second user to every server and restart them.',
+    'The JAAS file of {verifying} does not accept the user and password of {presenting}. Correct them. To replace a login, first add a second user to every server and restart them.',
   loginUnknown:
-    'Muster could not compare the SASL login of server {presenter} with the JAAS file of server {verifier}. Check both files.',
+    'Muster could not compare the SASL login of {presenting} with the JAAS file of {verifying}. Check both files.',
   needsMultiAddress: 'A server line has several addresses. Set `multiAddress.enabled=true`.',
   multiAddressTooEarly:
-    'Server {id} runs a release before 3.6. Upgrade it before you set `multiAddress.enabled`.',
+    '{server} runs a release before 3.6. Upgrade it before you set `multiAddress.enabled`.',
   membershipDefect:
     'On release {version}, a rolling change of the voters can leave a leader that cannot commit (ZOOKEEPER-3829). Restore the server list and stop any new server, and first upgrade to 3.5.9, 3.6.2 or later.',
   reconfiguredList:

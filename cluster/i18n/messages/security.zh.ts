@@ -4,9 +4,9 @@ import type { securityMessages } from './security.en.ts';
 
 export const security: Translation<typeof securityMessages> = {
   skippedStage:
-    '使用 `{next}` 时，它无法连接服务器 {id}，因为后者的进程处于服务器间 {protocol} 的另一个阶段。请撤销此更改，或先用 `{step}` 重启每台服务器。',
+    '使用 `{next}` 时，它无法连接{server}，因为后者的进程处于服务器间 {protocol} 的另一个阶段。请撤销此更改，或先用 `{step}` 重启每台服务器。',
   stageUnknown:
-    '服务器 {id} 的配置已被修改，而它的日志已不再显示其进程处于服务器间 {protocol} 的哪个阶段。请确认它能与 `{next}` 配合工作。',
+    '{server}的配置已被修改，而它的日志已不再显示其进程处于服务器间 {protocol} 的哪个阶段。请确认它能与 `{next}` 配合工作。',
   missingStore: 'TLS 需要密钥库，但下次启动没有密钥库。请设置 `{name}`。',
   unusableStore:
     'ZooKeeper 无法加载 {file}。请确认它可读且含有证书，并检查其类型和密码。PEM 密钥必须是 PKCS #8 格式的 RSA 或 EC 密钥。',
@@ -17,15 +17,12 @@ export const security: Translation<typeof securityMessages> = {
   wrongKey: '{file} 中的密钥与第一张证书不匹配。请安装相互匹配的密钥和证书。',
   wrongUsage: '{file} 中的证书不能用于此用途。请签发允许 digitalSignature, {usages} 的证书。',
   untrusted:
-    '服务器 {verifier} 的信任库 {file} 不信任服务器 {presenter} 的证书，其颁发者为 {issuer}。请使用受信任的颁发机构，或先将该机构加入每个信任库并重启各服务器。',
-  wrongNames:
-    '服务器 {id} 的 {file} 中的证书不含它的任何主机名：{names}。请签发含有这些使用者可选名称的证书。',
-  namesUnknown:
-    '服务器 {id} 的 {file} 中的证书可能无法通过主机名验证。请确认它含有这些使用者可选名称：{names}。',
-  storesUnknown:
-    'Muster 无法将服务器 {presenter} 的证书与服务器 {verifier} 的信任库进行比较。请检查这两个库。',
+    '{verifying}的信任库 {file} 不信任{presenting}的证书，其颁发者为 {issuer}。请使用受信任的颁发机构，或先将该机构加入每个信任库并重启各服务器。',
+  wrongNames: '{server}的 {file} 中的证书不含它的任何主机名：{names}。请签发含有这些使用者可选名称的证书。',
+  namesUnknown: '{server}的 {file} 中的证书可能无法通过主机名验证。请确认它含有这些使用者可选名称：{names}。',
+  storesUnknown: 'Muster 无法将{presenting}的证书与{verifying}的信任库进行比较。请检查这两个库。',
   peerFileChanged:
-    '服务器 {id} 上的 {file} 在启动后发生了变化，因此 Muster 无法判断该进程使用哪些凭据。请确认新旧凭据能相互接受。',
+    '{server}上的 {file} 在启动后发生了变化，因此 Muster 无法判断该进程使用哪些凭据。请确认新旧凭据能相互接受。',
   changedKeyStore:
     '密钥库 {subject} 已更改。不信任新证书的客户端，或使用该证书所缺主机名的客户端，可能无法再连接。请检查证书的颁发机构和名称。',
   changedTrustStore:
@@ -42,11 +39,10 @@ export const security: Translation<typeof securityMessages> = {
   unusableKeyTab: 'keytab 文件 {file} 不存在或不可读。请恢复它。',
   otherModule: 'Muster 只能测试摘要登录，而 {file} 用于另一种登录。请检查该登录。',
   wrongLogin:
-    '服务器 {verifier} 的 JAAS 文件不接受服务器 {presenter} 的用户名和密码。请更正。如需更换登录凭据，请先在每台服务器上添加第二个用户并重启。',
-  loginUnknown:
-    'Muster 无法将服务器 {presenter} 的 SASL 登录与服务器 {verifier} 的 JAAS 文件进行比较。请检查这两个文件。',
+    '{verifying}的 JAAS 文件不接受{presenting}的用户名和密码。请更正。如需更换登录凭据，请先在每台服务器上添加第二个用户并重启。',
+  loginUnknown: 'Muster 无法将{presenting}的 SASL 登录与{verifying}的 JAAS 文件进行比较。请检查这两个文件。',
   needsMultiAddress: '某个服务器行含有多个地址。请设置 `multiAddress.enabled=true`。',
-  multiAddressTooEarly: '服务器 {id} 运行的版本早于 3.6。请先升级它，再设置 `multiAddress.enabled`。',
+  multiAddressTooEarly: '{server}运行的版本早于 3.6。请先升级它，再设置 `multiAddress.enabled`。',
   membershipDefect:
     '在 {version} 版本上，滚动更改投票成员可能产生无法提交的领导者（ZOOKEEPER-3829）。请恢复服务器列表并停止新增的服务器，先升级到 3.5.9、3.6.2 或更高版本。',
   reconfiguredList:

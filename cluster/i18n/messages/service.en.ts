@@ -8,6 +8,7 @@ export const serviceMessages = defineMessages('service', {
   stalled: 'The service does not commit, although {serving} of {total} servers report a role.',
   split: 'The service is split: {leaders} servers each accept writes.',
   down: 'The service is down: no quorum is serving.',
+  lockedOut: 'Clients are locked out of {servers}.',
   unknown: 'Muster does not know whether the service is up.',
   lastSeen: 'At the last observation: {state}',
   unchanged: 'Nothing was changed.',

@@ -9,6 +9,7 @@ export const service: Translation<typeof serviceMessages> = {
   stalled: '虽然 {total} 台服务器中有 {serving} 台报告了角色，但服务无法提交。',
   split: '服务已分裂：{leaders} 台服务器各自接受写入。',
   down: '服务已中断：没有法定人数在提供服务。',
+  lockedOut: '客户端无法接入{servers}。',
   unknown: 'Muster 不知道服务是否正常运行。',
   lastSeen: '最后一次观察时：{state}',
   unchanged: '没有做任何更改。',

@@ -2,7 +2,8 @@
 import { useId, useState } from 'react';
 import type { IncidentPlan } from '#api/outage/incidents.ts';
 import { deploymentNames, isListId, type PlanChoice, supervisorNames } from '#api/outage/repair-plan.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { serverLabel } from '#features/production/outage/diagnosis/report/server-rows.ts';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
@@ -118,12 +119,13 @@ export function Decisions({ incident, plan }: DecisionProps) {
   const t = useTranslate();
   const { navigate } = useOperations();
   const { decide, state, isBusy } = useDecision(incident);
+  const localize = useLocalize();
   const { servers, hasDataFiles } = incident.progress;
   const { without = [], deployment, supervisor, stopped = false } = incident.choices;
   const isStuck = plan.kind === 'blocked' && plan.confirm === null && !plan.needsHistory;
-  const candidates = servers.flatMap(({ id, hasData }) =>
+  const candidates = servers.flatMap(({ id, label, hasData }) =>
     id !== null && servers.length > 1 && (without.includes(id) || (hasDataFiles && (!hasData || isStuck)))
-      ? id
+      ? { id, server: localize(serverLabel({ id, label })) }
       : [],
   );
   const asksDeployment = plan.needsDeployment || (deployment ?? supervisor) !== undefined;
@@ -149,10 +151,10 @@ export function Decisions({ incident, plan }: DecisionProps) {
             onChange={(checked) => decide({ stopped: checked })}
           />
         )}
-        {candidates.map((id) => (
+        {candidates.map(({ id, server }) => (
           <Checkbox
             key={id}
-            label={t('incident.giveUp', { id })}
+            label={t('incident.giveUp', { server })}
             checked={without.includes(id)}
             onChange={(checked) =>
               decide({ without: checked ? [...without, id] : without.filter((it) => it !== id) })

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { type IncidentPhase, type IncidentView, placeholderValue } from '#api/outage/incidents.ts';
 import { stepOutcome } from '#features/production/outage/diagnosis/report/labels.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { Switch } from '#renderer/ui/switch.tsx';
 import { CommandError } from '../commands/command-error.tsx';
@@ -16,6 +16,7 @@ import type { IncidentProps } from './use-incident.ts';
 
 export function PhaseCommands({ incident, phase }: IncidentProps & { readonly phase: IncidentPhase }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const host = useHost();
   const { id, progress } = incident;
   const { send, state } = useCommand('incident.fill');
@@ -47,13 +48,13 @@ export function PhaseCommands({ incident, phase }: IncidentProps & { readonly ph
   return (
     <section aria-label={t('incident.commands')} className="my-2">
       <div className="mb-2 grid gap-2 empty:hidden @xl:grid-cols-3">
-        {placeholdersOf(steps).map(({ key, name, member }) => {
+        {placeholdersOf(steps).map(({ key, name, server }) => {
           const value = typed[key] ?? incident.values[key] ?? '';
           const label = t(placeholderLabels[name]);
           return (
             <Field
               key={key}
-              label={member === null ? label : t('incident.valueOf', { label, id: member })}
+              label={server === null ? label : t('incident.valueOf', { label, server: localize(server) })}
               error={placeholderValue.test(value) ? null : t('incident.valueInvalid')}
               control={(ids) => (
                 <TextInput

@@ -1,7 +1,9 @@
 /** Finds and fills the words in capitals that stand for what the evidence does not show. */
+
 import type { IncidentView } from '#api/outage/incidents.ts';
 import type { PlanStep } from '#api/outage/repair-plan.ts';
 import { shellQuote, withCommand } from '#base/command-text.ts';
+import { serverLabel } from '#features/production/outage/diagnosis/report/server-rows.ts';
 
 export const placeholderLabels = {
   HOST: 'incident.valueHost',
@@ -22,7 +24,7 @@ export function placeholdersOf(steps: readonly PlanStep[]) {
     (step.command?.match(pattern) ?? []).map((name) => ({
       key: keyOf(name, step),
       name: name as keyof typeof placeholderLabels,
-      member: step.member,
+      server: step.member === null ? null : serverLabel({ id: step.member, label: step.server }),
     })),
   );
   return [...new Map(all.map((it) => [it.key, it])).values()];

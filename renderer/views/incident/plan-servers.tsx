@@ -2,8 +2,7 @@
 
 import type { IncidentServer } from '#api/outage/incidents.ts';
 import type { RemoteServerStatus } from '#api/remote/remote-status.ts';
-import { serverLabel, serverRows } from '#features/production/outage/diagnosis/report/server-rows.ts';
-import { asTitle } from '#i18n/message.ts';
+import { serverRows, serverTitle } from '#features/production/outage/diagnosis/report/server-rows.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
@@ -56,7 +55,7 @@ export function ServerStates({ incident }: IncidentProps) {
           return (
             <li key={position} className="flex flex-wrap items-center gap-x-2">
               <span className="mr-auto font-medium break-all">
-                <ServerText text={asTitle(serverLabel(server))} />
+                <ServerText text={serverTitle(server)} />
               </span>
               {live === undefined && <span className="text-xs text-ink-3">{t('incident.lastKnown')}</span>}
               <Tag tone={live ? serverTone(live) : tone}>{live ? formatState(live) : t(label)}</Tag>

@@ -4,8 +4,8 @@ import { FlaskConical, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { IncidentProgress, IncidentView } from '#api/outage/incidents.ts';
 import type { RehearsalView } from '#api/outage/rehearsal.ts';
-import { serverLabel } from '#features/production/outage/diagnosis/report/server-rows.ts';
-import { asTitle, joinText } from '#i18n/message.ts';
+import { serverTitle } from '#features/production/outage/diagnosis/report/server-rows.ts';
+import { joinText } from '#i18n/message.ts';
 import { diagnosisReportMessages } from '#i18n/messages/diagnosis-report.en.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
@@ -93,6 +93,12 @@ export function RehearsalTab({ incident }: IncidentProps) {
             <p className="text-ink-2">
               {t(isRunning || address !== null ? 'rehearsal.introduction' : 'rehearsal.ended')}
             </p>
+            {address !== null &&
+              copies?.warnings?.map((text) => (
+                <Banner key={String(text)} tone="warn">
+                  <ServerText text={text} />
+                </Banner>
+              ))}
             {address !== null && (
               <Button onClick={() => visitConsole(address, entryRoutes.znodes)}>
                 {t('incident.openCopies')}
@@ -124,7 +130,7 @@ function Kept({
   if (check === null) return null;
   const labelOf = (member: number) => {
     const id = copies?.servers.find((it) => it.member === member)?.originalId ?? member;
-    return serverLabel(servers.find((it) => it.id === id) ?? { id });
+    return serverTitle(servers.find((it) => it.id === id) ?? { id });
   };
   return (
     <Panel title={t('incident.kept')}>
@@ -132,7 +138,7 @@ function Kept({
         <CheckResult
           {...check}
           isComplete={check.isComplete && !plan?.loss.length}
-          nameMembers={(members) => localize(asTitle(joinText(members.map(labelOf), ', ')))}
+          nameMembers={(members) => localize(joinText(members.map(labelOf), ', '))}
         />
       </div>
     </Panel>

@@ -19,7 +19,10 @@ interface Guard extends Pick<LiveChecks, 'probeAccess'> {
 }
 
 /** Returns the first loss on these serving members that nobody has accepted. */
-export async function findAccessLoss(serving: readonly Member[], guard: Guard): Promise<Loss | undefined> {
+export async function findAccessLoss(
+  serving: readonly Member[],
+  guard: Guard,
+): Promise<(Loss & { readonly member: Member }) | undefined> {
   const { incident, confirmed, probeAccess } = guard;
   for (const member of serving) {
     const { [member.site.name]: before, ...accessBefore } = incident.state.accessBefore;
@@ -27,7 +30,7 @@ export async function findAccessLoss(serving: readonly Member[], guard: Guard): 
     const lost = await findLostAccess(member.site.name, before, () => probeAccess(member));
     const id = shortId('access', ...lost.map(({ key }) => key));
     if (lost.length > 0 && !confirmed.includes(id))
-      return { id, texts: lost.map(({ text }) => text), ranges: [] };
+      return { id, texts: lost.map(({ text }) => text), ranges: [], member };
     incident.update({ accessBefore });
   }
   return undefined;
@@ -46,10 +49,10 @@ export async function guardStop(member: Member, restarted: readonly Member[], gu
 }
 
 /** Replaces the plan with the question about that loss. */
-export function blockedByAccess(examined: Examination, lost: Loss): Examination {
+export function blockedByAccess(examined: Examination, { id, texts, ranges }: Loss): Examination {
   const { context, diagnosis } = examined;
   const { givenUp, confirmed } = context;
-  const loss = { ...lost, remedy: restartMessages.restoreAccess };
+  const loss = { id, texts, ranges, remedy: restartMessages.restoreAccess };
   const question = { decision: 'confirmAccess', loss, confirm: loss.id, givenUp, confirmed } as const;
   const repair = { ...withoutRepair('blocked', context), ...question };
   return {

@@ -4,6 +4,7 @@ import type { ServiceReport } from '#api/outage/service-report.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hex } from '#base/ids.ts';
 import { serviceMessages as messages } from '#i18n/messages/service.en.ts';
+import { memberNames } from '../repair-plan/names.ts';
 import { missingFrom } from '../repair-plan/predicates.ts';
 import type { DataFiles, RepairSituation } from '../repair-plan/situation.ts';
 
@@ -24,6 +25,6 @@ export function compareWithCopies({ members, earlier, unproven }: RepairSituatio
     const hosts = origin?.isFromOtherHosts ? messages.otherHosts({ hosts: named }) : origin ? named : '';
     return { name: basename(paths[0] ?? ''), ...sizeOf(copy), hosts };
   });
-  const hosts = members.map(({ site }) => site.name).join(', ');
+  const hosts = memberNames(members);
   return [...copies, { name: messages.serversRow, ...sizeOf(own), hosts }];
 }

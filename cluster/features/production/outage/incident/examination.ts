@@ -35,7 +35,7 @@ export const diagnosisFile = (folder: string, collection: string): string =>
 
 /** `given` takes precedence over the saved choices. */
 export function decisionsOf(incident: Incident, given: Choices): Choices {
-  const { confirmed, givenUp, appliedSurvivor, approvedRoles, choices } = incident.state;
+  const { confirmed, givenUp, appliedSurvivor, approvedRoles, choices, stoppedByMuster } = incident.state;
   const survivor = given.survivor ?? choices.survivor;
   return {
     deployment: choices.deployment,
@@ -44,6 +44,7 @@ export function decisionsOf(incident: Incident, given: Choices): Choices {
     ...(localEnsembleOf(incident.state.sources) && { isOneEnsemble: true }),
     ...given,
     givenUp,
+    stoppedByMuster,
     ownRepairId: repairIdOf(incident.folder),
     approvedRoles,
     without: given.without ?? choices.without,

@@ -22,7 +22,7 @@ it('asks only for the restarts once every configuration lists a new server', asy
   const { isVerified, verification } = await diagnoseAt(folder, folder, { verify: [folder] });
   expect([isVerified, String(verification)]).toEqual([
     false,
-    expect.stringMatching(/^The configurations list server 3 .* Restart the members/),
+    expect.stringMatching(/a problem remains\. The configurations list zk-3.* Restart the members/),
   ]);
 });
 
@@ -34,7 +34,7 @@ it.each<[string, string, Server, readonly string[], number[]?]>([
   ['was removed by a reconfiguration', 'verified', { files: late }, ['reconfigEnabled=true', ...two]],
   ['is left out', 'verified', {}, two, [3]],
 ])(
-  'begins with a stopped server outside the list that %s, and is %s',
+  'names a stopped server outside the list that %s directly after the verdict, which is %s',
   async (_, expected, third, lines, without) => {
     const folder = writeEvidence({
       ...collected([{ files: late, mode: 'follower' }, { files: late, mode: 'leader' }, third]),
@@ -52,7 +52,7 @@ it.each<[string, string, Server, readonly string[], number[]?]>([
     );
     const text = texts.join(' ');
     expect(text).toMatch(
-      /^The newest server list omits server 3 \(zk-3\), which does not serve.*Every serving member would/,
+      /^[^.]*\. The newest server list omits zk-3, which does not serve.*Every serving member would/,
     );
     expect([outcome, text.includes('Verified'), text.includes('add its `server.N` line')]).toEqual([
       expected,

@@ -155,7 +155,9 @@ export async function finalVerdict(
     context.faults.every(
       ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
     );
-  if (hasCause) return { outcome: hasChanges && concernsOnlyClients ? 'verified' : 'waiting', texts };
+  if (hasCause && !(hasChanges && concernsOnlyClients))
+    return { outcome: 'waiting', texts, ...(advice.length + unreachable.length === 0 && { restart: [] }) };
+  if (hasCause) return { outcome: 'verified', texts };
   const foundNothing = !hasChanges && !isCompared;
   return { outcome: 'verified', texts: [...texts, ...(foundNothing ? stepsWithoutFault(examined) : [])] };
 }

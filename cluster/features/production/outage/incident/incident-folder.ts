@@ -38,6 +38,8 @@ export const processFacts = z
     /** Another server can reach its client port. */
     isReachable: z.boolean(),
     access: clientAccess,
+    /** The names of the settings that the restart should change. */
+    editedSettings: z.array(z.string()),
   })
   .partial();
 const baseline = z.object({
@@ -75,6 +77,8 @@ const incidentState = baseline.extend({
   temporarySettings: z.record(z.string(), texts).default({}),
   /** What clients could do on each server that a recovery has stopped, until they can do it again. */
   accessBefore: z.record(z.string(), clientAccess).default({}),
+  /** The servers that the repair has stopped, and has not started since. */
+  stoppedByMuster: texts,
   /** What a person was last asked to do. The next run assumes that it is done. */
   requested: texts,
   /** A person was asked for the login that an import needs. The next run continues with or without it. */
@@ -90,7 +94,13 @@ const incidentState = baseline.extend({
       /** The choice of servers to which `done` belongs. It is absent for all servers. */
       selection: z.string().optional(),
       /** The server whose new process has ended the restart, and the keys of what it has lost. */
-      loss: z.object({ name: z.string(), keys: texts }).optional(),
+      loss: z.object({ name: z.string(), keys: texts, lockedOut: z.array(z.string()).optional() }).optional(),
+      /** The keys of the client ports for whose sake the last run has left a server running. */
+      untested: z.array(z.string()).optional(),
+      /** The doubts and changes that a person has confirmed. A run that continues with fewer keeps this id. */
+      confirmed: z.object({ id: z.string(), subjects: texts }).optional(),
+      /** The servers that had a change of unknown effect when a run was approved. */
+      inDoubt: z.array(z.string()).optional(),
       acceptedLosses: z.array(z.string()).optional(),
       clients: formerClients.optional(),
       /** The pending changes that each stopped server had, for a later run. */

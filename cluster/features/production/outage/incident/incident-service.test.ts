@@ -257,11 +257,11 @@ it('keeps the completed phases, the stopped servers and the files to clean up af
   const { earlierPhases } = view.progress;
   expect(earlierPhases.map(({ name, state }) => `${name} ${state}`).join()).toBe('stop ticked,repair ticked');
   expect(earlierPhases.flatMap(({ steps }) => steps.flatMap(({ command }) => command ?? []))).toEqual([]);
-  expect(String(earlierPhases[0]?.text)).toContain('Stop server 1 (zk-1), server 2 (zk-2), server 3 (zk-3).');
+  expect(String(earlierPhases[0]?.text)).toContain('Stop zk-1, zk-2, zk-3.');
   const latest = await send('incident.diagnosis', { id, collection: 'files', revision: 0 });
   expect(
     diagnosisMarkdown(latest, { language: 'en', replaceHosts: false, incident: { ...view, latest } }),
-  ).toMatch(/Old data on server 1.*server 3.*`\/var\/lib\/zookeeper`/);
+  ).toMatch(/Old data on zk-1.*zk-3.*`\/var\/lib\/zookeeper`/);
 });
 
 it.each([

@@ -19,7 +19,6 @@ import { Incident } from './incident-folder.ts';
 import type { IncidentRuns } from './incident-runs.ts';
 import { localEnsembleOf } from './local-ensemble.ts';
 import { readDerived } from './progress.ts';
-import { withServerNames } from './server-names.ts';
 import { rehearsalFile, rehearsalProgress } from './start-rehearsal.ts';
 
 const listedMax = 200;
@@ -106,8 +105,8 @@ export function viewOf(
   const { folder, state, progress } = incident;
   const run = runs.runOf(folder) ? 'here' : isFolderLocked(folder) ? 'elsewhere' : 'none';
   const { isRunning = false, address = null } = runs.rehearsalOf(folder) ?? {};
-  const rehearsed = withServerNames(withoutCommands(rehearsalProgress(folder).value), progress.value.servers);
-  const real = withServerNames(progress.value, progress.value.servers);
+  const rehearsed = withoutCommands(rehearsalProgress(folder).value);
+  const real = progress.value;
   return {
     ...summaryOf(incident, saved),
     folder,

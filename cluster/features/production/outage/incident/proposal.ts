@@ -40,11 +40,11 @@ export function requestsOf(
             (step.command === null || step.user !== undefined) &&
             !isAutomatic(step, fault, hostOf(member, hosts))),
       )
-      .map(({ text, isForAll }) => ({ text, name: isForAll ? undefined : member?.site.name }));
+      .map(({ text, isForAll }) => ({ text, member: isForAll ? undefined : member }));
   });
   const requests = [...new Map(steps.map(({ text }) => [String(text), text]))].map(([key, text]) => {
-    const names = [...new Set(steps.flatMap((it) => (String(it.text) === key ? (it.name ?? []) : [])))];
-    return concatText`${planMessages.onServer({ server: names.join(', ') || planMessages.eachServer })}: ${text}`;
+    const members = [...new Set(steps.flatMap((it) => (String(it.text) === key ? (it.member ?? []) : [])))];
+    return concatText`${planMessages.onServer({ server: memberNames(members) || planMessages.eachServer })}: ${text}`;
   });
   return [...requests, ...spaceRequests(actions)];
 }

@@ -182,7 +182,7 @@ it('changes nothing if a server was not named, or cannot be handled', async () =
   });
   expect(await run({}, { hosts: hosts.map((host) => ({ ...host, refusal: 'No volume.' })) })).toEqual({
     summary: 'blocked',
-    text: 'These servers remain stopped: server 3 (zk-3). No volume.',
+    text: 'These servers remain stopped: zk-3. No volume.',
   });
 });
 
@@ -209,7 +209,7 @@ it('asks for space before it changes anything, if the first start needs it', asy
   const full = { zxid: 9, isDiskFull: true, hasNoSpace: true };
   expect(await outage([{ zxid: 9 }, full, full]).run()).toEqual({
     summary: 'waiting',
-    text: expect.stringMatching(/Enlarge the data volume of server 2.*server 3/),
+    text: expect.stringMatching(/Enlarge the data volume of zk-2.*zk-3/),
   });
   const running = { ...full, state: 'running' } as const;
   const approve = async () => false;
@@ -544,10 +544,10 @@ it('restarts a follower that does not commit', async () => {
 });
 
 it.each([
-  [{ omitted: [sampleMember(4)] }, /zk-4.*Verified: apart from that/],
+  [{ omitted: [sampleMember(4)] }, /Verified.*except for the following.*zk-4/],
   [
     { earlier: { copies: [], discrepancies: [] }, givenUp: [{ from: 5, to: 6 }] },
-    /0x5-0x6.*Verified: apart from that/,
+    /^Verified.*except for the following.*0x5-0x6/,
   ],
 ])('names in its verdict what was given up (%#)', async (changes, verdict) => {
   const { run, examining } = outage([...quorum, follower]);
@@ -710,7 +710,7 @@ describe('a server that has not loaded its files', () => {
     ).toEqual({
       summary: 'failed',
       text: expect.stringMatching(
-        /5 znodes at zxid 0x0.*12 znodes at zxid 0x9.*safe in \S*zk-3.*Stop server 1 .*server 2 /,
+        /5 znodes at zxid 0x0.*12 znodes at zxid 0x9.*safe in \S*zk-3.*Stop zk-1.*zk-2 /,
       ),
     });
   });
@@ -746,6 +746,6 @@ it('resynchronizes a server once, although the next plan differs', async () => {
   }));
   expect(await run({}, changing)).toEqual({
     summary: 'failed stop3 mv3 start3',
-    text: expect.stringContaining('the log of server 3'),
+    text: expect.stringContaining('the log of zk-3'),
   });
 });

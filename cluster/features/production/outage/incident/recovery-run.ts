@@ -21,7 +21,7 @@ import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
 import { memberName, memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
-import { hasUnusableFiles, isServing } from '../repair-plan/predicates.ts';
+import { formsQuorum, hasUnusableFiles, isServing } from '../repair-plan/predicates.ts';
 import { editTexts } from '../repair-plan/setting-edits.ts';
 import { hasShortfall, mayOpenSession, shortfallAdvice, shortfallText } from '../repair-plan/shortfall.ts';
 import type { Member } from '../repair-plan/situation.ts';
@@ -44,6 +44,7 @@ import { removeMarkers } from './remove-markers.ts';
 import { RepeatedDecisions } from './repeated-decisions.ts';
 import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
+import { withLockedOut } from './service-state.ts';
 import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
 
 export interface Proposal {
@@ -96,7 +97,15 @@ export interface NextCommand {
   /** The next command is a rolling restart of only these servers. */
   readonly restart?: readonly string[];
   readonly survivor?: string | undefined;
+  /** The next command gives up these servers, for which no source was named. */
+  readonly without?: readonly number[];
 }
+
+const needsOtherSources: readonly ChosenRepair['decision'][] = [
+  'tooFewVoters',
+  'duplicateIds',
+  'cannotContinue',
+];
 
 const roundsMax = 12;
 /** A plan is tried again once, because a step can refuse after a harmless change, such as an election. */
@@ -127,6 +136,8 @@ export class RecoveryRun {
   #lastFailure: readonly DisplayText[] | null = null;
   /** The comparison that belongs to an open choice. */
   #copies: ServiceReport['copies'];
+  /** The servers that have locked clients out, according to the last examination. */
+  #lockedOut: readonly Member[] = [];
   /** The servers that have failed the commit test since the last collection. */
   #stalled: readonly string[] = [];
   readonly #servers = new ServerStates();
@@ -144,14 +155,14 @@ export class RecoveryRun {
     for (let round = 0; result === null && round < roundsMax && !signal.aborted; round += 1)
       result = await this.#round();
     if (signal.aborted) result = end('interrupted', messages.interrupted);
-    result ??= end('failed', messages.tooManyPlans({ limit: roundsMax }));
+    result ??= { ...end('failed', messages.tooManyPlans({ limit: roundsMax })), next: null };
     const needsSudo = this.#collectionFailures.some(
       ({ facts }) => facts['reason'] === 'needsSudo' || facts['mayNeedSudo'],
     );
     result = {
       ...result,
       report: {
-        ...(await this.#servers.report(this.#environment, hadChanges)),
+        ...withLockedOut(await this.#servers.report(this.#environment, hadChanges), this.#lockedOut),
         ...(result.choices?.length && { copies: this.#copies }),
       },
       ...(needsSudo && { next: { ...result.next, sudo: true } }),
@@ -231,7 +242,10 @@ export class RecoveryRun {
       ];
       const general = context.members.some(hasUnusableFiles) ? [] : [messages.notVerifiedAdvice];
       const steps = next.length > 0 ? next : [...general, messages.repeatCommand];
-      return end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
+      const ending = end(repair === null ? 'blocked' : 'waiting', verdictText(context), ...steps);
+      return this.#unnamed(context).length === 0
+        ? ending
+        : { ...ending, next: this.#withoutUnnamed(context) };
     }
     const { stalled, text: commits } = await testCommits(context, this.#environment);
     this.#stalled = stalled;
@@ -275,6 +289,7 @@ export class RecoveryRun {
     const isProbed = (starts.length === 0 || starts.some(isServing)) && !this.#environment.isDryRun;
     const probed = isProbed && mayOpenSession(members) ? members.filter(isServing) : [];
     const loss = await findAccessLoss(probed, { ...this.#environment, confirmed });
+    this.#lockedOut = loss === undefined ? [] : [loss.member];
     return this.#propose(folder, loss === undefined ? examined : blockedByAccess(examined, loss));
   }
 
@@ -378,10 +393,15 @@ export class RecoveryRun {
       !hasSteps ||
       phases.some((phase) => phase.actions.some(({ member }) => member && !hostOf(member, hosts)));
     if ((needsUnnamed && missing.length > 0) || refusals.length > 0)
-      return { ...end('blocked', ...missing, ...refusals), next: null };
+      return {
+        ...end('blocked', ...missing, ...refusals),
+        next: refusals.length > 0 ? null : this.#withoutUnnamed(context),
+      };
     if (repair.kind === 'blocked')
       return {
         ...end('blocked'),
+        // Only other sources can help.
+        ...(needsOtherSources.includes(repair.decision) && { next: null }),
         ...(repair.survivor !== undefined && { next: { survivor: repair.survivor } }),
       };
     if (isDryRun) return end('planned', ...requestsOf(actions, hosts, true), messages.dryRun);
@@ -396,6 +416,15 @@ export class RecoveryRun {
   #unnamed({ members }: PlanContext): readonly DisplayText[] {
     const unnamed = members.filter((member) => hostOf(member, this.#environment.hosts) === undefined);
     return unnamed.length === 0 ? [] : [messages.unnamedServers({ servers: memberNames(unnamed) })];
+  }
+
+  /** The same command would end in the same way. Without those servers, it can succeed if the others are a quorum. */
+  #withoutUnnamed(context: PlanContext): NextCommand | null {
+    const named = context.members.filter((member) => hostOf(member, this.#environment.hosts) !== undefined);
+    const ids = [...context.omitted, ...context.members].flatMap((it) =>
+      named.includes(it) ? [] : (it.id ?? []),
+    );
+    return ids.length > 0 && formsQuorum(named, context) ? { without: ids } : null;
   }
 
   #giveUp(reason: DisplayText, actions: readonly Action[], context: PlanContext): RecoveryEnd {
@@ -432,6 +461,11 @@ export class RecoveryRun {
     const { incident } = this.#environment;
     this.#servers.record(action);
     recordTemporary(incident, action);
+    const { kind, member } = action;
+    if (kind === 'start' || (kind === 'stop' && member.state !== 'stopped')) {
+      const others = incident.state.stoppedByMuster.filter((name) => name !== member.site.name);
+      incident.update({ stoppedByMuster: kind === 'stop' ? [...others, member.site.name] : others });
+    }
     incident.progress.recordStep(action.kind, ({ name }) => name === action.member?.site.name);
   };
 
@@ -451,7 +485,12 @@ export class RecoveryRun {
       const restarted = done.flatMap((it) => (it.kind === 'wait' ? it.member : []));
       return guardStop(member, restarted, { ...this.#environment, confirmed: context.confirmed });
     };
-    const environment = { ...this.#environment, onDone, beforeStop };
+    const environment = {
+      ...this.#environment,
+      onDone,
+      beforeStop,
+      witnesses: context.members.filter(isServing),
+    };
     if (onlyRestarted(plan).length === 0) return runPhases(phases, context, environment);
     const runOrStartAgain = async () => {
       const result = await runPhases(phases, context, environment);

@@ -27,7 +27,7 @@ it('warns and continues if the marker cannot be written', async () => {
   const report = vi.fn();
   answer('mark1', 1, 'No space left.');
   expect(await run({ report })).toBe('done');
-  expect(String(report.mock.calls)).toMatch(/could not record on server 1.*No space left/);
+  expect(String(report.mock.calls)).toMatch(/could not record on zk-1.*No space left/);
 });
 
 it('writes a line that a collection can read, and removes it unless the run is dry', {

@@ -38,7 +38,7 @@ it.each<[string, readonly string[] | null, RegExp, (readonly string[])?]>([
   ['a removed member', list('zk', [1, 2, 3, 4]), /^3 .*not members: zk-4:2181\./],
   ['a removed member without a client port', list('zk', [1, 2, 3, 4], ''), /^The znode.*former servers/],
   ['an ensemble, although it is standalone', list('old', [1, 2]), /^3 /, []],
-  ['an unknown list', null, /^Muster could not read .* server 3 .*No session/],
+  ['an unknown list', null, /^Muster could not read .* zk-3.*No session/],
 ])('judges a leader that names %s', (_, lines, expected, configured) => {
   expect(judge(lines, configured)).toMatch(expected);
 });

@@ -5,7 +5,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import type { Action } from '../repair-plan/actions.ts';
-import { memberNames, namesAmong } from '../repair-plan/names.ts';
+import { memberName, memberNames, namesAmong } from '../repair-plan/names.ts';
 import type { Member, RepairSituation } from '../repair-plan/situation.ts';
 import type { RunnerEnvironment } from '../runner/environment.ts';
 import { refreshMembers } from '../runner/step-runner.ts';
@@ -124,7 +124,7 @@ export class ServerStates {
     let members: readonly Member[] = collected;
     if (isAssumed) members = collected.map((it) => this.#lastKnown(it));
     else if (this.#isOutdated) members = await refreshMembers(environment, collected);
-    const changed = members.filter((it) => this.#resultOf(it) !== undefined).map(({ site }) => site.name);
+    const changed = members.filter((it) => this.#resultOf(it) !== undefined);
     return {
       state: (isAssumed ? lastKnownState : serviceState)(members, situation),
       changes:
@@ -132,7 +132,7 @@ export class ServerStates {
           ? unchanged
           : serviceMessages.changedServers({ servers: namesAmong(changed, members.length) }),
       servers: members.map((member) => ({
-        name: member.site.name,
+        name: memberName(member),
         role: roleOf(member, situation),
         ...(changed.length > 0 && { result: this.#resultOf(member) ?? serviceMessages.untouched }),
       })),

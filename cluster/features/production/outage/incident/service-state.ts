@@ -1,6 +1,8 @@
 /** Says from the observed members whether the service is up, and names the role of each. */
-import type { DisplayText } from '#i18n/message.ts';
+import type { ServiceReport } from '#api/outage/service-report.ts';
+import { type DisplayText, joinText } from '#i18n/message.ts';
 import { serviceMessages as messages } from '#i18n/messages/service.en.ts';
+import { namesAmong } from '../repair-plan/names.ts';
 import { formsQuorum, isServing, isVoter } from '../repair-plan/predicates.ts';
 import type { Member, RepairSituation } from '../repair-plan/situation.ts';
 
@@ -29,6 +31,14 @@ export function lastKnownState(members: readonly Member[], situation: RepairSitu
   const possible = members.filter(({ state }) => state === 'serving' || state === 'unknown');
   const state = formsQuorum(possible, situation) ? serviceState(members, situation) : messages.down;
   return messages.lastSeen({ state });
+}
+
+/** A quorum means nothing to clients that cannot connect, so that fact comes first. */
+export function withLockedOut(report: ServiceReport, members: readonly Member[]): ServiceReport {
+  if (members.length === 0) return report;
+  const isEverywhere = members.length === report.servers.length;
+  const lockedOut = messages.lockedOut({ servers: namesAmong(members, report.servers.length) });
+  return { ...report, state: isEverywhere ? lockedOut : joinText([lockedOut, report.state], ' ') };
 }
 
 export function roleOf(member: Member, { topology }: RepairSituation): DisplayText {

@@ -121,6 +121,7 @@ const cases: Readonly<Record<Decision, Case>> = {
   stillSynchronizing: ['evidence:', [leader, { ...follower, zxid: 5 }]],
   unknownBeforeStop: ['blocked:', [{ ...leader, ...damaged }, follower, {}]],
   forceSnapshots: ['evidence: saveTree1 checkSpace1 snapshot1', [{ ...leader, ...unsaved }], standalone],
+  cannotContinue: ['blocked:', [{ ...leader, role: 'unlisted' }, { ...follower, role: 'unlisted' }, stopped]],
   stopQuorum: ['blocked:', [{ ...leader, ...damaged }, follower, stopped]],
   stopStandalones: ['blocked:', [leader, follower, { ...leader, isConfiguredStandalone: true }]],
   stopSplitBrain: ['blocked:', [leader, follower, leader]],
@@ -291,23 +292,23 @@ it.each<[...Case]>([
 
 it.each<[...Case]>([
   ['^Verified.*evidence\\. Whether the ensemble commits.* was not tested', [leader, follower]],
-  ['^Not verified.*server 1.*not committed', [{ ...leader, isStalled: true }, follower]],
+  ['^Not verified.*zk-1.*not committed', [{ ...leader, isStalled: true }, follower]],
   ['^Not verified.*foreign', [leader, follower], { foreign: ['It is foreign.'] }],
   ['^Not verified.*one leader', [leader, leader]],
-  ['^Not verified.*server 2.* serving', [leader, stopped]],
-  ['^Not verified.*server 2.*unknown', [leader, { state: 'serving' }]],
-  ['^Not verified.*server 1.*damaged', [{ ...leader, ...damaged }, follower]],
-  ['^Not verified.*server 2.*memory', [leader, { ...follower, ...unsaved }]],
-  ['^Not verified.*server 2.*0x5', [leader, { ...follower, zxid: 5 }]],
-  ['^Not verified.*server 2.*0xc', [leader, { ...follower, zxid: 12 }]],
+  ['^Not verified.*zk-2.* serving', [leader, stopped]],
+  ['^Not verified.*zk-2.*unknown', [leader, { state: 'serving' }]],
+  ['^Not verified.*zk-1.*damaged', [{ ...leader, ...damaged }, follower]],
+  ['^Not verified.*zk-2.*memory', [leader, { ...follower, ...unsaved }]],
+  ['^Not verified.*zk-2.*0x5', [leader, { ...follower, zxid: 5 }]],
+  ['^Not verified.*zk-2.*0xc', [leader, { ...follower, zxid: 12 }]],
   ['^Not verified.*It had 12', [leader, follower], lostInMemory],
   [
-    '^It had 12.*0xa-0xc.* Verified: apart from that',
+    '^Verified.*except for the following. It had 12.*0xa-0xc',
     [leader, follower],
     { ...lostInMemory, givenUp: [{ from: 10, to: 12 }] },
   ],
   [
-    '^The data of .* was given up.* Verified: apart from that.*one more failure',
+    '^Verified.*except for the following. The data of .* was given up.*one more failure',
     [leader, follower],
     { omitted: sketchMembers([{}]) },
   ],
@@ -355,8 +356,8 @@ it('starts every server before it imports after a recovery', async () => {
 });
 
 it.each<[RegExp, readonly Sketch[]]>([
-  [/restart the leader, server 1/, cases.noElectionListener[1]],
-  [/restart server 2/, [leader, { ...follower, lacksElectionListener: true }, waitingFor(2)]],
+  [/restart the leader, zk-1/, cases.noElectionListener[1]],
+  [/restart zk-2/, [leader, { ...follower, lacksElectionListener: true }, waitingFor(2)]],
   [/keeps serving/, [leader, follower, waitingFor(1)]],
   [/keeps serving/, [{ ...leader, lacksElectionListener: true }, follower, waitingFor(2)]],
   [/keeps serving/, [leader, { ...follower, lacksElectionListener: true }, waitingFor(2), follower]],
@@ -367,7 +368,7 @@ it.each<[RegExp, readonly Sketch[]]>([
 it.each<[string, Partial<RepairSituation>]>([
   ['^Not verified.*noon.*/incident on desk', {}],
   ['^Verified.*evidence\\. Whether', { ownRepairId: 'a1' }],
-  ['/incident on desk.* Verified: apart from that', { confirmed: ['abandon-a1'] }],
+  ['^Verified.*except for the following.*/incident on desk', { confirmed: ['abandon-a1'] }],
   ['^Verified.*evidence\\. Whether', { unfinished: [{ ...unfinished, endIds: [endIdOf(9, 0)] }] }],
   ['^Not verified', { unfinished: [{ ...unfinished, endIds: [endIdOf(9, 0), endIdOf(12, 0)] }] }],
   ['^Not verified', { unfinished: [{ ...unfinished, endIds: [] }] }],

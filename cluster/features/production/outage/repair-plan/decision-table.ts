@@ -50,6 +50,33 @@ const blocked = (facts: Facts, ...reasons: readonly DisplayText[]) =>
   withoutRepair('blocked', facts, ...reasons);
 const keepsServing = (quorum: Quorum, facts: Facts) => quorum.survivesRepair && !facts.quorumLacksWrites;
 
+const hasStrayStandalones = ({ leaders, standalones }: Facts) =>
+  leaders.length > 1 && leaders.length - standalones.length === 1;
+const stopsAllServers = (facts: Facts) => facts.leaders.length > 0 && !hasStrayStandalones(facts);
+
+const duplicateIds: Row = {
+  reason: 'The evidence does not show which of two servers has the wrong id.',
+  when: ({ hasDuplicateIds }) => hasDuplicateIds,
+  repair: (facts) => blocked(facts, messages.idsUnknown),
+};
+const tooFewVoters: Row = {
+  reason: 'The remaining voters cannot form a quorum.',
+  when: (facts) => !formsQuorum(facts.voters, facts),
+  repair: (facts) => blocked(facts, messages.tooFewServers({ count: facts.majority })),
+};
+const noTransactions: Row = {
+  reason: 'A start would serve an empty tree.',
+  when: ({ hasTransactions }) => !hasTransactions,
+  repair: (facts) => blocked(facts, messages.noTransactions),
+};
+const unreadableCopies: Row = {
+  reason: 'The copies cannot be combined.',
+  when: ({ preview, complete }) => preview?.ok === false && complete.length === 0,
+  repair: askForFiles,
+};
+/** The rows that block a start whether or not the servers are stopped first, and that no decision can lift. */
+const obstaclesAfterStop = [duplicateIds, tooFewVoters, noTransactions, unreadableCopies];
+
 export const decisionTable = {
   foreignInput: {
     reason: 'A server or a copy of another ensemble must be neither changed nor used.',
@@ -180,11 +207,18 @@ export const decisionTable = {
   unlistedServer: inQuorum({
     reason: 'Only a person knows whether a server outside the leader’s list should join or leave.',
     when: (quorum, facts) => keepsServing(quorum, facts) && !facts.members.every(isListed),
-    repair: (_, facts) =>
-      blocked(
+    repair(_, facts) {
+      const servers = memberNames(facts.members.filter((it) => !isListed(it)));
+      if (facts.usesReconfig) return blocked(facts, messages.notInDynamicList({ servers }));
+      const serving = facts.voters.filter(isServing);
+      const hasAbsent = facts.omitted.length > 0 || serving.length < facts.voters.length;
+      const needsAll = hasAbsent && !formsQuorum(serving.slice(1), facts);
+      return blocked(
         facts,
-        messages.notInList({ servers: memberNames(facts.members.filter((it) => !isListed(it))) }),
-      ),
+        messages.notInList({ servers }),
+        ...(needsAll ? [messages.noSpareForRestart] : []),
+      );
+    },
   }),
   unknownStateInQuorum: inQuorum({
     reason: 'A server has neither answered nor been shown to be down.',
@@ -212,6 +246,15 @@ export const decisionTable = {
     when: ({ unsaved, leaders }) => unsaved.length > 0 && leaders.length > 0,
     repair: forceSnapshots,
   },
+  cannotContinue: {
+    reason:
+      'The rows below stop every server, which is in vain if the plan after that stop would be blocked.',
+    when: (facts) => stopsAllServers(facts) && obstaclesAfterStop.some(({ when }) => when(facts)),
+    repair(facts) {
+      const { reasons = [] } = obstaclesAfterStop.find(({ when }) => when(facts))?.repair(facts) ?? {};
+      return blocked(facts, messages.cannotContinue, ...reasons);
+    },
+  },
   stopQuorum: inQuorum({
     reason:
       'The quorum lacks writes, intact servers or the newest list, and files in use cannot be combined.',
@@ -224,7 +267,7 @@ export const decisionTable = {
   }),
   stopStandalones: {
     reason: 'A server that runs standalone by mistake can be stopped without interrupting the quorum.',
-    when: ({ leaders, standalones }) => leaders.length > 1 && leaders.length - standalones.length === 1,
+    when: hasStrayStandalones,
     repair: stopStandalones,
   },
   stopSplitBrain: {
@@ -242,21 +285,9 @@ export const decisionTable = {
     when: ({ isAtRest }) => !isAtRest,
     repair: (facts) => askAgain(facts, messages.needsState),
   },
-  duplicateIds: {
-    reason: 'The evidence does not show which of two servers has the wrong id.',
-    when: ({ hasDuplicateIds }) => hasDuplicateIds,
-    repair: (facts) => blocked(facts, messages.idsUnknown),
-  },
-  tooFewVoters: {
-    reason: 'The remaining voters cannot form a quorum.',
-    when: (facts) => !formsQuorum(facts.voters, facts),
-    repair: (facts) => blocked(facts, messages.tooFewServers({ count: facts.majority })),
-  },
-  noTransactions: {
-    reason: 'A start would serve an empty tree.',
-    when: ({ hasTransactions }) => !hasTransactions,
-    repair: (facts) => blocked(facts, messages.noTransactions),
-  },
+  duplicateIds,
+  tooFewVoters,
+  noTransactions,
   noLogs: {
     reason: 'A start would serve the last snapshot, without the writes after it.',
     when: ({ lacksLogVolume, survivor }) => lacksLogVolume && survivor === null,

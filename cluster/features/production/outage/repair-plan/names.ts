@@ -7,22 +7,22 @@ import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import type { Member } from './situation.ts';
 
-export function memberName({
-  id: member,
-  site: { name },
-}: Pick<Member, 'id'> & { readonly site: Pick<Member['site'], 'name'> }): DisplayText {
-  if (/^server-\d+$/.test(name))
-    return member === null ? messages.theServer : diagnosisMessages.serverWithId({ member });
-  return member === null
-    ? diagnosisMessages.namedServer({ name })
-    : diagnosisMessages.namedServerWithId({ member, name });
+/** The one name of a server in every sentence: that of its source or its host, and without one "server 3". */
+export function serverName(id: number | null, name: string): DisplayText {
+  if (!/^server[ -]?\d+$|^\d+$/.test(name)) return escapeControls(name);
+  return id === null ? messages.theServer : diagnosisMessages.serverWithId({ member: id });
 }
 
-export const memberNames = (members: readonly Member[]): DisplayText =>
+type Named = Pick<Member, 'id'> & { readonly site: Pick<Member['site'], 'name' | 'original'> };
+
+export const memberName = ({ id, site: { name, original } }: Named): DisplayText =>
+  original === undefined ? serverName(id, name) : serverName(original.id, original.name);
+
+export const memberNames = (members: readonly Named[]): DisplayText =>
   joinText(members.map(memberName), ', ');
 
-export const namesAmong = (names: readonly string[], total: number): DisplayText =>
-  names.length === total && total > 1 ? serviceMessages.allServers : names.join(', ');
+export const namesAmong = (members: readonly Named[], total: number): DisplayText =>
+  members.length === total && total > 1 ? serviceMessages.allServers : memberNames(members);
 
 export const lineList = (lines: readonly string[]): string => lines.map((line) => `\`${line}\``).join(', ');
 

@@ -144,7 +144,7 @@ it('does not verify serving servers until the loss is confirmed, and then names 
   expect(String(verificationFailures(situationOf(sketches)))).toContain('older than the log');
   const confirmed = [olderDataLoss(situationOf(sketches))?.id ?? ''];
   const verdict = verdictText(situationOf(sketches, { confirmed }), { canRestart: true, texts: [] });
-  expect(String(verdict)).toMatch(/^The data is older.*\. Verified: apart from that/);
+  expect(String(verdict)).toMatch(/^Verified.*except for the following\. The data is older/);
 });
 
 it('keeps a confirmation while the servers write and refuse clients, but not after another loss', () => {

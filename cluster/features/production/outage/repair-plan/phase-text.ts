@@ -1,6 +1,7 @@
 /** Describes a phase in a few sentences, both for a printed plan and for one that Muster carries out. */
 import { type PlanPhase, type PlanStep, planPhases } from '#api/outage/repair-plan.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
+import { diagnosisMessages } from '#i18n/messages/diagnosis.en.ts';
 import { incidentActions, incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import { isInTurn } from './phases.ts';
 
@@ -77,7 +78,9 @@ export function printedPhases(
   steps: readonly PlanStep[],
 ): readonly { readonly name: PlanPhase; readonly text: DisplayText }[] {
   const textOf = (kind: Kind, ids: readonly number[]) => {
-    const servers = messages.serverIds({ count: ids.length, ids: joinText(ids, ', ') });
+    const nameOf = (member: number) =>
+      steps.find((it) => it.member === member)?.server ?? diagnosisMessages.serverWithId({ member });
+    const servers = joinText(ids.map(nameOf), ', ');
     return kind === 'advice'
       ? messages.applyFix
       : stepText(kind, ids.length === 0 ? messages.onlyServer : servers);

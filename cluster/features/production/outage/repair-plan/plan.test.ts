@@ -170,7 +170,7 @@ describe('what was known before a repair', () => {
         commandOf(await diagnoseFiles(files), 'verify') ?? '',
       ) ?? [];
     expect(String((await diagnoseFiles(files, { previous })).plan?.summary[0])).toMatch(
-      /previous plan.*no snapshot on server 3/,
+      /previous plan.*no snapshot on zk-3/,
     );
   });
 

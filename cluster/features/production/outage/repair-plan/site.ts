@@ -37,6 +37,8 @@ export interface Site {
   readonly id: number | null;
   /** Names its archive. */
   readonly name: string;
+  /** In a rehearsal: the server of which it is a copy. */
+  readonly original?: { readonly id: number | null; readonly name: string } | undefined;
   readonly host: string | undefined;
   /** What `uname -n` printed on it. */
   readonly hostName: string | undefined;

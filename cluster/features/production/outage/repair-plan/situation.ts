@@ -290,6 +290,8 @@ export interface RepairSituation extends Decisions {
   /** Another list that may be the right one, until a person has chosen. */
   readonly rivalList: NamedList | null;
   readonly topology: 'standalone' | 'ensemble' | 'hierarchical' | 'unknown';
+  /** The members change their list with `reconfig`, and not by an edit and a restart. */
+  readonly usesReconfig?: boolean;
   /** The groups of a hierarchical quorum. Each maps a server id to its weight. */
   readonly groups: readonly ReadonlyMap<number, number>[];
   readonly majority: number;

@@ -38,7 +38,7 @@ it('neither verifies nor writes to servers that run on what lies below the mount
   const [sound, below] = [membersWith('serving', []), membersWith('serving', [2])];
   expect([verificationFailures(sampleSituation(sound)), mayOpenSession(sound)]).toEqual([[], true]);
   expect([verificationFailures(sampleSituation(below)).join(' '), mayOpenSession(below)]).toEqual([
-    expect.stringMatching(/\/data is not mounted on server 2.*Clients of server 2 \(zk-2\) now get/),
+    expect.stringMatching(/\/data is not mounted on zk-2.*Clients of zk-2 now get/),
     false,
   ]);
 });

@@ -20,7 +20,7 @@ it.each<[readonly Sketch[], RegExp, Partial<RepairSituation>?]>([
   [[leader, { role: 'unlisted' }], /^Verified/],
   [
     [leader, follower],
-    /^These.*: 0x5, 0x7-0x8\. Verified: apart from that/,
+    /^Verified.*except for the following\. These.*: 0x5, 0x7-0x8\./,
     {
       givenUp: [
         { from: 7, to: 8 },
@@ -31,10 +31,10 @@ it.each<[readonly Sketch[], RegExp, Partial<RepairSituation>?]>([
   ],
   [
     [leader, follower, { ...follower, role: 'observer' }],
-    /^The data.*zk-4.*Verified: apart from that.*one more failure/,
+    /^Verified.*except for the following\. The data.*zk-4.*one more failure/,
     { omitted: [sampleMember(4)] },
   ],
-  [[leader, follower, follower], /\. Verified(?!.*one more failure)/, { omitted: [sampleMember(4)] }],
+  [[leader, follower, follower], /^Verified(?!.*one more failure)/, { omitted: [sampleMember(4)] }],
   [[leader, follower], /^Not.*zk-9/, { foreign: ['zk-9'] }],
   [[leader, follower], /^Not.*which servers/, { topology: 'unknown' }],
   [[leader, follower], /^Not.*are missing/, { earlier: { copies: [], discrepancies: [missing] } }],

@@ -109,15 +109,14 @@ export function savedProposals(
 export const hasUnexplainedAbsence = ({ retired }: RepairSituation): boolean =>
   retired.some(({ status }) => status !== 'retired');
 
-/** The named servers that the newest list omits and that do not serve. A verdict begins with them. */
-function absenceTexts({ retired }: RepairSituation): readonly DisplayText[] {
+/** The named servers that the newest list omits and that do not serve. */
+function absenceTexts({ retired, usesReconfig }: RepairSituation): readonly DisplayText[] {
   return (['notListed', 'notYetListed', 'retired'] as const).flatMap((kind) => {
     const names = retired.flatMap(({ id, name, status }) =>
       status === kind ? memberName({ id, site: { name } }) : [],
     );
-    return names.length === 0
-      ? []
-      : membershipPlanMessages[kind]({ count: names.length, servers: joinText(names, ', ') });
+    const describe = membershipPlanMessages[usesReconfig && kind !== 'retired' ? 'notInDynamicList' : kind];
+    return names.length === 0 ? [] : describe({ count: names.length, servers: joinText(names, ', ') });
   });
 }
 
@@ -160,7 +159,7 @@ export function verdictText(
   const { members, omitted, majority, earlier, confirmed } = situation;
   const failures = verificationFailures(situation);
   if (failures.length > 0)
-    return joinText([...absenceTexts(situation), messages.notVerified, ...failures], ' ');
+    return joinText([messages.notVerified, ...absenceTexts(situation), ...failures], ' ');
   assert(endState !== undefined, 'a verdict on verified data includes the next starts');
   const exceptions = givenUpTexts(situation);
   const verified = exceptions.length === 0 ? (heading ?? messages.verified) : messages.verifiedExcept;
@@ -172,11 +171,11 @@ export function verdictText(
     hasAbsent && text === verdictMessages.wouldStart ? verdictMessages.servingWouldStart : text;
   return joinText(
     [
-      ...absenceTexts(situation),
-      ...exceptions,
       ...(endState.canRestart
         ? [hasCause || hasUnexplainedAbsence(situation) ? messages.causeRemains : verified]
         : endState.texts),
+      ...exceptions,
+      ...absenceTexts(situation),
       ...(isFragile ? [messages.noSpareVoter] : []),
       ...copies.flatMap((it) =>
         confirmed.includes(it.endId) ? messages.writesSaved({ path: placeOf(it) }) : [],

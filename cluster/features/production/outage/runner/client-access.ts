@@ -23,6 +23,13 @@ const stageNames = {
   read: messages.stageRead,
 };
 
+/** A server that requires a login can grant a session and then reject its requests, so only a request counts. */
+export const acceptsRequests = (access: ClientAccess, port: string | undefined): boolean =>
+  access.some((it) => it.port === port && it.stage === 'request');
+
+/** Such a loss means that Muster could not ask, and not that a client was rejected. */
+export const isProbeFailure = (key: string): boolean => key.startsWith('probe ');
+
 /** The probes run in turn, so that they do not reach `maxClientCnxns` together. Call it only if `mayOpenSession`. */
 export async function probeAccess(member: MemberAddress): Outcome<ClientAccess> {
   const { client, secureClient } = member.site;

@@ -52,6 +52,8 @@ export interface RunnerEnvironment extends Credentials {
   readonly examineCollections: (folder: string) => Outcome<Examination>;
   /** The caller has just passed `checkStarts` for these actions. */
   readonly areStartsChecked?: boolean;
+  /** The servers that were serving before the steps. A wait ends early if they all stop unexpectedly. */
+  readonly witnesses?: readonly Member[];
   /** A problem keeps that server from being stopped. */
   readonly beforeStop?: (member: Member) => Attempt;
   /** This function is called for each action that has succeeded, or that a person has marked as done. */

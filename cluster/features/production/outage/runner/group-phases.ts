@@ -40,7 +40,7 @@ export function groupPhases(actions: readonly Action[], situation: RepairSituati
   const said = new Set<string>();
   return planPhases.flatMap((name) => {
     const own = actions.filter((_, index) => names[index] === name);
-    const steps = own.map(({ kind, member }) => ({ action: kind, member: member?.site.name ?? null }));
+    const steps = own.map(({ kind, member }) => ({ action: kind, member: member ?? null }));
     const text = phaseText(name, steps, (kind, servers) =>
       stepText(kind, namesAmong(servers, situation.members.length)),
     );

@@ -9,11 +9,11 @@ import { type DisplayText, joinText } from '#i18n/message.ts';
 import { runnerMessages as messages } from '#i18n/messages/runner.en.ts';
 import { diagnoseStart, type StartDiagnosis } from '../diagnosis/analysis/failed-start.ts';
 import { type FrequentWarning, type IsNew, isLoggedIn } from '../diagnosis/analysis/frequent-warnings.ts';
+import { serverText } from '../diagnosis/servers/names.ts';
 import { hasResponded } from '../diagnosis/servers/queries.ts';
 import { collected } from '../diagnosis/servers/running-state.ts';
 import { collectionsOf } from '../hosts/collection-files.ts';
 import type { Host } from '../hosts/host.ts';
-import { memberName } from '../repair-plan/names.ts';
 import type { RunnerEnvironment } from './environment.ts';
 
 export interface Start {
@@ -174,7 +174,7 @@ async function readablePeers(host: Host, hosts: readonly Host[]): Promise<readon
 }
 
 function warningText({ server, count, message }: FrequentWarning): DisplayText {
-  const name = memberName({ id: server.id, site: { name: collected(server, 'name') ?? server.name } });
+  const name = serverText(server);
   return (hasResponded(server) ? messages.leaderLogs : messages.logs)({ server: name, count, message });
 }
 

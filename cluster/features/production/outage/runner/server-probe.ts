@@ -16,11 +16,19 @@ import type { RunnerEnvironment } from './environment.ts';
 import { readSrvr } from './member-client.ts';
 import { type Attempt, commandProblem, errorProblem, failed, type Problem, refused } from './problem.ts';
 import { inspectStart, reportTexts, type Start } from './server-log.ts';
+import type { ServiceWatch } from './service-watch.ts';
 import { type Observation, StartWatch } from './start-watch.ts';
 
 interface Probed extends Observation {
   /** Why a running server could not be asked over TLS. */
   readonly problem?: Problem;
+}
+
+/** What a wait watches beside its own server. */
+interface Others {
+  /** The servers that the same plan has started. The wait ends if one of them exits. */
+  readonly started?: readonly ServerProbe[];
+  readonly service?: ServiceWatch;
 }
 
 /** What a wait is for. The host repeats `srvr` until it matches `pattern`, which saves connections. */
@@ -78,12 +86,7 @@ export class ServerProbe {
     };
   }
 
-  /** The wait also ends if one of `others`, which the same plan has started, exits. */
-  async waitUntilServing(
-    secondsMax: number,
-    others: readonly ServerProbe[] = [],
-    stored?: Shortfall['stored'],
-  ): Attempt {
+  async waitUntilServing(secondsMax: number, others: Others = {}, stored?: Shortfall['stored']): Attempt {
     const seen = await this.#wait(goals.serving, secondsMax, others);
     if (!seen.ok) return seen.error;
     const { status } = seen.value;
@@ -165,7 +168,7 @@ export class ServerProbe {
   async #wait(
     goal: Goal,
     secondsMax: number,
-    others: readonly ServerProbe[] = [],
+    { started = [], service }: Others = {},
   ): Promise<Result<Probed, Problem>> {
     const { incident, signal, onProgress } = this.#environment;
     const server = memberName(this.#member);
@@ -183,11 +186,14 @@ export class ServerProbe {
       incident.progress.update({ activity: null });
       if (!seen.ok || goal.isReached(seen.value.status)) return seen;
       seconds = Math.max(seconds + probeSeconds, Math.round((performance.now() - startedMs) / 1_000));
+      const isReady = seen.value.status !== null && !watch.isSynchronizing;
+      const outage = signal.aborted ? null : await service?.judge(seconds, isReady);
+      if (outage) return fail({ ...failed(outage), explanation: watch.explanation });
       const end = signal.aborted ? null : await watch.judge(seen.value, seconds);
       if (end !== null)
         return fail({ ...failed(seen.value.problem?.text ?? end.ending), explanation: end.explanation });
       // A server that is being synchronized has a quorum already.
-      for (const other of watch.isSynchronizing || seconds < startSeconds ? [] : others) {
+      for (const other of watch.isSynchronizing || seconds < startSeconds ? [] : started) {
         const exit = await other.#findExit();
         if (exit !== null) return fail(exit);
       }

@@ -60,6 +60,11 @@ export class StartWatch {
     return this.#report?.synchronization !== undefined;
   }
 
+  /** What the logs have shown so far. */
+  get explanation(): readonly DisplayText[] {
+    return this.#report ? reportTexts(this.#report) : [];
+  }
+
   describe(waiting: typeof messages.waitingToServe, seconds: number): DisplayText {
     const server = this.#server;
     if (this.#report?.synchronization) return messages.synchronizing({ server, seconds });

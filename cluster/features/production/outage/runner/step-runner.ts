@@ -26,6 +26,7 @@ import { type Attempt, commandProblem, errorProblem, failed, type Problem, refus
 import { markUnfinished } from './repair-marker.ts';
 import { inspectStart, reportTexts, type Start } from './server-log.ts';
 import { ServerProbe } from './server-probe.ts';
+import { ServiceWatch } from './service-watch.ts';
 import { showSnapshotProgress } from './snapshot-progress.ts';
 
 type OnServer = Operation & { readonly target: Member };
@@ -65,7 +66,8 @@ export const refreshMembers = (
     }),
   );
 
-export const actionText = ({ kind, member }: Action): DisplayText => stepText(kind, member?.site.name ?? '');
+export const actionText = ({ kind, member }: Action): DisplayText =>
+  stepText(kind, member ? memberName(member) : '');
 
 const missingResult = (action: Action) => runnerMessages.resultMissing({ step: actionText(action) });
 const checkFailed = (check: Check) => refused(runnerMessages.checkFailed({ check: checkName(check) }));
@@ -121,6 +123,23 @@ export class StepRunner {
         this.#host(member).container === null &&
         controls.findLast((it) => it.target === member)?.kind === 'start',
     );
+  }
+
+  /** While the plan itself keeps one of the other servers stopped, it does not expect them to serve. */
+  #watchService(target: Member): ServiceWatch {
+    const { witnesses = [], operator, incident } = this.#environment;
+    const others = witnesses.filter(({ site }) => site.name !== target.site.name);
+    const controls = [...this.#succeeded].filter(({ kind }) => kind === 'stop' || kind === 'wait');
+    const isStopped = (member: Member) => controls.findLast((it) => it.target === member)?.kind === 'stop';
+    return new ServiceWatch({
+      target,
+      witnesses: others.some(isStopped) ? [] : others,
+      refresh: (members) => refreshMembers(this.#environment, members),
+      warn(text) {
+        incident.progress.addOutput(String(text));
+        operator.report?.(text);
+      },
+    });
   }
 
   /** Ends at the first problem or at an interruption. */
@@ -187,7 +206,10 @@ export class StepRunner {
       case 'wait':
         return this.#probe(operation.target).waitUntilServing(
           operation.secondsMax,
-          this.#startedBesides(operation.target).map(this.#probe),
+          {
+            started: this.#startedBesides(operation.target).map(this.#probe),
+            service: this.#watchService(operation.target),
+          },
           operation.stored,
         );
       case 'stop':

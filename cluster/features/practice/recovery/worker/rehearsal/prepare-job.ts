@@ -80,12 +80,13 @@ export function prepareRehearsalJob({
       };
     });
     const unread = listUnread(scan.copies);
+    const warnings = serverLinesOf(tree).some((line) => line.includes(';'))
+      ? [rehearsalMessages.storedClientPorts]
+      : [];
     const differences = [
       ...unread,
       ...missing,
-      ...(serverLinesOf(tree).some((line) => line.includes(';'))
-        ? [rehearsalMessages.storedClientPorts]
-        : []),
+      ...warnings,
       ...servers
         .filter(({ copy }) => copy === null)
         .map(({ member, originalId }) => rehearsalMessages.absentServer({ member, id: String(originalId) })),
@@ -95,7 +96,7 @@ export function prepareRehearsalJob({
       ...(hasIds || ids.length === 1 ? [] : [rehearsalMessages.generatedIds]),
       ...(copies.some(({ folders }) => folders.length > 1) ? [rehearsalMessages.oneFolder] : []),
     ];
-    return ok({ servers, differences, unread, ...measured });
+    return ok({ servers, differences, warnings, unread, ...measured });
   }).finally(() => rmSync(temporaryFolder, { recursive: true, force: true }));
 }
 

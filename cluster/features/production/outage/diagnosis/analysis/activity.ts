@@ -7,8 +7,8 @@ import type { DisplayText } from '#i18n/message.ts';
 import { diagnosisMessages as messages } from '#i18n/messages/diagnosis.en.ts';
 import type { LoggedEvent } from '../input/evidence.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { serverText } from '../servers/names.ts';
 import { displayed } from './merged-log.ts';
-import { serverText } from './names.ts';
 
 interface Period {
   readonly from: number;

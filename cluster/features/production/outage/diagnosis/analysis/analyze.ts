@@ -31,6 +31,7 @@ import { findRisks, possibleRefusals } from '../rules/risks.ts';
 import { rules } from '../rules/rules.ts';
 import { assembleEnsemble, type Ensemble, type Participant } from '../servers/ensemble.ts';
 import { findCurrentEnsemble } from '../servers/membership.ts';
+import { serverText } from '../servers/names.ts';
 import { dataOf, hasStopped, hostNameOf, isServing, signsOf, statusOf } from '../servers/queries.ts';
 import { type PlanOptions, planContext } from '../situation/plan-context.ts';
 import { summarizeActivity } from './activity.ts';
@@ -63,9 +64,7 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
     cause === 'serverListsDiffer' && !isActive && deviatingServers(ensemble).length > 0;
   const ignoredIds = [...(options.without ?? []), ...current.formerIds];
   const found = isMixed ? [] : findCauses(ensemble, ignoredIds).filter((finding) => !isRisk(finding));
-  // A server that the previous plan has stopped is no further cause.
-  const isPlanned = ({ cause }: RankedFinding) => cause === 'serverDown' && hasStoppedAll(options.previous);
-  const findings = found.filter((finding) => !isPlanned(finding)).slice(0, causesMax);
+  const findings = withOwnStops(found, options).slice(0, causesMax);
   const active = findings.filter(({ isActive }) => isActive);
   const { context: given, faultOf } = planContext(current, evidence, active, options);
   const isCompared =
@@ -132,6 +131,20 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
   return { diagnosis, ensemble, context, repair };
 }
 
+/** A server that the previous plan has stopped is no further cause, and a stop by an earlier run is named as such. */
+function withOwnStops(
+  findings: readonly RankedFinding[],
+  { previous, stoppedByMuster = [] }: PlanOptions,
+): readonly RankedFinding[] {
+  return findings.flatMap((finding) => {
+    const { cause, variant, server } = finding;
+    if (cause !== 'serverDown') return finding;
+    if (hasStoppedAll(previous)) return [];
+    const isOwnStop = variant.what === undefined && stoppedByMuster.includes(server?.name ?? '');
+    return isOwnStop ? { ...finding, variant: { ...variant, what: messages.stoppedByMuster } } : finding;
+  });
+}
+
 /** A risk that has become a cause is not repeated. */
 function listRisks(
   ensemble: Ensemble,
@@ -154,6 +167,12 @@ function listRisks(
     .filter(({ risk }) => !causes.some(({ cause }) => cause === causeOfRisk[risk]))
     .map((risk) => ({
       ...risk,
+      ...(risk.member !== null && {
+        server: serverText(
+          ensemble.servers.find(({ id }) => id === risk.member),
+          risk.member,
+        ),
+      }),
       what: withVariables(risk.what, ensemble),
       evidence: shownLines(risk.evidence),
     }));
@@ -169,6 +188,7 @@ function describeCause(finding: RankedFinding, steps: PlanStep[], ensemble: Ense
     cause,
     state: isActive ? 'active' : 'resolved',
     member,
+    ...(member !== null && { server: serverText(finding.server, member, finding.values['host']) }),
     title: variant.title ?? titles[cause],
     what: findingText(finding),
     fix: selected && withVariables(selected.fix, ensemble),

@@ -67,7 +67,7 @@ it('quotes the exception of a loop if the log ends in the middle of a pass', asy
 it('begins the notes of a diagnosis with that warning', async () => {
   const [first] = (await examine()).diagnosis.notes;
   expect([String(first?.what), first?.evidence[0]?.text]).toEqual([
-    expect.stringMatching(/most frequent warning of server 1.* 5 times/),
+    expect.stringMatching(/most frequent warning of zk-1.* 5 times/),
     expect.stringContaining('declines peer 3'),
   ]);
 });

@@ -22,6 +22,7 @@ export interface FrequentWarning {
 export type IsNew = (warning: FrequentWarning) => boolean;
 
 const messageLengthMax = 300;
+const samePassMsMax = 100;
 /** A server that is not serving closes the connection of every client. That is an effect, and never the cause. */
 const clientConnection = /NIOWorkerThread|nioEventLoop|epollEventLoop|(?:NIO|Netty)ServerCnxn\b/;
 const routine = [logNoteMessages.routine, logNoteMessages.notServing, logNoteMessages.clientLeft];
@@ -53,8 +54,9 @@ const exceptionsFirst = ({ entry: a }: FrequentWarning, { entry: b }: FrequentWa
   Number(exceptionOf(b) !== undefined) - Number(exceptionOf(a) !== undefined);
 
 /**
- * Of warnings that a loop logs about equally often, one with an exception says the most. Otherwise the first of the
- * last pass is taken for the cause of the others, although the log can end in the middle of a pass.
+ * Of warnings that a loop logs about equally often, one with an exception says the most. The warning that was
+ * logged just before it can give the reason. Without an exception, the first of the last pass is taken for the cause
+ * of the others, although the log can end in the middle of a pass.
  */
 function mostFrequent(server: Participant, isNew: IsNew): readonly FrequentWarning[] {
   const byMessage = new Map<string, FrequentWarning>();
@@ -69,10 +71,12 @@ function mostFrequent(server: Participant, isNew: IsNew): readonly FrequentWarni
   }
   const warnings = [...byMessage.values()];
   const highest = Math.max(...warnings.map(({ count }) => count));
-  return warnings
-    .filter(({ count }) => count >= 0.8 * highest)
-    .sort((a, b) => exceptionsFirst(a, b) || inLogOrder(a, b))
-    .slice(0, 1);
+  const tied = warnings.filter(({ count }) => count >= 0.8 * highest).sort(inLogOrder);
+  const [first] = tied.toSorted(exceptionsFirst);
+  if (first === undefined) return [];
+  const precedes = (other: FrequentWarning) =>
+    inLogOrder(other, first) < 0 && (first.entry.at ?? 0) - (other.entry.at ?? 0) <= samePassMsMax;
+  return [...tied.filter(precedes).slice(-1), first];
 }
 
 /** The warning of the server comes first, and then that of the leader. */

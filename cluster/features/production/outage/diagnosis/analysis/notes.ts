@@ -19,13 +19,13 @@ import {
 } from '../rules/known-messages.ts';
 import { rules } from '../rules/rules.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { serverText } from '../servers/names.ts';
 import { evidenceOf, hasResponded, recoveredAt, statusOf } from '../servers/queries.ts';
 import { collected } from '../servers/running-state.ts';
 import { signOf } from '../servers/signs.ts';
 import { causeOfSignature } from './findings.ts';
 import { warningsAboutJoining } from './frequent-warnings.ts';
 import { isOnlySymptom } from './missing-evidence.ts';
-import { serverText } from './names.ts';
 import { concernsData, stopsServer, vaguenessOf } from './ranking.ts';
 import { followsRequestedStop } from './requested-stop.ts';
 import { selectFix } from './select-fix.ts';

@@ -22,7 +22,8 @@ export function dataObstacles(server: Participant): Obstacles {
     ...deletedFilesEvidence(server).map(({ text }) => text),
     ...(data?.isLoadable === false ? [data.wrongTree?.text ?? 'a file is in the wrong folder'] : []),
   ];
-  if (detail !== undefined) return unsafe(messages.dataUnusable({ detail: escapeControls(detail) }));
+  if (detail !== undefined)
+    return unsafe(messages.dataUnusable({ detail: escapeControls(detail) }), { needsRecovery: true });
   if (data === null) {
     const reasons = documentsOf(server, 'data').flatMap(({ state }) => unknownReasons(state));
     return unknown(messages.dataUnknown({ reason: joinText(reasons, ' ') }));

@@ -7,7 +7,9 @@ export type Obstacles = readonly RestartObstacle[];
 export function obstaclesOfKind(kind: RestartObstacle['kind']) {
   const create =
     (safe: RestartObstacle['safe'], isConfirmable: boolean) =>
-    (what: DisplayText): Obstacles => [{ kind, safe, what, isConfirmable }];
+    (what: DisplayText, more?: Pick<RestartObstacle, 'settings' | 'needsRecovery'>): Obstacles => [
+      { kind, safe, what, isConfirmable, ...more },
+    ];
   return {
     unsafe: create('no', false),
     unknown: create('unknown', false),

@@ -31,10 +31,15 @@ const idsIn = (list: readonly ServerSetting[] | null) =>
     .sort((a, b) => a - b)
     .join(',');
 
+/** The settings for which the process has another value than its configuration. */
+export const differingSettings = (server: Participant) =>
+  [...runningSettings(server)].flatMap(([name, running]) => {
+    const next = server.settings.get(name)?.value;
+    return running && next && running !== next && !incomparable.test(name) ? { name, running, next } : [];
+  });
+
 export function pendingChanges(server: Participant): readonly DisplayText[] {
-  const settings = [...runningSettings(server)]
-    .filter(([name]) => !incomparable.test(name))
-    .map(([name, running]) => [name, running, server.settings.get(name)?.value]);
+  const settings = differingSettings(server).map(({ name, running, next }) => [name, running, next]);
   const list = ['server.N', idsIn(runningList(server)), idsIn(nextList(server))];
   const versions = [
     ['ZooKeeper', versionOf(server), collected(server, 'nextRelease')],

@@ -8,6 +8,7 @@ import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import { securityMessages } from '#i18n/messages/security.en.ts';
 import { isQuorum } from '../../repair-plan/predicates.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { serverText } from '../servers/names.ts';
 import { hasResponded, statusOf, versionOf } from '../servers/queries.ts';
 import {
   isConfigurationEdited,
@@ -96,7 +97,7 @@ export function membershipObstacles(server: Participant, ensemble: Ensemble): Ob
     return untested(nextStartMessages.laterListVersion(versions));
   }
   if (typeof leader?.id === 'number' && leader !== server && !next.includes(leader.id))
-    return unsafe(messages.leaderUnlisted({ id: leader.id }));
+    return unsafe(messages.leaderUnlisted({ server: serverText(leader) }));
   const changed = nextList(server).find((line) => !isLineInUse(line, server, serving));
   if (changed !== undefined)
     return untested(

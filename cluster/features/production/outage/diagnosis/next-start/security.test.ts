@@ -145,7 +145,7 @@ it.each<[string, RegExp, ServerEvidence]>([
 
 it('does not take a changed trust store of a peer for the one that its process has', () => {
   const rotation = merge(renewed(leaf({ issuer: foreign })), trusting(authority, foreign));
-  expect(judge(merge(withTls, rotation))).toMatch(/^unknown.*changed on server/);
+  expect(judge(merge(withTls, rotation))).toMatch(/^unknown.*changed on zk-2/);
   expect(judge(merge(withTls, trusting(authority, foreign)), renewed(leaf({ issuer: foreign })))).toMatch(
     /^unknown/,
   );
@@ -153,7 +153,7 @@ it('does not take a changed trust store of a peer for the one that its process h
 });
 
 it('checks a new certificate against the next trust store of a peer, and leaves other changes to that peer', () => {
-  expect(judge(withTls, renewed(leaf()), trusting(foreign))).toMatch(/^no.*of server 2 does not trust/);
+  expect(judge(withTls, renewed(leaf()), trusting(foreign))).toMatch(/^no.*of zk-2 does not trust/);
   expect(judge(withTls, {}, trusting(foreign))).toBe('yes');
   expect(judge(withTls, {}, merge(trusting(foreign), config('sslQuorumReloadCertFiles=true')))).toMatch(
     /^no/,
@@ -177,8 +177,8 @@ const client = (name: string, identity: Identity) => merge(store(name, identity)
 it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
   ['a rewritten JAAS file', /^yes/, withSasl, login()],
   ['a second user', /^yes/, withSasl, login('jaasServer=accepts-a accepts-b')],
-  ['another password', /^no.*password of server 1/, withSasl, login('jaasLearner=sends-b')],
-  ['a removed user', /^no.*password of server 2/, withSasl, login('jaasServer=accepts-b')],
+  ['another password', /^no.*password of zk-1/, withSasl, login('jaasLearner=sends-b')],
+  ['a removed user', /^no.*password of zk-2/, withSasl, login('jaasServer=accepts-b')],
   ['a removed section', /^no.*QuorumLearner/, withSasl, login('jaasLearner=')],
   ['a syntax error', /^no.*syntax/, withSasl, login('jaasState=unusable')],
   ['a dropped flag', /^no.*needs a JAAS file/, withSasl, login('jaasFile=')],

@@ -1,8 +1,10 @@
 /** Checks that a server and its peers will accept each other's TLS and SASL settings after its next start. */
+
 import { escapeControls } from '#base/command-text.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { serverText } from '../servers/names.ts';
 import { versionOf } from '../servers/queries.ts';
 import {
   collected,
@@ -82,5 +84,5 @@ function checkMultiAddress(server: Participant, ensemble: Ensemble): Obstacles {
       ? unsafe(messages.needsMultiAddress)
       : [];
   const older = servingPeers(server, ensemble).find((it) => versionOf(it) && !runsAtLeast(it, '3.6'));
-  return older ? unsafe(messages.multiAddressTooEarly({ id: older.id ?? older.name })) : [];
+  return older ? unsafe(messages.multiAddressTooEarly({ server: serverText(older) })) : [];
 }

@@ -68,6 +68,8 @@ export function untriedSettingObstacles(server: Participant, ensemble: Ensemble)
   const names = unknown.map((name) => `\`${escapeControls(name)}\``).join(', ');
   return [
     ...changed.flatMap((name) => untested(restartMessages.untestedSetting({ line: lineOf(name) }))),
-    ...(names ? untested(messages.noEarlierValues({ file: configurationName(server), names })) : []),
+    ...(names
+      ? untested(messages.noEarlierValues({ file: configurationName(server), names }), { settings: unknown })
+      : []),
   ];
 }

@@ -78,7 +78,7 @@ function obstaclesOf(server: Participant, servers: Servers, further: () => Obsta
       ...addressObstacles(server),
       ...state.unknown(messages.noAnswer),
     ];
-  if (!hasResponded(server)) return state.unsafe(messages.notServing);
+  if (!hasResponded(server)) return state.unsafe(messages.notServing, { needsRecovery: true });
   return withFirstCertain(
     [...ownObstacles(server, servers), ...membershipObstacles(server, ensemble)],
     further,
@@ -112,7 +112,9 @@ export function judgeServer(server: Participant, diagnosed: Diagnosed): CheckedS
   const divergence = active.find(({ member }) => member === server.id) ?? active[0];
   const further = () => [
     ...(isInspected(server, diagnosed) ? [] : state.unknown(messages.processUnread)),
-    ...(divergence ? data.unsafe(concatText`${divergence.what} ${divergence.fix ?? ''}`) : []),
+    ...(divergence
+      ? data.unsafe(concatText`${divergence.what} ${divergence.fix ?? ''}`, { needsRecovery: true })
+      : []),
     ...quorumObstacles(server, ensemble, reliable()),
   ];
   return describeServer(server, obstaclesOf(server, diagnosed, further));

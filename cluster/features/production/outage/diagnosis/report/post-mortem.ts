@@ -5,10 +5,10 @@ import type { IncidentProgress, IncidentView } from '#api/outage/incidents.ts';
 import { loggedTime, periodText } from '#api/outage/logged-time.ts';
 import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import { durationText } from '#base/duration-text.ts';
-import { asTitle, concatText, type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
+import { concatText, type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { diagnosisReportMessages as messages } from '#i18n/messages/diagnosis-report.en.ts';
 import { roleText } from './labels.ts';
-import { serverLabel } from './server-rows.ts';
+import { serverLabel, serverTitle } from './server-rows.ts';
 
 export interface ReportedIncident
   extends Pick<IncidentView, 'progress' | 'rehearsal' | 'connection' | 'createdAtMs'> {
@@ -39,7 +39,7 @@ function timelineOf(
       .slice(0, changesListedMax)
       .map((period) => ({
         at: period.from,
-        text: concatText`${member === null ? name : asTitle(serverLabel(progress.servers.find(({ id }) => id === member) ?? { id: member }))}: ${roleText(period)}`,
+        text: concatText`${member === null ? name : serverTitle(progress.servers.find(({ id }) => id === member) ?? { id: member })}: ${roleText(period)}`,
       })),
   );
   return [

@@ -10,6 +10,12 @@ import { planMessages } from '#i18n/messages/plan.en.ts';
 export const serverLabel = ({ id: member, label }: Pick<IncidentServer, 'id' | 'label'>): DisplayText =>
   label ?? (member === null ? planMessages.theServer : diagnosisReportMessages.server({ member }));
 
+/** The name at the start of a line. A host's name keeps its case. */
+export function serverTitle(server: Pick<IncidentServer, 'id' | 'label'>): DisplayText {
+  const label = serverLabel(server);
+  return typeof label === 'string' ? label : asTitle(label);
+}
+
 export interface CopyRow {
   readonly copy: ComparedCopy;
   readonly label: DisplayText;
@@ -28,7 +34,7 @@ export function serverRows(
     const server =
       servers.find(({ name }) => name === partsOf(copy)[1]) ??
       servers.find(({ id }) => hasOwnId && id === copy.myid);
-    return { copy, label: server ? asTitle(serverLabel(server)) : copy.name };
+    return { copy, label: server ? serverTitle(server) : copy.name };
   });
   const earlier = copies.flatMap((copy) => (own.includes(copy) ? [] : { copy, label: copy.name }));
   return { current, earlier };

@@ -266,12 +266,13 @@ export const stoppedServers: Deduce = ({ servers }) =>
       ];
     const isStopped = server.manifest.values['process'] === 'stopped';
     if (!isStopped && !servers.some(hasResponded)) return [];
+    const lacksVolume = Boolean(server.manifest.values['unmountedVolumes']);
     return [
       {
         scope: 'peer',
         server,
         evidence: [status.evidence],
-        ...(isStopped ? {} : { what: messages.notJoined }),
+        ...(isStopped ? lacksVolume && { what: messages.downWithoutVolume } : { what: messages.notJoined }),
       },
     ];
   });

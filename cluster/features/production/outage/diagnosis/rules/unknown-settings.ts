@@ -48,7 +48,7 @@ const family =
 export const isKnownSetting = (name: string): boolean => settings.includes(name) || family.test(name);
 
 /** The output of `conf` has `serverId` and other keys of its own. A paste can have those of other programs. */
-export function unknownSettings({ servers }: Ensemble): OutageDiagnosis['risks'] {
+export function unknownSettings({ servers }: Pick<Ensemble, 'servers'>): OutageDiagnosis['risks'] {
   const unknown = servers
     .flatMap((server) => (server.settings.has('serverId') ? [] : [...server.settings]))
     .filter(

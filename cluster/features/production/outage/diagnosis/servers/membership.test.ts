@@ -45,7 +45,7 @@ describe('after five servers were reduced to three', () => {
   it('starts only the three, and names the others', async () => {
     const diagnosis = await diagnoseFiles(reduced(three));
     expect(outline(diagnosis)).toBe('repair: start1 start2 start3 verify');
-    expect(diagnosis.plan?.summary.join(' ')).toMatch(/list omits server 4 \(zk-4\), server 5 \(zk-5\)/);
+    expect(diagnosis.plan?.summary.join(' ')).toMatch(/list omits zk-4, zk-5/);
   });
 
   it('finds no fault while the three serve', async () => {
@@ -66,9 +66,7 @@ describe('after five servers were reduced to three', () => {
     const files = reduced(five, [follower, leader]);
     const { plan } = await diagnoseFiles(files);
     expect(plan?.kind).toBe('blocked');
-    expect(String(plan?.summary[0])).toMatch(
-      /server 1 .* from .*server\.5=.* to .*server\.3=zk-3:2888:3888`\.$/,
-    );
+    expect(String(plan?.summary[0])).toMatch(/zk-1.* from .*server\.5=.* to .*server\.3=zk-3:2888:3888`\.$/);
     expect(outline(await diagnoseFiles(files, { confirm: [plan?.confirm ?? ''] }))).toBe(
       'repair: stop1 writeServerList1 start1 verify',
     );
@@ -84,9 +82,7 @@ describe('after five servers were reduced to three', () => {
       ...withFacts('zk-2', `runningServers=${three.join('\t')}`),
       ...withFacts('zk-3'),
     });
-    expect(plan?.summary.join(' ')).toMatch(
-      /^The server list of server 1 .*omits server 4 \(zk-4\), server 5/,
-    );
+    expect(plan?.summary.join(' ')).toMatch(/^The server list of zk-1.*omits zk-4, zk-5/);
   });
 
   it('does not stop a serving member for its list, and does not verify it', async () => {
@@ -217,14 +213,12 @@ describe('after server 1 was rebuilt on the host zk-4', () => {
 
   it('asks for the new host if only the old one is named', async () => {
     const { plan } = await diagnoseFiles(rebuilt([stopped, moved], [stopped, moved]));
-    expect(plan?.summary.join(' ')).toMatch(
-      /needs the data files .* server 1 \(zk-4\).*omits server 1 \(zk-1\)/,
-    );
+    expect(plan?.summary.join(' ')).toMatch(/needs the data files .* zk-4.*omits zk-1/);
   });
 
   it('asks to correct a server that still has the old address', async () => {
     const { plan } = await diagnoseFiles(rebuilt([retired, three], [follower, moved], [leader, moved]));
-    expect(String(plan?.summary[0])).toMatch(/server 2 .* from `server\.1=zk-1.* to `server\.1=zk-4/);
+    expect(String(plan?.summary[0])).toMatch(/zk-2.* from `server\.1=zk-1.* to `server\.1=zk-4/);
   });
 });
 

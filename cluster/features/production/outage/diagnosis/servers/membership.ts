@@ -19,6 +19,7 @@ import {
   processLinesOf,
   rolesIn,
   type ServerList,
+  shareAddress,
   usesReconfig,
   votersIn,
 } from './server-list.ts';
@@ -97,6 +98,11 @@ function overwrittenList(
 ): ServerList | null {
   const stored = parseLines(storedList.lines);
   if (stored.length <= 1 || String(votersIn(stored)) === String(votersIn(files))) return null;
+  // A backup that is restored on new hosts has the list of its source.
+  const isOwn = stored.some((line) =>
+    servers.some((it) => namesHost(line, it) || shareAddress([line], linesOf(it))),
+  );
+  if (!isOwn) return null;
   // `reconfig` has added server 4, and each `zoo.cfg` again has the first three.
   const undoesReconfig =
     servers.some(usesReconfig) && storedList.version > Math.max(...servers.map(listVersionOf));

@@ -65,6 +65,20 @@ export function namesHost({ hosts }: ServerSetting, server: Participant): boolea
   return shareName(hosts, [...names.flatMap((name) => name || []), ...collectedWords(server, 'addresses')]);
 }
 
+export const shareAddress = (a: readonly ServerSetting[], b: readonly ServerSetting[]) =>
+  a.some(({ hosts, ports }) =>
+    b.some(
+      (other) =>
+        other.ports[0] === ports[0] &&
+        hosts.some((host) => host !== '0.0.0.0' && other.hosts.some((it) => isSameHost(it, host))),
+    ),
+  );
+
+/** Compares two host names. One name may lack the domain. Two different domains can be two environments. */
+const isSameHost = (a: string, b: string) =>
+  `${a}.`.toLowerCase().startsWith(`${b}.`.toLowerCase()) ||
+  `${b}.`.toLowerCase().startsWith(`${a}.`.toLowerCase());
+
 interface OwnList {
   readonly id: number | null;
   readonly lines: ServerList;

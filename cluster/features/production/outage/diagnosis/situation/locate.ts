@@ -10,6 +10,7 @@ import type { Site } from '../../repair-plan/site.ts';
 import type { Manifest } from '../input/evidence.ts';
 import { pathOfManifest } from '../input/manifest.ts';
 import type { Participant } from '../servers/ensemble.ts';
+import { originalOf } from '../servers/names.ts';
 import { documentsOf, factOf } from '../servers/queries.ts';
 import { propertyOf, runningSettings } from '../servers/running-state.ts';
 import { commonProcess, startFactsOf } from './start-facts.ts';
@@ -277,7 +278,8 @@ export function locate(located: Located, options: SiteOptions): Site {
     options.engineFolder === undefined
       ? (options.supervisor ?? supervisorOf(found, deployment, [host, model && factOf(model, 'hostName')]))
       : 'engine';
-  const names = namesOf(located, { host, supervisor }, options);
+  const original = originalOf(located.server);
+  const names = { ...namesOf(located, { host, supervisor }, options), ...(original && { original }) };
   const config = configOf(server) ?? (deployment?.image && deployment.configurations[0]);
   const user = userOf(located, deployment);
   return {

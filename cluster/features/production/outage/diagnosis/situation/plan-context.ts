@@ -11,7 +11,14 @@ import type { Evidence } from '../input/evidence.ts';
 import type { RankedFinding } from '../rules/cause-rule.ts';
 import { type CurrentEnsemble, idOfList, membershipStatusOf } from '../servers/membership.ts';
 import { collected } from '../servers/running-state.ts';
-import { isWildcard, linesOf, listVersionOf, rolesIn, type ServerList } from '../servers/server-list.ts';
+import {
+  isWildcard,
+  linesOf,
+  listVersionOf,
+  rolesIn,
+  type ServerList,
+  usesReconfig,
+} from '../servers/server-list.ts';
 import { locate } from './locate.ts';
 import { assembleMembers, type MemberOptions } from './members.ts';
 import { unfinishedRepairsOf } from './process-facts.ts';
@@ -19,6 +26,8 @@ import { unfinishedRepairsOf } from './process-facts.ts';
 export interface DecisionOptions extends MemberOptions {
   readonly survivor?: string | undefined;
   readonly confirm?: readonly string[] | undefined;
+  /** The names of the servers that this incident has stopped, and has not started since. */
+  readonly stoppedByMuster?: readonly string[] | undefined;
   readonly ownRepairId?: string | undefined;
   readonly givenUp?: readonly IndexRange[] | undefined;
   readonly approvedRoles?: string | undefined;
@@ -101,6 +110,7 @@ export function planContext(
     })),
     serverList: namedList(membership?.lines),
     rivalList: namedList(membership?.rival),
+    usesReconfig: ensemble.servers.some(usesReconfig),
     survivor,
     confirmed: confirm,
     givenUp,

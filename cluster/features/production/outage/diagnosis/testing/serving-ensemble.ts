@@ -33,6 +33,7 @@ export function participantOf(id: number, evidence: ServerEvidence): Participant
     name: `zk-${id}`,
     settings: new Map(settings),
     listed: {},
+    streams: [],
     manifest: {
       values: valuesOf(['time=2026-01-01T00:00:00Z', 'startedAt=1', 'jvmFlags=-Xmx96m', ...facts]),
     },

@@ -122,7 +122,7 @@ describe('deletions that the quorum lacks', () => {
     const verify = [writeEvidence(committed)];
     expect((await diagnoseFiles(after, { verify })).isVerified).toBe(false);
     expect(String((await diagnoseFiles(after, { verify, confirm })).verification)).toMatch(
-      /^Znodes that had been deleted.*Verified.*saved in .*zk-3/,
+      /^Verified.*Znodes that had been deleted.*saved in .*zk-3/,
     );
   });
 });
@@ -239,7 +239,7 @@ describe('a quorum with a lower epoch and more writes of its own', () => {
     const confirm = discard.plan?.steps.at(-1)?.command?.match(/(?<=--confirm )\S+/g) ?? [];
     const after = collected([...serving(stale), { files: stale, mode: 'follower' }]);
     const { verification } = await diagnoseFiles(after, { confirm, verify: [writeEvidence(evidence)] });
-    expect(String(verification)).toMatch(/^Znodes of an earlier.*Verified.*0x500000001.*restart the clients/);
+    expect(String(verification)).toMatch(/^Verified.*Znodes of an earlier.*0x500000001.*restart the clients/);
   });
 });
 

@@ -6,6 +6,7 @@ import type { Participant } from '#features/production/outage/diagnosis/servers/
 import { localDataFolderOf } from '#features/production/outage/diagnosis/servers/local-data-folder.ts';
 import { normalName } from '#features/production/outage/diagnosis/servers/owners.ts';
 import { statusOf } from '#features/production/outage/diagnosis/servers/queries.ts';
+import { linesOf, shareAddress } from '#features/production/outage/diagnosis/servers/server-list.ts';
 import type { RepairSituation, UnprovenCopy } from '#features/production/outage/repair-plan/situation.ts';
 import type { Comparison } from '#features/shared/copies/compare-copies.ts';
 import { applyRules, type Facts, type Rule } from '#features/shared/copies/history-rules.ts';
@@ -22,22 +23,6 @@ export type Provenance = Pick<RepairSituation, 'foreign' | 'unproven'>;
 
 /** Whether `copy` lacks transactions that `other` has. */
 type Lacks = (copy: Copy, other: Copy) => boolean;
-
-const linesOf = ({ settings }: Participant) => [...settings.values()].flatMap(({ server }) => server ?? []);
-
-const shareAddress = (a: readonly ServerSetting[], b: readonly ServerSetting[]) =>
-  a.some(({ hosts, ports }) =>
-    b.some(
-      (other) =>
-        other.ports[0] === ports[0] &&
-        hosts.some((host) => host !== '0.0.0.0' && other.hosts.some((it) => isSameHost(it, host))),
-    ),
-  );
-
-/** Compares two host names. One name may lack the domain. Two different domains can be two environments. */
-const isSameHost = (a: string, b: string) =>
-  `${a}.`.toLowerCase().startsWith(`${b}.`.toLowerCase()) ||
-  `${b}.`.toLowerCase().startsWith(`${a}.`.toLowerCase());
 
 type ServerCopy = FoundCopy & { readonly server: Participant };
 

@@ -37,7 +37,7 @@ describe('a server whose files give 33 znodes', () => {
 
   it('is not trusted if the quorum serves far fewer, so the stopped server is not started', async () => {
     const summary = await summaryOf([last, 12], [last, 12]);
-    expect(summary).toMatch(/^blocked: diagnose {.*Stop server 1 .*server 2 .*reports 12 znodes .* hold 33/);
+    expect(summary).toMatch(/^blocked: diagnose {.*Stop zk-1.*zk-2.*reports 12 znodes .* hold 33/);
     expect(summary).not.toMatch(/--without|Restore access/);
   });
 
@@ -47,7 +47,7 @@ describe('a server whose files give 33 znodes', () => {
   });
 
   it('is the only one to be stopped if it alone lacks znodes', async () => {
-    expect(await summaryOf([last, 34], [last, 12])).toMatch(/^blocked.*Stop server 2 \(zk-2\) now/);
+    expect(await summaryOf([last, 34], [last, 12])).toMatch(/^blocked.*Stop zk-2 now/);
   });
 
   it.each<[string, number, number]>([

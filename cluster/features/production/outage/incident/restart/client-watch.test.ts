@@ -11,9 +11,6 @@ const restarted = members.slice(0, 1);
 interface Scene {
   readonly before: string;
   readonly after: string;
-  /** The closed sockets that the restarted server had when it began to serve. */
-  readonly atStart?: string;
-  readonly canLogIn?: boolean;
   readonly address?: string;
   readonly logged?: {
     readonly before: readonly LoggedRejection[];
@@ -21,7 +18,7 @@ interface Scene {
   };
 }
 
-async function watch({ before, after, atStart = '', canLogIn = true, address = '10.0.0.9', logged }: Scene) {
+async function watch({ before, after, address = '10.0.0.9', logged }: Scene) {
   let [current, nextPort] = [before, 50_000];
   const clients = new ClientWatch(async ({ id }) =>
     current.split(' ').flatMap((word, index): ClientSocket | [] => {
@@ -35,10 +32,8 @@ async function watch({ before, after, atStart = '', canLogIn = true, address = '
   );
   const former = await clients.findClients(members, logged?.before ?? []);
   clients.ignoreLogged(['zk-1'], logged?.before ?? []);
-  current = atStart;
-  await clients.ignoreClosed(restarted);
   current = after;
-  const observed = { serving: members, restarted, rejections: logged?.after ?? [], canLogIn: () => canLogIn };
+  const observed = { serving: members, restarted, rejections: logged?.after ?? [] };
   const { losses, tested } = await clients.judge(former, observed);
   return losses.length > 0 ? `stop at ${losses[0]?.member.id}` : tested.length > 0 ? 'tested' : 'untested';
 }
@@ -57,32 +52,22 @@ it.each<[string, Scene, string]>([
   ['has moved to another server', moved, 'untested'],
   ['has ended', { before: '1lasting', after: '1closed' }, 'untested'],
   ['keeps trying', { before: '1lasting', after: '1brief' }, 'stop at 1'],
-  ['has tried twice, and now waits', { before: '1lasting', after: '1closed 1closed' }, 'stop at 1'],
   [
     'keeps trying beside one that stays',
     { before: '1lasting 2lasting', after: '1lasting 1brief' },
     'stop at 1',
   ],
   ['keeps trying a server that was not restarted', { before: '2lasting', after: '2brief' }, 'untested'],
+  ['has tried the server, and has moved on', { ...moved, after: '1closed 2lasting' }, 'untested'],
   [
-    'has tried a port without a login, and has moved on',
-    { ...moved, after: '1closed 2lasting', canLogIn: false },
+    'has ended beside a monitor',
+    { before: '1lasting 2lasting 1closed', after: '1brief 2lasting' },
+    'untested',
+  ],
+  [
+    'keeps trying from the host of the probes',
+    { before: '1lasting 1closed', after: '1brief', address: '127.0.0.1' },
     'stop at 1',
-  ],
-  [
-    'was disconnected by the stop',
-    { ...moved, atStart: '1closed', after: '1closed 2lasting', canLogIn: false },
-    'untested',
-  ],
-  [
-    'shares its host with the probes',
-    { ...moved, after: '1closed 2lasting', canLogIn: false, address: '10.0.0.2' },
-    'untested',
-  ],
-  [
-    'shares its host with a monitor',
-    { before: '1lasting 1closed', after: '1closed 2lasting', canLogIn: false },
-    'untested',
   ],
   ['has ended among short sessions', { before: '1lasting 1brief', after: '1brief 1brief' }, 'untested'],
   [

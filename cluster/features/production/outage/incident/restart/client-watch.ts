@@ -1,9 +1,9 @@
 /**
- * The last guard of a rolling restart: the clients that were connected before it. Muster cannot log in as they do, so it
- * observes whether they try a restarted server and cannot stay. It needs no knowledge of what has changed.
+ * Observes the real clients during a rolling restart. Muster cannot log in as they do, so it reads the kernel's table of
+ * their connections, and the rejections that the servers log.
  *
- * A host that opens brief connections all the time, such as that of a monitor, proves nothing by opening more. Nor does
- * a rejection that a server logged before the restart too.
+ * It reports only what it sees: a client that stays, or one that cannot. Clients leave a server at its stop, and need
+ * not try it again, so the absence of both proves nothing. `last-server.ts` guards that case.
  */
 import { z } from 'zod';
 import { isLoopback } from '#base/loopback.ts';
@@ -21,18 +21,16 @@ export const formerClients = z.object({
       kind: portKind,
       address: z.string(),
       connections: z.number(),
-      /** The host has opened connections during the observation, or has closed some in the minute before it. */
-      hasOpened: z.boolean(),
+      /** The host has closed connections in the minute before, as a monitor does. Further ones then prove nothing. */
       hasClosed: z.boolean(),
     }),
   ),
   /** The causes for which the servers were already rejecting clients. */
   rejections: z.array(z.string()),
-  /** The ports on which one of these hosts has kept a connection to a restarted server. */
+  /** The ports on which a client has kept a connection to a restarted server. */
   tested: z.array(portKind),
 });
 export type FormerClients = z.infer<typeof formerClients>;
-type ClientHost = FormerClients['hosts'][number];
 
 export interface ClientLoss {
   readonly member: Member;
@@ -44,16 +42,14 @@ export interface Observed {
   readonly serving: readonly Member[];
   readonly restarted: readonly Member[];
   readonly rejections: readonly LoggedRejection[];
-  /** Whether one of Muster's probes has opened a session on that port. */
-  canLogIn(member: Member, port: string): boolean;
 }
 
-type Sample = (member: Member, seconds: number) => Promise<readonly ClientSocket[] | null>;
+export type Sample = (member: Member, seconds: number) => Promise<readonly ClientSocket[] | null>;
 type Sockets = readonly (ClientSocket & { readonly member: Member })[];
 
 export const clientLossKey = 'clients';
 
-const sampleSeconds = 2;
+export const sampleSeconds = 2;
 /** A client that has lost its server gets this many samples to find one, and this many to begin trying. */
 const samplesMax = 6;
 const samplesWithoutAttemptMax = 2;
@@ -62,8 +58,7 @@ const attemptsMin = 2;
 const hostsMax = 2_000;
 
 const keyOf = ({ kind, address }: Pick<ClientSocket, 'kind' | 'address'>) => `${kind} ${address}`;
-const idOf = (socket: Sockets[number]) => `${socket.member.site.name} ${keyOf(socket)} ${socket.port}`;
-const isLasting = ({ life }: ClientSocket) => life === 'lasting';
+export const isLasting = ({ life }: ClientSocket): boolean => life === 'lasting';
 
 function byHost(sockets: Sockets): ReadonlyMap<string, Sockets> {
   const groups = new Map<string, Sockets[number][]>();
@@ -77,8 +72,6 @@ function byHost(sockets: Sockets): ReadonlyMap<string, Sockets> {
 
 export class ClientWatch {
   readonly #sample: Sample;
-  /** The sockets that a server had when it began to serve. Its stop and an election also close connections. */
-  readonly #known = new Map<string, ReadonlySet<string>>();
   /** The time of the last rejection that each server had logged before its restart, by its name and the cause. */
   readonly #loggedBefore = new Map<string, number>();
 
@@ -86,9 +79,9 @@ export class ClientWatch {
     this.#sample = sample;
   }
 
-  async #sampleAll(members: readonly Member[], seconds: number): Promise<Sockets> {
+  async #sampleAll(members: readonly Member[]): Promise<Sockets> {
     const all = members.map(async (member) =>
-      ((await this.#sample(member, seconds)) ?? []).map((it) => ({ ...it, member })),
+      ((await this.#sample(member, sampleSeconds)) ?? []).map((it) => ({ ...it, member })),
     );
     return (await Promise.all(all)).flat();
   }
@@ -97,16 +90,13 @@ export class ClientWatch {
     serving: readonly Member[],
     rejections: readonly LoggedRejection[],
   ): Promise<FormerClients> {
-    const hosts = [...byHost(await this.#sampleAll(serving, sampleSeconds)).values()].flatMap((own) => {
+    const hosts = [...byHost(await this.#sampleAll(serving)).values()].flatMap((own) => {
       const [first, ...others] = own.filter(isLasting);
       if (first === undefined) return [];
-      return {
-        kind: first.kind,
-        address: first.address,
-        connections: 1 + others.length,
-        hasOpened: own.some(({ life }) => life === 'brief' || life === 'opened'),
-        hasClosed: !own.every(isLasting),
-      };
+      const { kind, address } = first;
+      // Muster's own probes have left closed connections from the server's host.
+      const hasClosed = own.some((it) => !isLasting(it) && !(it.life === 'closed' && isLoopback(address)));
+      return { kind, address, connections: 1 + others.length, hasClosed };
     });
     const causes = rejections.flatMap(({ cause, isRecent }) => (isRecent ? cause : []));
     return { hosts: hosts.slice(0, hostsMax), rejections: [...new Set(causes)], tested: [] };
@@ -121,73 +111,45 @@ export class ClientWatch {
       if (names.includes(server)) this.#loggedBefore.set(`${server} ${cause}`, atMs);
   }
 
-  /** Call it as soon as these servers are serving again. */
-  async ignoreClosed(members: readonly Member[]): Promise<void> {
-    for (const member of members) {
-      // The process has a new id, which only the next check shows.
-      const sockets = await this.#sample({ ...member, site: { ...member.site, pid: undefined } }, 0);
-      if (sockets !== null)
-        this.#known.set(member.site.name, new Set(sockets.map((it) => idOf({ ...it, member }))));
-    }
-  }
-
   async judge(
     former: FormerClients,
     observed: Observed,
   ): Promise<{ losses: readonly ClientLoss[]; tested: readonly PortKind[] }> {
     if (former.hosts.length === 0) return { losses: [], tested: former.tested };
-    const { last, ended } = await this.#observe(former, observed);
-    const [present, attempts] = [byHost(last), byHost(ended)];
-    // Muster's own probes come from the servers' hosts.
-    const serverAddresses = new Set(last.map(({ localAddress }) => localAddress));
-    const losses = former.hosts.flatMap((host) =>
-      observed.restarted.flatMap((member) => {
-        const port = clientPorts(member.site).get(host.kind) ?? '';
-        const evidence = {
-          lasting: (present.get(keyOf(host)) ?? []).filter(isLasting),
-          ended: (attempts.get(keyOf(host)) ?? []).filter((it) => it.member === member),
-          isServerHost: isLoopback(host.address) || serverAddresses.has(host.address),
-          canLogIn: observed.canLogIn(member, port),
-        };
-        if (!cannotStay(host, member, evidence)) return [];
-        const text = messages.clientsCannotStay({ address: host.address, port, server: member.site.name });
-        return { member, key: clientLossKey, text };
-      }),
-    );
-    const stayed = former.hosts.filter((host) =>
-      present.get(keyOf(host))?.some((it) => isLasting(it) && observed.restarted.includes(it.member)),
-    );
-    const perServer = new Map(losses.map((it) => [it.member, it]));
+    const { lasting, brief, missing } = await this.#observe(former, observed);
+    const attempts = byHost(brief);
+    const losses = observed.restarted.flatMap((member) => {
+      const host = missing.find(
+        (it) => (attempts.get(keyOf(it)) ?? []).filter((own) => own.member === member).length >= attemptsMin,
+      );
+      if (host === undefined) return [];
+      const port = clientPorts(member.site).get(host.kind) ?? '';
+      const text = messages.clientsCannotStay({ address: host.address, port, server: member.site.name });
+      return { member, key: clientLossKey, text };
+    });
+    const stayed = lasting.flatMap(({ member, kind }) => (observed.restarted.includes(member) ? kind : []));
     return {
-      losses: [...perServer.values(), ...this.#newRejections(former, observed)],
-      tested: [...new Set([...former.tested, ...stayed.map(({ kind }) => kind)])],
+      losses: [...losses, ...this.#newRejections(former, observed)],
+      tested: [...new Set([...former.tested, ...stayed])],
     };
   }
 
-  /** Samples until every host has its connections back, or has had the time to. */
-  async #observe(
-    { hosts }: FormerClients,
-    { serving, restarted }: Observed,
-  ): Promise<{ last: Sockets; ended: Sockets }> {
-    const ended = new Map<string, Sockets[number]>();
+  /** Samples until every host without a monitor has its connections back, or has had the time to. */
+  async #observe({ hosts }: FormerClients, { serving, restarted }: Observed) {
+    const brief: Sockets[number][] = [];
     for (let count = 1; ; count += 1) {
-      const last = await this.#sampleAll(serving, sampleSeconds);
-      for (const socket of last) {
-        const known = this.#known.get(socket.member.site.name);
-        const isNew =
-          socket.life === 'brief' || (socket.life === 'closed' && known?.has(idOf(socket)) === false);
-        if (isNew && restarted.includes(socket.member) && !ended.has(idOf(socket)))
-          ended.set(idOf(socket), socket);
-      }
+      const last = await this.#sampleAll(serving);
+      brief.push(...last.filter(({ life, member }) => life === 'brief' && restarted.includes(member)));
+      const lasting = last.filter(isLasting);
       const [present, trying] = [
-        byHost(last.filter(isLasting)),
-        byHost([...ended.values(), ...last.filter(({ life }) => life === 'opened')]),
+        byHost(lasting),
+        byHost([...brief, ...last.filter(({ life }) => life === 'opened')]),
       ];
-      const missing = hosts.filter((it) => (present.get(keyOf(it))?.length ?? 0) < it.connections);
-      const isTrying =
-        count < samplesWithoutAttemptMax || missing.some((it) => !it.hasOpened && trying.has(keyOf(it)));
-      if (missing.length === 0 || !isTrying || count === samplesMax)
-        return { last, ended: [...ended.values()] };
+      const missing = hosts.filter(
+        (it) => !it.hasClosed && (present.get(keyOf(it))?.length ?? 0) < it.connections,
+      );
+      const isTrying = count < samplesWithoutAttemptMax || missing.some((it) => trying.has(keyOf(it)));
+      if (missing.length === 0 || !isTrying || count === samplesMax) return { lasting, brief, missing };
     }
   }
 
@@ -205,26 +167,4 @@ export class ClientWatch {
       return { member, key: clientLossKey, text: messages.clientsRejected({ server, message }) };
     });
   }
-}
-
-interface Evidence {
-  /** The host's lasting connections to all servers. */
-  readonly lasting: Sockets;
-  /** Its connections to the restarted server that have ended since that began to serve. */
-  readonly ended: Sockets;
-  readonly isServerHost: boolean;
-  readonly canLogIn: boolean;
-}
-
-function cannotStay(
-  host: ClientHost,
-  member: Member,
-  { lasting, ended, isServerHost, canLogIn }: Evidence,
-): boolean {
-  const isQuiet = !host.hasClosed && !isServerHost;
-  const attempts = ended.filter(({ life }) => isQuiet || (life === 'brief' && !host.hasOpened)).length;
-  // A client has no connection, and keeps trying this server.
-  if (lasting.length < host.connections) return attempts >= attemptsMin;
-  // A client has tried this server, and has gone on to another one.
-  return isQuiet && !canLogIn && attempts > 0 && !lasting.some((it) => it.member === member);
 }

@@ -8,10 +8,17 @@ import { startMessages } from '#i18n/messages/start.en.ts';
 import { parseSize } from '../../diagnosis/input/documents.ts';
 import { givenUpListeners, lastingListeners } from '../../diagnosis/next-start/addresses.ts';
 import { flagsIn } from '../../diagnosis/next-start/command.ts';
+import { type IneffectiveLine, ineffectiveLines } from '../../diagnosis/next-start/ineffective-edits.ts';
+import { differingSettings } from '../../diagnosis/next-start/pending-changes.ts';
 import type { Participant } from '../../diagnosis/servers/ensemble.ts';
 import { covers, listenerText } from '../../diagnosis/servers/listeners.ts';
 import { versionOf } from '../../diagnosis/servers/queries.ts';
-import { collected, isAtLeast, isNextStartKnown } from '../../diagnosis/servers/running-state.ts';
+import {
+  collected,
+  isAtLeast,
+  isConfigurationEdited,
+  isNextStartKnown,
+} from '../../diagnosis/servers/running-state.ts';
 import { flagName, lostSecurityFlags } from '../../repair-plan/start-check.ts';
 import type { processFacts } from '../incident-folder.ts';
 
@@ -23,6 +30,7 @@ export interface ServerProcesses {
   readonly running: ProcessFacts;
   /** The running process with the pending changes. Its release and Java are absent unless they are known. */
   readonly next: ProcessFacts;
+  readonly ineffective?: readonly IneffectiveLine[];
 }
 
 export interface Loss {
@@ -53,7 +61,10 @@ export function processesOf(server: Participant): ServerProcesses {
     listeners: running.listeners.filter((it) => !givenUpListeners(server).some((other) => covers(other, it))),
     flags: isNextStartKnown(server) ? [...flagsIn(server, 'nextFlags')] : running.flags,
   };
-  return { identity, running, next };
+  const editedSettings = isConfigurationEdited(server)
+    ? differingSettings(server).map(({ name }) => name)
+    : [];
+  return { identity, running, next: { ...next, editedSettings }, ineffective: ineffectiveLines(server) };
 }
 
 /** After a failed attempt, the server must still get back what it had before that attempt and was to keep. */

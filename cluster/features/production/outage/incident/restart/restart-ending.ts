@@ -2,21 +2,23 @@
 
 import type { RestartSelection, RunEnding } from '#api/outage/incidents.ts';
 import type { ServiceReport } from '#api/outage/service-report.ts';
-import { concatText, type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
+import { concatText, type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import { namesAmong } from '../../repair-plan/names.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
-import { isServing } from '../../repair-plan/predicates.ts';
+import { isDown, isServing } from '../../repair-plan/predicates.ts';
 import type { Member, RepairSituation } from '../../repair-plan/situation.ts';
 import { clientPorts } from '../../runner/client-sockets.ts';
-import { lastKnownState, roleOf, serviceState, unreachedReport } from '../service-state.ts';
+import { lastKnownState, roleOf, serviceState, unreachedReport, withLockedOut } from '../service-state.ts';
 import { versionsText } from './compare-processes.ts';
-import type { RestartEnvironment } from './restart-environment.ts';
+import type { CheckedEnsemble, RestartEnvironment } from './restart-environment.ts';
 import type { RestartState } from './restart-progress.ts';
 
 export interface RestartEnd extends RunEnding {
   readonly confirm?: string;
+  /** Null if no command can be given, because the operator must change the arguments. */
+  readonly next?: null;
 }
 
 /** The result of the last check, and whether a step has run since. */
@@ -44,9 +46,16 @@ export const namesOf = (members: readonly Member[]) => members.map(({ site }) =>
 function restartReport({ done, current, loss }: RestartState, ended: Ended): ServiceReport {
   const { outcome, situation, members, isAssumed } = ended;
   const begun = [current?.name, loss?.name].filter((name) => name !== undefined);
-  const touched = members.map(({ site }) => site.name).filter((name) => [...done, ...begun].includes(name));
+  const touched = members.filter(({ site }) => [...done, ...begun].includes(site.name));
+  const lockedOut = members.filter(
+    ({ site }) => outcome !== 'verified' && loss?.lockedOut?.includes(site.name),
+  );
   const resultOf = (name: string) => {
-    if (name === loss?.name || (name === current?.name && outcome === 'failed'))
+    if (
+      name === loss?.name ||
+      loss?.lockedOut?.includes(name) ||
+      (name === current?.name && outcome === 'failed')
+    )
       return serviceMessages.failed;
     if (name === current?.name) return serviceMessages.unfinished;
     return done.includes(name) ? serviceMessages.restarted : serviceMessages.notRestarted;
@@ -54,7 +63,7 @@ function restartReport({ done, current, loss }: RestartState, ended: Ended): Ser
   const changed =
     current?.hasReturned === false ? serviceMessages.stoppedServers : serviceMessages.restartedServers;
   const isComplete = done.length === members.length;
-  return {
+  const report = {
     state: (isAssumed ? lastKnownState : serviceState)(members, situation),
     changes:
       touched.length === 0
@@ -66,6 +75,7 @@ function restartReport({ done, current, loss }: RestartState, ended: Ended): Ser
       ...(touched.length > 0 && !isComplete && { result: resultOf(member.site.name) }),
     })),
   };
+  return withLockedOut(report, lockedOut);
 }
 
 /** Servers with the same releases share a sentence, which names them unless all restarted ones have those. */
@@ -83,6 +93,36 @@ function versionTexts({ done, loss, versions = {} }: RestartState): readonly Dis
   });
 }
 
+/** A change that has failed on one server must also be undone on those that were restarted with it before. */
+function changesToUndo(state: RestartState, applied: Run['applied']) {
+  const changesOf = (name: string) => applied.get(name) ?? state.applied?.[name] ?? [];
+  const failed = (state.current ?? state.loss)?.name;
+  const changes = failed === undefined ? [] : changesOf(failed);
+  const hasSame = (name: string) => changesOf(name).some((it) => changes.map(String).includes(String(it)));
+  return { servers: [...new Set([...state.done, failed ?? ''])].filter(hasSame).sort(), changes };
+}
+
+/** The edits that the restarted processes still lack. Servers with the same one share its sentence. */
+function ineffectiveTexts(
+  { done, applied, versions }: RestartState,
+  { check, processes }: CheckedEnsemble,
+): readonly DisplayText[] {
+  const found = done
+    .filter((name) => applied?.[name]?.length)
+    .flatMap((name) => {
+      const edited = versions?.[name]?.expected.editedSettings ?? [];
+      const lines = (processes.get(name)?.ineffective ?? []).filter(
+        ({ setting }) => setting === undefined || edited.includes(setting),
+      );
+      const pending = check.servers.find((it) => it.name === name)?.pendingChanges ?? [];
+      return [...lines.map(({ text }) => text), ...pending].map((text) => ({ name, text }));
+    });
+  return uniqueTexts(found.map(({ text }) => text)).map((reason) => {
+    const names = found.filter(({ text }) => String(text) === String(reason)).map(({ name }) => name);
+    return messages.withoutEffect({ servers: names.join(', '), reason });
+  });
+}
+
 /** What has been restarted, and after a failure the change to undo. `applied` has the changes of this run, with their keys. */
 function progressTexts(
   state: RestartState,
@@ -94,10 +134,10 @@ function progressTexts(
   if (outcome === 'verified') return versionTexts(state);
   const server = (current ?? loss)?.name;
   if (done.length === 0 && server === undefined) return [messages.noneStopped];
-  const changes =
-    outcome === 'failed' && server ? (applied.get(server) ?? state.applied?.[server] ?? []) : [];
+  const { servers, changes } =
+    outcome === 'failed' ? changesToUndo(state, applied) : { servers: [], changes: [] };
   return [
-    ...(changes.length === 0 ? [] : [messages.takeBack({ server, changes: joinText(changes, ' ') })]),
+    ...(changes.length === 0 ? [] : [messages.takeBack({ servers: servers.join(', ') }), ...changes]),
     ...(done.length === 0 ? [] : [messages.alreadyDone({ servers: done.join(', ') })]),
     ...versionTexts(state),
   ];
@@ -128,20 +168,22 @@ function unreadPortTexts(
 export function conclusion(
   state: RestartState,
   selection: RestartSelection,
-  members: readonly Member[],
+  checked: CheckedEnsemble,
 ): RestartEnd {
   const { done } = state;
+  const { members } = checked.context;
   const absent = members.filter((member) => !isServing(member));
   const absence = absent.length === 0 ? [] : [messages.leftOut({ servers: namesOf(absent) })];
   if (done.length === 0)
     return selection.onlyPending
       ? end('verified', ...absence, messages.nothingPending)
-      : end('blocked', messages.noneSelected);
+      : { ...end('blocked', messages.noneSelected), next: null };
   return end(
     'verified',
     ...absence,
     messages.restarted({ servers: done.join(', ') }),
     messages.done,
+    ...ineffectiveTexts(state, checked),
     ...unreadPortTexts(state, members),
   );
 }
@@ -177,8 +219,15 @@ export async function withServiceState(
   const members = isOutdated && !isAssumed ? await refresh(lastKnown) : lastKnown;
   const absent = members.find(({ site }) => site.name === current?.name && !current.hasReturned);
   const mayBeStopped = absent?.state === 'stopped' || absent?.state === 'unknown';
+  // The same command cannot succeed without a quorum, or with a server that is down for no reason that an undo removes.
+  const hasUndo = outcome === 'failed' && changesToUndo(state, applied).changes.length > 0;
+  const isFailedServerDown = members.some((it) => it.site.name === current?.name && isDown(it));
+  const needsRecovery =
+    (outcome === 'failed' || outcome === 'blocked') &&
+    (members.every(isDown) || (isFailedServerDown && !hasUndo));
   return {
     ...ending,
+    ...(needsRecovery && { needsRecovery }),
     texts: [...texts, ...(mayBeStopped ? [messages.mayBeStopped({ server: absent.site.name })] : [])],
     report: restartReport(state, { outcome, situation, members, isAssumed }),
   };

@@ -25,7 +25,7 @@ export interface CheckedEnsemble {
 }
 
 /** No step begins after `signal`. */
-export type RunControl = Pick<RunnerEnvironment, 'signal' | 'onDone'>;
+export type RunControl = Pick<RunnerEnvironment, 'signal' | 'onDone' | 'witnesses'>;
 
 export interface RestartEnvironment {
   readonly incident: Incident;
@@ -49,8 +49,8 @@ export interface RestartEnvironment {
   show(check: RestartCheck): void;
   report(text: DisplayText): void;
   warn(text: DisplayText): void;
-  /** Whether a person accepts the obstacles that this id stands for. */
-  accept(id: string): Promise<boolean>;
+  /** Whether a person accepts the obstacles that this id stands for, and these risks. */
+  accept(id: string, risks: readonly DisplayText[]): Promise<boolean>;
   approve(text: DisplayText, actions: readonly Action[], context: PlanContext): Promise<boolean>;
   run(actions: readonly Action[], context: PlanContext, control: RunControl): Promise<RunResult>;
   /** Opens and closes a session on that server. Returns the reason of a failure, or null. */

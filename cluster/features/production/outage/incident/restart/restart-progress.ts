@@ -35,6 +35,10 @@ export class RestartProgress {
     this.saveVersions(name, { before, expected: expectedAgain(next, { before, expected }) });
   }
 
+  addDoubts(names: readonly string[]): void {
+    if (names.length > 0) this.save({ inDoubt: [...new Set([...(this.state.inDoubt ?? []), ...names])] });
+  }
+
   saveReturn(hasReturned: boolean): void {
     const { current } = this.state;
     this.save({ current: current && { ...current, hasReturned } });
@@ -54,11 +58,12 @@ export class RestartProgress {
     const isUpToDate = (name: string) =>
       check.servers.some((it) => it.name === name && it.pendingChanges.length === 0);
     const done = selection === this.state.selection ? this.state.done.filter(isUpToDate) : [];
-    const { loss, acceptedLosses = [] } = this.state;
+    const { loss, untested = [], acceptedLosses = [] } = this.state;
     this.save({
       done,
       selection,
-      acceptedLosses: [...acceptedLosses, ...((acceptsLosses && loss?.keys) || [])],
+      acceptedLosses: [...acceptedLosses, ...(acceptsLosses ? [...(loss?.keys ?? []), ...untested] : [])],
+      untested: undefined,
     });
   }
 

@@ -4,19 +4,28 @@ import type { Outcome } from '#api/errors.ts';
 import { ok } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
+import { memberNames } from '../../repair-plan/names.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
 import type { Member } from '../../repair-plan/situation.ts';
-import { type ClientAccess, findLostAccess } from '../../runner/client-access.ts';
+import {
+  acceptsRequests,
+  type ClientAccess,
+  findLostAccess,
+  isProbeFailure,
+} from '../../runner/client-access.ts';
+import { clientPorts } from '../../runner/client-sockets.ts';
 import { ClientWatch, type FormerClients } from './client-watch.ts';
 import { furtherFlagsText, type Loss, lossesOf } from './compare-processes.ts';
+import { findUntestedPorts, type UntestedPort } from './last-server.ts';
 import { end, type RestartEnd } from './restart-ending.ts';
 import type { CheckedEnsemble, RestartEnvironment } from './restart-environment.ts';
 import type { RestartProgress } from './restart-progress.ts';
 
 /** What a server offers before its stop. */
 interface Baseline {
-  readonly clients: FormerClients;
+  /** Absent if the real clients need not be observed. */
+  readonly clients: FormerClients | undefined;
   readonly isReachable: boolean | undefined;
   readonly access: ClientAccess;
 }
@@ -33,12 +42,33 @@ export class ReturnCheck {
   }
 
   async observe(member: Member, { context, rejections }: CheckedEnsemble): Outcome<Baseline> {
+    const access = await this.#environment.probeAccess(member);
+    if (!access.ok) return access;
+    // Clients come and go by themselves, so they are observed only if Muster's own probes leave a doubt.
+    const isInDoubt =
+      (this.#progress.state.inDoubt ?? []).length > 0 ||
+      [...clientPorts(member.site).values()].some((port) => !acceptsRequests(access.value, port));
     const clients =
       this.#progress.state.clients ??
-      (await this.#clients.findClients(context.members.filter(isServing), rejections));
+      (isInDoubt
+        ? await this.#clients.findClients(context.members.filter(isServing), rejections)
+        : undefined);
     const isReachable = await this.#isReachable(member, context);
-    const access = await this.#environment.probeAccess(member);
-    return access.ok ? ok({ clients, isReachable, access: access.value }) : access;
+    return ok({ clients, isReachable, access: access.value });
+  }
+
+  /** Returns the ending if the stop of this server could leave clients without any. */
+  async guardLastServer(member: Member, checked: CheckedEnsemble): Promise<RestartEnd | null> {
+    const keyOf = ({ kind }: UntestedPort) => `untested ${kind}`;
+    const found = await findUntestedPorts(member, checked, this.#progress.state, this.#environment);
+    const ports = found.filter((it) => !this.#progress.state.acceptedLosses?.includes(keyOf(it)));
+    if (ports.length === 0) return null;
+    this.#progress.save({ untested: ports.map(keyOf) });
+    const server = member.site.name;
+    const texts = ports.map(({ port, others }) =>
+      messages.lastServer({ server, port, others: memberNames(others) }),
+    );
+    return { ...end('blocked', ...texts, messages.testPort), hasLosses: true };
   }
 
   /** Saves what the new process must offer. Call it just before the stop. */
@@ -59,11 +89,6 @@ export class ReturnCheck {
       clients,
       applied: { ...applied, [name]: changes.map(String) },
     });
-  }
-
-  /** Call it as soon as these servers are serving again. */
-  async ignoreClosed(members: readonly Member[]): Promise<void> {
-    if (this.#progress.state.clients?.hosts.length) await this.#clients.ignoreClosed(members);
   }
 
   #isReachable(member: Member, { members }: PlanContext): Promise<boolean | undefined> {
@@ -95,13 +120,17 @@ export class ReturnCheck {
     ]);
     const after = { ...running, isReachable };
     this.#progress.saveVersions(name, { before, expected, after });
-    const losses = [
-      ...lossesOf(name, { before, expected, after }),
-      ...(await findLostAccess(name, expected.access ?? [], () => this.#environment.probeAccess(member))),
-    ];
+    const lostAccess = await findLostAccess(name, expected.access ?? [], () =>
+      this.#environment.probeAccess(member),
+    );
+    const losses = [...lossesOf(name, { before, expected, after }), ...lostAccess];
     const texts = losses.map(({ text }) => text);
     if (losses.some(({ key }) => !this.#progress.state.acceptedLosses?.includes(key)))
-      return this.#endWithLoss(name, losses);
+      return this.#endWithLoss(
+        name,
+        losses,
+        lostAccess.some(({ key }) => !isProbeFailure(key)) ? [name] : [],
+      );
     for (const text of [...texts, ...furtherFlagsText(name, expected, after)]) warn(text);
     if (failure !== null) return failure;
     const { done, loss } = this.#progress.state;
@@ -114,29 +143,31 @@ export class ReturnCheck {
     return this.#checkClients(checked);
   }
 
-  #endWithLoss(name: string, losses: readonly Loss[]): RestartEnd {
+  #endWithLoss(name: string, losses: readonly Loss[], lockedOut: readonly string[]): RestartEnd {
     const done = this.#progress.state.done.filter((it) => it !== name);
-    this.#progress.save({ current: null, done, loss: { name, keys: losses.map(({ key }) => key) } });
+    this.#progress.save({
+      current: null,
+      done,
+      loss: { name, keys: losses.map(({ key }) => key), lockedOut: [...lockedOut] },
+    });
     const texts = losses.map(({ text }) => text);
     return { ...end('failed', ...texts, messages.afterLoss({ servers: name })), hasLosses: true };
   }
 
   /** A client leaves a server at its stop, and may try it again only when a later one stops, so all are checked. */
   async #checkClients({ context: { members }, rejections }: CheckedEnsemble): Promise<RestartEnd | null> {
-    const { clients, done, versions, acceptedLosses } = this.#progress.state;
+    const { clients, done, acceptedLosses } = this.#progress.state;
     if (clients === undefined) return null;
     const serving = members.filter(isServing);
     const { losses, tested } = await this.#clients.judge(clients, {
       serving,
       restarted: serving.filter(({ site }) => done.includes(site.name)),
       rejections,
-      canLogIn: ({ site }, port) =>
-        versions?.[site.name]?.expected.access?.some((it) => it.port === port && it.stage === 'session') ===
-        true,
     });
     this.#progress.save({ clients: { ...clients, tested: [...tested] } });
     const [open] = losses.filter(({ key }) => !acceptedLosses?.includes(key));
-    if (open !== undefined) return this.#endWithLoss(open.member.site.name, losses);
+    const lockedOut = [...new Set(losses.map(({ member }) => member.site.name))];
+    if (open !== undefined) return this.#endWithLoss(open.member.site.name, losses, lockedOut);
     for (const { text } of losses) this.#environment.warn(text);
     return null;
   }
@@ -144,6 +175,8 @@ export class ReturnCheck {
   /** A server grants a session only after it has applied every earlier transaction. */
   async testCommit(member: Member): Promise<RestartEnd | null> {
     const reason = await this.#environment.testCommit(member);
-    return reason === null ? null : end('failed', messages.noCommit({ server: member.site.name, reason }));
+    if (reason === null) return null;
+    const ending = end('failed', messages.noCommit({ server: member.site.name, reason }));
+    return reason === messages.stalled ? { ...ending, needsRecovery: true } : ending;
   }
 }

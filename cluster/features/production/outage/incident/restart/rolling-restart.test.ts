@@ -267,7 +267,7 @@ it.each([
   },
 );
 
-it('ends if a restarted server stops serving, and then only waits for its process', async () => {
+it('ends if a restarted server stops serving, and restarts only that one in the next run', async () => {
   const servers = new Servers();
   servers.sketchOf = (id) => (id === 1 && servers.changes.length > 0 ? { state: 'running' } : {});
   servers.callsLeft = 20;
@@ -275,7 +275,7 @@ it('ends if a restarted server stops serving, and then only waits for its proces
     'failed',
     'failed',
   ]);
-  expect([servers.changes, servers.callsLeft]).toEqual([whole.slice(0, 2), 14]);
+  expect(stopsIn(servers)).toBe('11');
 });
 
 it('checks again after a slow answer', async () => {
@@ -552,8 +552,9 @@ it('stops no further server if a client cannot stay, and names the change to und
   const { outcome, texts, report } = await servers.restart({ sampleSockets });
   expect([outcome, servers.changes]).toEqual(['failed', whole.slice(0, 2)]);
   expect(texts.join(' ')).toMatch(
-    /^Clients on 10.0.0.9 .* cannot stay.*undo this on zk-1: A user is removed/,
+    /^Clients on 10.0.0.9 .* cannot stay.*undo the following on zk-1. A user is removed/,
   );
+  expect(String(report?.state)).toMatch(/^Clients are locked out of zk-1\./);
   expect(report?.servers.map(({ result }) => String(result))).toEqual([
     'FAILED',
     'not restarted',
@@ -578,4 +579,100 @@ it('says after a failed start on how many servers the service is up', async () =
     'leader',
     'follower',
   ]);
+});
+
+const unknownChange: RestartObstacle = {
+  kind: 'configuration',
+  safe: 'unknown',
+  what: 'A store has changed.',
+  isConfirmable: true,
+};
+const ownSession = [{ port: '2181', isSaved: false, stage: 'request' } as const];
+
+/** Every server has a change whose effect is unknown. `clientsOn` gives the servers that have a connected client. */
+function withUnknownChange(clientsOn: (servers: Servers) => readonly number[] | null) {
+  const servers = new Servers();
+  servers.obstaclesOf = (id) => (servers.changes.includes(`start ${id}`) ? [] : [unknownChange]);
+  const sampleSockets: RestartEnvironment['sampleSockets'] = async ({ id }) =>
+    clientsOn(servers)?.flatMap((it) =>
+      it === id
+        ? ({
+            kind: 'plain',
+            address: '10.0.0.9',
+            port: 1,
+            localAddress: '10.0.0.1',
+            life: 'lasting',
+          } as const)
+        : [],
+    ) ?? null;
+  return { servers, environment: { sampleSockets, accept: async () => true } };
+}
+
+it.each<[string, readonly number[] | null, Partial<RestartEnvironment>, string]>([
+  ['all clients have moved to it', [2], {}, '13'],
+  ['the connections cannot be observed', null, {}, '13'],
+  ['a client stays on a restarted server', [1, 2], {}, '132'],
+  ['a restarted server serves Muster', [2], { probeAccess: async () => ok(ownSession) }, '132'],
+  ['the port has no clients', [], {}, '132'],
+])('decides on the last server after an unknown change if %s', async (_, clients, overrides, stops) => {
+  const { servers, environment } = withUnknownChange(() => clients);
+  await servers.restart({ ...environment, ...overrides });
+  expect(stopsIn(servers)).toBe(stops);
+});
+
+it('remembers a doubt that the first restarted server has removed from the check', async () => {
+  const { servers, environment } = withUnknownChange(() => [2]);
+  servers.obstaclesOf = () => (servers.changes.length > 0 ? [] : [unknownChange]);
+  for (const _ of ['first', 'repeated'])
+    expect([(await servers.restart(environment)).outcome, stopsIn(servers)]).toEqual(['blocked', '13']);
+});
+
+it('does not take a slow rejection for a client that stays', async () => {
+  const { servers, environment } = withUnknownChange(() => [1, 2]);
+  let port = 0;
+  const sampleSockets: RestartEnvironment['sampleSockets'] = async (member, seconds) => {
+    const sockets = await environment.sampleSockets(member, seconds);
+    port += 1;
+    return member.id === 1 ? (sockets?.map((it) => ({ ...it, port })) ?? null) : sockets;
+  };
+  await servers.restart({ ...environment, sampleSockets });
+  expect(stopsIn(servers)).toBe('13');
+});
+
+it('continues with the same confirmation once the port is tested, or once that is waived', async () => {
+  for (const next of [{ probeAccess: async () => ok(ownSession) }, { selection: { acceptsLosses: true } }]) {
+    const { servers, environment } = withUnknownChange(() => [2]);
+    const asked = await servers.restart({ ...environment, accept: async () => false });
+    expect(String(asked.texts)).toMatch(/tries this on zk-1 first.*lock clients out/);
+    const confirmed = { ...environment, accept: async (id: string) => id === asked.confirm };
+    const { texts } = await servers.restart(confirmed);
+    expect(String(texts[0])).toMatch(/not stopped zk-2.*port 2181.*zk-1, zk-3/);
+    expect([(await servers.restart(confirmed)).outcome, stopsIn(servers)]).toEqual(['blocked', '13']);
+    expect([(await servers.restart({ ...confirmed, ...next })).outcome, stopsIn(servers)]).toEqual([
+      'verified',
+      '132',
+    ]);
+  }
+});
+
+it('lets clients come and go if nothing is in doubt and its own session works', async () => {
+  const servers = new Servers();
+  const environment = { sampleSockets: lockedOutClient(servers), probeAccess: async () => ok(ownSession) };
+  expect([(await servers.restart(environment)).outcome, servers.changes]).toEqual(['verified', whole]);
+});
+
+it('offers a recovery instead of itself once the service is down', async () => {
+  const servers = new Servers();
+  servers.sketchOf = () => (servers.changes.length > 0 ? { state: 'running', isLeader: false } : {});
+  servers.pendingChanges = () => ['A list is shorter.'];
+  for (const _ of ['first', 'repeated']) expect((await servers.restart()).needsRecovery).toBe(true);
+  expect(stopsIn(servers)).toBe('1');
+});
+
+it('names a change that is still pending after the restart', async () => {
+  const servers = new Servers();
+  servers.pendingChanges = (id) => (id === 3 ? ['The unit needs a reload.'] : []);
+  expect((await servers.restart()).texts.map(String)).toContain(
+    'The following is still without effect on zk-3. The unit needs a reload.',
+  );
 });

@@ -1,4 +1,14 @@
-/** Restarts the servers of an ensemble one at a time. It checks all of them before each stop, and changes no data. */
+/**
+ * Restarts the servers of an ensemble one at a time, and changes no data.
+ *
+ * The invariant is that a server is stopped only while the others can serve without it, and only for what a person has
+ * approved. Each round therefore checks all servers afresh, proves that the ensemble commits, and stops one server. The
+ * next round begins by comparing that server with what it offered before (`return-check.ts`).
+ *
+ * Two things would break this: a stop that rests on the check of an earlier round, and a doubt that is forgotten once
+ * the first server has returned. The progress is saved before each stop, so a repeated command continues with the same
+ * doubts and expectations (`restart-progress.ts`).
+ */
 
 import type { CheckedServer } from '#api/outage/restart-check.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
@@ -12,6 +22,7 @@ import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/pred
 import { mayOpenSession, shortfallText } from '../../repair-plan/shortfall.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import { dependentUnitTexts } from '../../repair-plan/steps/supervisors.ts';
+import { hasUnknownChange } from './last-server.ts';
 import {
   conclusion,
   end,
@@ -31,11 +42,22 @@ const answerMsMax = 10_000;
 const startOf = (member: Member) => [...act('start', [member]), ...act('wait', [member])];
 const restartOf = (member: Member) => [...act('stop', [member]), ...startOf(member)];
 
-/** A restarted server shows some settings in use, so the list of those that are unknown can shrink after the approval. */
-const doubtsIn = (what: DisplayText): readonly DisplayText[] =>
-  typeof what === 'object' && what.key === 'nextStart.noEarlierValues'
-    ? String(what.params['names']).split(', ')
-    : [what];
+/** A restarted server shows some settings in use, so those that are unknown can become fewer after the approval. */
+const subjectsOf = ({ name, obstacles, pendingChanges }: CheckedServer): readonly string[] =>
+  [...obstacles.flatMap(({ what, settings }) => settings ?? [String(what)]), ...pendingChanges].map(
+    (text) => `${name} ${text}`,
+  );
+
+/** What a confirmation risks, and what to do before it. */
+function risksOf(waiting: readonly CheckedServer[], first: Member): readonly DisplayText[] {
+  const obstacles = waiting.flatMap((it) => it.obstacles);
+  const isOfQuorum = (safe: string) => obstacles.some((it) => it.kind === 'quorum' && it.safe === safe);
+  return [
+    ...(waiting.some(hasUnknownChange) ? [messages.riskOfChange({ server: first.site.name })] : []),
+    ...(isOfQuorum('unknown') ? [messages.riskOfList] : []),
+    ...(isOfQuorum('no') ? [messages.riskOfInterruption] : []),
+  ];
+}
 
 export class RollingRestart {
   readonly #environment: RestartEnvironment;
@@ -79,7 +101,7 @@ export class RollingRestart {
     const { check, context } = checked.value;
     this.#last = { context, isOutdated: false };
     const error = isFirst ? selectionError(selection, context.members) : null;
-    if (error !== null) return end('blocked', error);
+    if (error !== null) return { ...end('blocked', error), next: null };
     const current = context.members.find(
       (member) => member.site.name === this.#progress.state.current?.name && !isLeftOut(member, selection),
     );
@@ -127,14 +149,16 @@ export class RollingRestart {
     if (unsafe.length === 0) return null;
     const refused = messages.refused({ servers: unsafe.map(({ name }) => name).join(', ') });
     // If the quorum needs an absent server, the serving ones are unsafe too.
-    if (unsafe.some((server) => idsOf(server) === null)) return end('blocked', refused);
+    const needsRecovery = unsafe.some(({ obstacles }) => obstacles.some((it) => it.needsRecovery));
+    if (unsafe.some((server) => idsOf(server) === null))
+      return { ...end('blocked', refused), ...(needsRecovery && { needsRecovery }) };
     const ids = [...new Set([...without, ...unsafe.flatMap((server) => idsOf(server) ?? [])])];
     return { ...end('blocked', refused, messages.offerWithout({ ids: ids.join(',') })), without: ids };
   }
 
   /** `hasCommitted`: the ensemble has committed a session since this check. */
   async #proceed(checked: CheckedEnsemble, hasCommitted: boolean): Promise<RestartEnd | null> {
-    const { selection, incident, show, checkStarts } = this.#environment;
+    const { selection, show, checkStarts } = this.#environment;
     const { check } = checked;
     const { done } = this.#progress.state;
     const refusal = this.#refusal(checked);
@@ -151,25 +175,25 @@ export class RollingRestart {
       )
       .sort((a, b) => Number(hasLoss(b)) - Number(hasLoss(a)));
     const [next] = remaining;
-    if (next === undefined) return conclusion(this.#progress.state, selection, checked.context.members);
+    if (next === undefined) return conclusion(this.#progress.state, selection, checked);
     if (this.#progress.repeatsClientLoss(check))
       return {
         ...end('blocked', messages.clientLossRemains({ server: this.#progress.state.loss?.name })),
         hasLosses: true,
       };
     const waiting = check.servers.filter(({ name }) => remaining.some(({ site }) => site.name === name));
-    const shown = waiting.flatMap(({ name, obstacles, pendingChanges }) =>
-      [...obstacles.flatMap(({ what }) => doubtsIn(what)), ...pendingChanges].map(
-        (text) => `${name} ${text}`,
-      ),
-    );
+    const shown = waiting.flatMap(subjectsOf);
     if (this.#approved === null) {
       const askedAtMs = performance.now();
-      const id = shortId(...incident.state.hosts.toSorted(), ...shown.toSorted());
       const needsConfirmation = waiting.some(({ safe }) => safe !== 'yes');
-      const declined = await this.#ask(remaining, context, needsConfirmation ? id : null);
+      const declined = await this.#ask(
+        remaining,
+        context,
+        needsConfirmation ? { subjects: shown, risks: risksOf(waiting, next) } : null,
+      );
       if (declined !== null) return declined;
       this.#approved = shown;
+      this.#progress.addDoubts(waiting.filter(hasUnknownChange).map(({ name }) => name));
       if (performance.now() - askedAtMs > answerMsMax) return null;
     } else {
       if (shown.some((text) => !this.#approved?.includes(text)))
@@ -177,7 +201,9 @@ export class RollingRestart {
       const obstacles = await checkStarts(restartOf(next));
       if (obstacles.length > 0) return end('blocked', ...obstacles);
     }
-    const failure = hasCommitted ? null : await this.#returns.testCommit(next);
+    const failure =
+      (hasCommitted ? null : await this.#returns.testCommit(next)) ??
+      (await this.#returns.guardLastServer(next, { ...checked, context }));
     return failure ?? this.#restart(next, { ...checked, context }, done.length + remaining.length);
   }
 
@@ -193,17 +219,28 @@ export class RollingRestart {
   async #ask(
     members: readonly Member[],
     context: PlanContext,
-    id: string | null,
+    doubts: { readonly subjects: readonly string[]; readonly risks: readonly DisplayText[] } | null,
   ): Promise<RestartEnd | null> {
     const { incident, accept, report } = this.#environment;
+    const confirmation = doubts && this.#confirmationOf(doubts.subjects);
+    const id = confirmation?.id ?? null;
     const units = members.flatMap(({ site }) => dependentUnitTexts(site));
     const plan = joinText([messages.plan({ servers: namesOf(members) }), ...units], ' ');
     if (this.#progress.state.done.length > 0)
       report(messages.alreadyDone({ servers: this.#progress.state.done.join(', ') }));
     incident.record('plan', { phases: [plan], confirm: id });
-    if (id !== null && !(await accept(id)))
-      return { ...end('blocked', messages.needsConfirmation({ id })), confirm: id };
+    if (doubts !== null && id !== null && !(await accept(id, doubts.risks)))
+      return { ...end('blocked', ...doubts.risks, messages.needsConfirmation({ id })), confirm: id };
+    if (confirmation !== null) this.#progress.save({ confirmed: confirmation });
     return this.#approve(plan, members.flatMap(restartOf), context);
+  }
+
+  /** The command that has ended a run must be able to continue it, although fewer servers then remain. */
+  #confirmationOf(subjects: readonly string[]) {
+    const { confirmed } = this.#progress.state;
+    if (confirmed !== undefined && subjects.every((it) => confirmed.subjects.includes(it))) return confirmed;
+    const { hosts } = this.#environment.incident.state;
+    return { id: shortId(...hosts.toSorted(), ...subjects.toSorted()), subjects: [...subjects] };
   }
 
   async #approve(
@@ -241,19 +278,20 @@ export class RollingRestart {
       const needsStart = hasStopped || (signal.aborted && member.site.supervisor !== 'kubernetes');
       if (stopFailure !== null && !needsStart) return stopFailure;
       // The server's data is current, so its start depends on no other server. The others may be in an election.
-      return this.#start(startOf(member), { ...context, members: [member] });
+      return this.#start(
+        startOf(member),
+        { ...context, members: [member] },
+        context.members.filter(isServing),
+      );
     });
     if (failure !== null || signal.aborted) return failure;
     const others = context.members.filter(
       (it) => it !== member && !isLeftOut(it, this.#environment.selection),
     );
-    const waits = await Promise.all(others.map((it) => this.#run(act('wait', [it]), context, { signal })));
-    const restarted = member.isLeader
-      ? others.filter(({ site }) => this.#progress.state.done.includes(site.name))
-      : [];
-    const waitFailure = waits.find((it) => it !== null) ?? null;
-    if (waitFailure === null) await this.#returns.ignoreClosed([member, ...restarted]);
-    return waitFailure;
+    const waits = await Promise.all(
+      others.map((it) => this.#run(act('wait', [it]), context, { signal, witnesses: [member, ...others] })),
+    );
+    return waits.find((it) => it !== null) ?? null;
   }
 
   #withoutInterruption(work: () => Promise<RestartEnd | null>): Promise<RestartEnd | null> {
@@ -261,9 +299,13 @@ export class RollingRestart {
     return interruption.deferDuring(work, () => warn(messages.finishing));
   }
 
-  async #start(actions: readonly Action[], context: PlanContext): Promise<RestartEnd | null> {
+  async #start(
+    actions: readonly Action[],
+    context: PlanContext,
+    witnesses: readonly Member[],
+  ): Promise<RestartEnd | null> {
     const { signal, interruption, warn } = this.#environment;
-    const failure = await this.#run(actions, context, { signal: interruption.signal });
+    const failure = await this.#run(actions, context, { signal: interruption.signal, witnesses });
     if (failure === null) this.#progress.saveReturn(true);
     // The ending of an interrupted run gives no other reason.
     else if (signal.aborted) for (const text of failure.texts) warn(text);
@@ -279,13 +321,19 @@ export class RollingRestart {
     const older = leader === undefined ? openOlderData(context) : undefined;
     if (older !== undefined)
       return end('blocked', ...older.texts, messages.refused({ servers: member.site.name }));
-    const actions = member.state === 'stopped' ? startOf(member) : act('wait', [member]);
-    const plan = messages.resume({ server: member.site.name });
+    // A process that has not joined still has the settings that the operator has since undone. Its stop costs a serving
+    // quorum nothing. Without a quorum, only a repair can tell which servers to restart.
+    const isRunning = member.state !== 'stopped';
+    if (isRunning && leader === undefined)
+      return end('blocked', messages.refused({ servers: member.site.name }));
+    const isRestarted = isRunning && !member.isSynchronizing && !member.hasUnsavedTree;
+    const actions = isRunning ? (isRestarted ? restartOf(member) : act('wait', [member])) : startOf(member);
+    const plan = (isRestarted ? messages.resumeRunning : messages.resume)({ server: member.site.name });
     const refusal = await this.#approve(plan, actions, context);
     if (refusal !== null) return refusal;
     // The operator may have undone the change since the stop.
     this.#progress.expectAgain(member.site.name, {});
-    return this.#withoutInterruption(() => this.#start(actions, context));
+    return this.#withoutInterruption(() => this.#start(actions, context, context.members.filter(isServing)));
   }
 
   async #run(

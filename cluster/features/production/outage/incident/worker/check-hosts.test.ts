@@ -94,8 +94,8 @@ it('finds a sound ensemble safe, shows its pending changes, and saves the result
 });
 
 it.each<[string, Change]>([
-  ['Nothing that its start reads has changed', facts()],
-  ['cannot follow its whole start', replace('result.txt', /nextStart=launched/, 'nextStart=opaque')],
+  ['the start scripts are unchanged', facts()],
+  ['could not read all start scripts', replace('result.txt', /nextStart=launched/, 'nextStart=opaque')],
   ['No start was tried', edit('initLimit=20')],
   [
     'A trial server started with the changes. Joining the peers was not tried',
@@ -222,11 +222,11 @@ it('agrees with the diagnosis of the same evidence', async () => {
 });
 
 it.each<[RegExp, Change, string]>([
-  [/^On server 1.*from 10 to 20.*rolling restart/, edit('initLimit=20'), ''],
-  [/^On server 1.*700 ms, against 9 ms/, facts('fsyncMsMax=700'), '9'],
+  [/^On zk-1.*from 10 to 20.*rolling restart/, edit('initLimit=20'), ''],
+  [/^On zk-1.*700 ms, against 9 ms/, facts('fsyncMsMax=700'), '9'],
   [/^If clients/, facts('fsyncMsMax=700'), '600'],
   [/^If clients/, facts('fsyncMsMax=700'), ''],
-  [/^On server 1.*600 ms for a quorum/, facts('fsyncMsMax=5', 'quorumAckMsMax=600'), '9'],
+  [/^On zk-1.*600 ms for a quorum/, facts('fsyncMsMax=5', 'quorumAckMsMax=600'), '9'],
   [/^If clients/, facts('fsyncMsMax=5', 'quorumAckMsMax=600'), '550'],
   [/^If clients/, facts('fsyncMsMax=90'), '9'],
 ])('names the next step for servers that need no repair: %s (%#)', async (expected, change, othersMs) => {

@@ -161,7 +161,9 @@ function judgeHost(
   // What a login cannot read looks as if it were missing.
   if (error && (judged.safe !== 'no' || !collected(server, 'startedAt')))
     return { ...judged, basis: undefined, safe: 'unknown', obstacles: unknown(reason) };
-  const refusals = [...context.foreign, ...(host.refusal === null ? [] : [host.refusal])].flatMap(unknown);
+  const refusals = [...context.foreign, ...(host.refusal === null ? [] : [host.refusal])].flatMap((text) =>
+    unknown(text),
+  );
   if (refusals.length === 0) return judged;
   return {
     ...judged,

@@ -14,6 +14,7 @@ import type { IncidentTask, incidentJobs } from '#features/production/outage/inc
 import { rehearsalProgress } from '#features/production/outage/incident/start-rehearsal.ts';
 import { compareCopies } from '#features/shared/copies/compare-copies.ts';
 import { scanPaths } from '#features/shared/copies/scan-copies.ts';
+import { joinText } from '#i18n/message.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { consoleOperator } from './console-operator.ts';
 import { examineFiles } from './examine-files.ts';
@@ -83,8 +84,11 @@ async function runTask(
           sudo,
           purpose: task.purpose,
           selection: task.selection ?? {},
-          accept: async () =>
-            (await operator.approve({ name: 'stop', text: restartMessages.accept }, [])) === true,
+          accept: async (_, risks) =>
+            (await operator.approve(
+              { name: 'stop', text: joinText([...risks, restartMessages.accept], ' ') },
+              [],
+            )) === true,
         },
       );
     return recoverSources(

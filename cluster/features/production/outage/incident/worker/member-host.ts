@@ -11,13 +11,14 @@ import { openMachine } from '#features/production/outage/hosts/machine.ts';
 import { createHost } from '#features/production/outage/hosts/open-hosts.ts';
 import type { Source } from '#features/production/outage/hosts/sources.ts';
 import { keepingOwnPorts, withCutLinks } from '#features/production/outage/incident/proxied-links.ts';
+import type { Site } from '#features/production/outage/repair-plan/site.ts';
 import { configuredDirectories } from '#zookeeper-files/input/configured-directories.ts';
 
 export function memberHost(
   member: number,
   dataFolder: string,
   client: ConsoleClient,
-  options: HostOptions,
+  options: HostOptions & { readonly original?: Site['original'] },
 ): ControlledHost {
   const { data, log } = memberFolders(dataFolder, member);
   // This computer may also run a real server, whose unit and logs the collection must not find.
@@ -31,6 +32,8 @@ export function memberHost(
     const machine = openMachine({ ...source, ...folders }, options);
     const manifest = {
       ...machine.manifest,
+      originalId: options.original?.id?.toString(),
+      originalName: options.original?.name,
       unit: undefined,
       startChecked: undefined,
       configuredDataDir: folders.dataDir,

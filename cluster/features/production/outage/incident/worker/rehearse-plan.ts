@@ -66,9 +66,12 @@ async function rehearse(
   };
   const interruption = new DeferredInterruption(session.signal);
   const options = { ...hostOptions(session, false), signal: interruption.signal };
-  const hosts = servers.flatMap(({ member }) =>
-    without.includes(member) ? [] : memberHost(member, dataFolder, client, options),
-  );
+  const hosts = servers.flatMap(({ member, copy, originalId }) => {
+    const { id = null, name } =
+      real.servers.find((it) => (originalId === null ? it.name === copy : it.id === originalId)) ?? {};
+    const original = name === undefined ? undefined : { id, name };
+    return without.includes(member) ? [] : memberHost(member, dataFolder, client, { ...options, original });
+  });
   const ending = { ...(await runOnHosts(session, { hosts, interruption })), paused: [] };
   if (ending.outcome === 'verified' && !progress.value.hasChanges) progress.notify(messages.notReproduced);
   else if (

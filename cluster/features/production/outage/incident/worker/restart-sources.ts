@@ -59,7 +59,11 @@ function environmentOf(
     hosts,
     areStartsChecked: true,
     // The person has approved the whole restart.
-    operator: { approve: async () => true, request: (texts) => operator.request(texts) },
+    operator: {
+      approve: async () => true,
+      request: (texts) => operator.request(texts),
+      report: (text) => showNotice(session, text),
+    },
     examineCollections,
     runMuster: () => Promise.reject(new Error('a restart changes no data')),
   };

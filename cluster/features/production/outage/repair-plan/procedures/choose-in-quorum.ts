@@ -13,7 +13,7 @@ import { copyToRestore } from '../refused-clients.ts';
 import type { Recovery } from '../situation.ts';
 import { repairInQuorum } from './repair-in-quorum.ts';
 
-interface Option extends Pick<PlanChoice, 'kind' | 'text'> {
+interface Option extends Omit<PlanChoice, 'id'> {
   readonly loss: Loss;
   /** These actions save the other history before any server changes. */
   readonly before: readonly Action[];
@@ -31,13 +31,15 @@ function missingWrites({ source, ahead }: Quorum, facts: Facts): readonly Displa
 
 /** Adds that clients remain refused, for the choices that keep the quorum's zxids. */
 const withRefusal = (text: DisplayText, facts: Facts) =>
-  copyToRestore(facts) === undefined ? text : joinText([text, dataRepairMessages.clientsStayRefused], ' ');
+  copyToRestore(facts) === undefined
+    ? { text }
+    : { text: joinText([text, dataRepairMessages.clientsStayRefused], ' '), refusesClients: true };
 
 function importOption({ leader }: Quorum, recovery: Recovery, facts: Facts): Option {
   const changes = recovery.branches.map(({ endId, paths }) => JSON.stringify([endId, paths]));
   return {
     kind: 'import',
-    text: withRefusal(messages.chooseImport, facts),
+    ...withRefusal(messages.chooseImport, facts),
     loss: {
       id: confirmationId(facts, 'import', ...changes),
       texts: historyNotes(recovery),
@@ -60,7 +62,7 @@ function discardOption(quorum: Quorum, facts: Facts): Option {
   const texts = [...missingWrites(quorum, facts), messages.chooseDiscard];
   return {
     kind: 'discard',
-    text: withRefusal(messages.chooseDiscard, facts),
+    ...withRefusal(messages.chooseDiscard, facts),
     loss: { id: confirmationId(facts, 'discard', ...covers), texts, ranges: [], covers },
     before: merge === null ? [] : [{ kind: 'export', recovery: merge }],
     after: [],
@@ -71,8 +73,9 @@ function discardOption(quorum: Quorum, facts: Facts): Option {
 function restoreOption(facts: Facts): Option {
   const { stopLoss } = facts;
   const reasons = copyToRestore(facts) === undefined ? [] : [messages.clientsRefused];
-  const text = joinText([messages.chooseRestore, ...reasons, ...stopLoss.texts.slice(1)], ' ');
-  return { kind: 'restore', text, loss: stopLoss, before: [], after: [] };
+  const notes = [...stopLoss.texts.slice(1), messages.stopWritersFirst];
+  const text = joinText([messages.chooseRestore, ...reasons, ...notes], ' ');
+  return { kind: 'restore', text, notes, loss: stopLoss, before: [], after: [] };
 }
 
 /** A restore keeps versions and zxids. It comes first if an import is impossible or would not bring the clients back. */
@@ -101,7 +104,10 @@ export function chooseInQuorum(quorum: Quorum, facts: Facts): Repair {
   if (hasNothingToImport && copyToRestore(facts) === undefined)
     return { ...rest, actions: actionsOf(importOption(quorum, merge, facts)) };
   const options = listOptions(quorum, facts);
-  const choices = options.map(({ kind, text, loss: { id } }) => ({ kind, id, text }));
+  const choices = options.map(({ loss: { id }, before: _before, after: _after, ...choice }) => ({
+    ...choice,
+    id,
+  }));
   const chosen = confirmed.flatMap((id) => options.filter(({ loss }) => loss.id === id)).at(-1);
   if (chosen !== undefined) {
     const reasons = [messages.keepsServing({ source: memberName(quorum.leader) })];

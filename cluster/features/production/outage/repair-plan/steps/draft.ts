@@ -39,6 +39,7 @@ export function numberSteps(drafts: readonly Draft[], ending: readonly Draft[] =
         phase: phases[index] ?? 'verify',
         action,
         member: member?.id ?? null,
+        ...(member && { server: memberName(member) }),
         runOn,
         user: user ?? null,
         place: { local: messages.onThisComputer, client: messages.onClient, server: onServer }[runOn],

@@ -1,10 +1,12 @@
 /** Checks key stores and trust stores by the rules of Java's PKIX validator and of ZooKeeper's `ZKTrustManager`. */
+
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { escapeControls } from '#base/command-text.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
+import { serverText } from '../../servers/names.ts';
 import { hostNameOf } from '../../servers/queries.ts';
 import {
   certificatesOf,
@@ -32,7 +34,6 @@ const storeOf = (server: Participant, name: StoreName): readonly X509Certificate
   certificatesOf(server, name).flatMap((it) => it?.certificate ?? []);
 const pathOf = (server: Participant, name: StoreName) =>
   escapeControls(credentialFile(server, name).path ?? '');
-const idOf = (server: Participant) => server.id ?? server.name;
 const isSame = (a: X509Certificate, b: X509Certificate) => a.raw.equals(b.raw);
 const isIssuedBy = (certificate: X509Certificate, issuer: X509Certificate) =>
   certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
@@ -93,7 +94,7 @@ function nameObstacles(presenter: Participant, verifier: Participant, ensemble: 
   const isCertain =
     !isFips && address !== undefined && ![host, reverse].some((it) => hasName(certificate, it));
   const names = escapeControls([...new Set([host, address, reverse])].filter(Boolean).join(', '));
-  const parameters = { id: idOf(presenter), file: pathOf(presenter, 'quorum'), names };
+  const parameters = { server: serverText(presenter), file: pathOf(presenter, 'quorum'), names };
   return isCertain ? unsafe(messages.wrongNames(parameters)) : untested(messages.namesUnknown(parameters));
 }
 
@@ -105,7 +106,7 @@ function quorumExchange(ensemble: Ensemble): Exchange {
     verifying: (server) => credentialFile(server, 'quorumTrust'),
     verify(presenter, verifier) {
       const [chain, trusted] = [storeOf(presenter, 'quorum'), storeOf(verifier, 'quorumTrust')];
-      const ids = { presenter: idOf(presenter), verifier: idOf(verifier) };
+      const ids = { presenting: serverText(presenter), verifying: serverText(verifier) };
       if (chain.length === 0 || trusted.length === 0) return untested(messages.storesUnknown(ids));
       if (isTrusted(chain, trusted)) return nameObstacles(presenter, verifier, ensemble);
       const issuer = escapeControls(chain[0]?.issuer.replaceAll('\n', ', ') ?? '');

@@ -2,9 +2,11 @@
  * Decides whether a server's next credentials work with the processes of its peers. A process keeps the files that it
  * read at its start, so after a file has changed, only connections that work today show what that process accepts.
  */
+
 import { escapeControls } from '#base/command-text.ts';
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import type { Participant } from '../../servers/ensemble.ts';
+import { serverText } from '../../servers/names.ts';
 import { isConfigurationEdited } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
 import type { CredentialFile } from './settings.ts';
@@ -38,7 +40,7 @@ interface Connection {
 const isRejection = (obstacles: Obstacles) => obstacles.some(({ safe }) => safe === 'no');
 
 const peerUnknown = (peer: Participant, { path = '' }: CredentialFile) =>
-  untested(messages.peerFileChanged({ id: peer.id ?? peer.name, file: escapeControls(path) }));
+  untested(messages.peerFileChanged({ server: serverText(peer), file: escapeControls(path) }));
 
 interface Direction {
   readonly own: CredentialFile;

@@ -1,7 +1,9 @@
 /** Checks the JAAS file of a server's next start. The collection replaces each login with a keyed digest. */
+
 import { escapeControls } from '#base/command-text.ts';
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
+import { serverText } from '../../servers/names.ts';
 import { collected, collectedWords, isConfigurationEdited } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
 import { asPresenter, asVerifier, type Exchange } from './exchange.ts';
@@ -36,7 +38,7 @@ const loginExchange = (ensemble: Ensemble): Exchange => ({
   presented: jaasOf,
   verifying: jaasOf,
   verify(presenter, verifier) {
-    const ids = { presenter: presenter.id ?? presenter.name, verifier: verifier.id ?? verifier.name };
+    const ids = { presenting: serverText(presenter), verifying: serverText(verifier) };
     if (areComparable(presenter, verifier))
       return acceptedBy(verifier).includes(sentBy(presenter) ?? '') ? [] : unsafe(messages.wrongLogin(ids));
     // A Kerberos login that works today keeps working while its file is unchanged.

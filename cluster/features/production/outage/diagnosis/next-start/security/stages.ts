@@ -1,7 +1,9 @@
 /** Quorum TLS and quorum SASL are each turned on in three stages. A stage can connect only to itself and its neighbours. */
+
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import { cached } from '../../servers/cached.ts';
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
+import { serverText } from '../../servers/names.ts';
 import { versionOf } from '../../servers/queries.ts';
 import { collected, flagOf, isConfigurationEdited, runsAtLeast } from '../../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from '../obstacle.ts';
@@ -116,7 +118,7 @@ export function stageObstacles(protocol: Protocol, server: Participant, ensemble
   const next = nextStage(protocol, server);
   if (next === undefined || !isConfigurationEdited(server)) return [];
   const peers = servingPeers(server, ensemble).map((peer) => ({
-    id: peer.id ?? peer.name,
+    name: serverText(peer),
     stages: runningStages(protocol, peer, ensemble),
   }));
   const common = { protocol: protocol.name, next: settingsOf(protocol, next) };
@@ -125,9 +127,9 @@ export function stageObstacles(protocol: Protocol, server: Participant, ensemble
     const isAhead = incompatible.stages.every((it) => it < next);
     const step = isAhead ? Math.max(...incompatible.stages) + 1 : Math.min(...incompatible.stages) - 1;
     return unsafe(
-      messages.skippedStage({ ...common, id: incompatible.id, step: settingsOf(protocol, step) }),
+      messages.skippedStage({ ...common, server: incompatible.name, step: settingsOf(protocol, step) }),
     );
   }
   const uncertain = peers.find(({ stages }) => !stages.every((it) => areNeighbours(it, next)));
-  return uncertain ? untested(messages.stageUnknown({ ...common, id: uncertain.id })) : [];
+  return uncertain ? untested(messages.stageUnknown({ ...common, server: uncertain.name })) : [];
 }
