@@ -7,7 +7,7 @@ import { ok } from '#base/result.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import { withRemoval } from '#control/jobs/temporary-folder.ts';
 import { writeForInstallation } from '#features/production/outage/file-browser/worker/manual-installation.ts';
-import { compareCopies } from '#features/shared/copies/compare-copies.ts';
+import { type Comparison, compareCopies } from '#features/shared/copies/compare-copies.ts';
 import { exportBranches } from '#features/shared/copies/export-branch.ts';
 import { listLosses } from '#features/shared/copies/list-losses.ts';
 import { serverLinesOf } from '#features/shared/copies/relate-histories.ts';
@@ -39,45 +39,74 @@ const withoutServerList =
   'Without `--server-list ZOO_CFG`, the directory names no servers, and its first leader gives clients an empty `/zookeeper/config`.';
 
 export function recoverCopies(options: CopiesOptions): Promise<void> {
-  const { from = [], logs = [], confirm = null, dryRun = false, serverList = '' } = options;
+  const { from = [], logs = [], serverList = '' } = options;
   const paths = [...from, ...logs].map((path) => resolve(path));
-  const [out, file] = [options.out, options.export].map((path) =>
-    path === undefined || dryRun ? undefined : resolve(path),
-  );
+  const toWrite = (path: string | undefined) =>
+    path === undefined || options.dryRun ? undefined : resolve(path);
+  const targets = { out: toWrite(options.out), exportFile: toWrite(options.export) };
   return withScanner(options, async (reading) => {
-    if (out !== undefined) checkOutput(out, paths);
-    if (file !== undefined) checkOutside(file, paths);
+    if (targets.out !== undefined) checkOutput(targets.out, paths);
+    if (targets.exportFile !== undefined) checkOutside(targets.exportFile, paths);
     const selection = selectionOf(options);
     const scan = await scanPaths(paths, { ...reading, needsLatestTree: selection.limit === null });
     const comparison = await compareCopies(scan, { ...selection, closesSessions: options.closeSessions });
     const { view } = comparison;
+    // Both are read first, because writing the directory changes the tree of the comparison.
     const dropsList = serverList === '' && serverLinesOf(comparison.tree.imported.tree).length > 0;
-    const plan =
-      out !== undefined && (confirm !== null || view.plan?.isComplete)
-        ? confirmedPlan(comparison, confirm)
-        : null;
     const losses = await listLosses(comparison);
-    const hasUnknown = view.copies.some(({ state }) => state === 'unknown');
-    if (hasUnknown && confirm !== null) confirmedPlan(comparison, confirm);
-    const exported =
-      file === undefined || (hasUnknown && confirm === null) ? [] : await exportBranches(comparison, file);
-    const written =
-      out === undefined || plan === null
-        ? null
-        : await withRemoval(incompleteFolder(out), () =>
-            writeForInstallation(comparison, plan, { out, serverList }),
-          );
+    const { exported, written } = await writeTargets(comparison, targets, options);
+
     const human = [comparisonText(view, losses), ...exported.map(exportedText)].join('\n\n');
     printResult(formatOf(options), { human, isUserData: true, json: { ...view, losses, exported, written } });
-    // Commands are not wrapped, so that they can be copied.
-    if (!options.json)
-      printLine(
-        `\n${written === null ? withInstalledCommand(nextStep(view, options, exported.length > 0)) : stepsText(written)}`,
-      );
-    if (!options.json && dropsList) printLine(fitTerminal(`\n${withoutServerList}`, process.stdout));
+    if (!options.json) {
+      const next =
+        written === null
+          ? withInstalledCommand(nextStep(view, options, exported.length > 0))
+          : stepsText(written);
+      // Commands are not wrapped, so that they can be copied.
+      printLine(`\n${next}`);
+      if (dropsList) printLine(fitTerminal(`\n${withoutServerList}`, process.stdout));
+    }
     if (!view.plan?.isComplete) process.exitCode = exitCodes.refused;
     return ok(null);
   });
+}
+
+/**
+ * Without `--confirm`, this writes the directory only if nothing is missing, and the export only if all input was read.
+ * A wrong id is refused before anything is written.
+ */
+async function writeTargets(
+  comparison: Comparison,
+  { out, exportFile }: Readonly<Record<'out' | 'exportFile', string | undefined>>,
+  { confirm: id, serverList = '' }: CopiesOptions,
+) {
+  const { plan, copies } = comparison.view;
+  const isConfirmed = id !== undefined;
+  const isAllRead = copies.every(({ state }) => state !== 'unknown');
+  if (isConfirmed && (out !== undefined || !isAllRead)) confirmedPlan(comparison, id);
+  const exported =
+    exportFile !== undefined && (isAllRead || isConfirmed)
+      ? await exportBranches(comparison, exportFile)
+      : [];
+  if (out === undefined || plan === null || !(plan.isComplete || isConfirmed))
+    return { exported, written: null };
+  const written = await withRemoval(incompleteFolder(out), () =>
+    writeForInstallation(comparison, plan, { out, serverList }),
+  );
+  return { exported, written };
+}
+
+/** The command with the same input and the same point in time, and with these further arguments. */
+function commandWith(options: CopiesOptions, further: readonly string[]): string {
+  const { from = [], logs = [] } = options;
+  const { limit } = selectionOf(options);
+  const point = limit && [
+    limit.isInclusive ? '--up-to' : '--before',
+    limit.at.kind === 'zxid' ? hexId(limit.at.zxid) : new Date(limit.at.timeMs).toISOString(),
+  ];
+  const words = ['--from', ...from, ...logs, ...(point ?? []), ...further];
+  return `  muster recover ${words.map((word) => quoteArgument(word)).join(' ')}`;
 }
 
 function nextStep(
@@ -85,34 +114,21 @@ function nextStep(
   options: CopiesOptions,
   isExported: boolean,
 ): string {
-  const { from = [], logs = [], out = 'recovered' } = options;
-  const main = histories.find(({ relation }) => relation === 'main')?.id ?? '';
-  const { limit, survivor } = selectionOf(options);
-  const point =
-    limit?.at.kind === 'zxid' ? hexId(limit.at.zxid) : new Date(limit?.at.timeMs ?? 0).toISOString();
-  const command = (...last: string[]) =>
-    [
-      '--from',
-      ...from,
-      ...logs,
-      ...(limit === null ? [] : [limit.isInclusive ? '--up-to' : '--before', point]),
-      ...last,
-    ]
-      .map((word) => quoteArgument(word))
-      .join(' ');
-  if (plan === null)
-    return `Nothing was written. Choose the history to keep. This keeps ${main}, which ${copies.length === 1 ? 'ZooKeeper loads' : 'loses the fewest writes'}, and exports the rest:
-  muster recover ${command('--survivor', main, '--export', 'other-history.jsonl')}`;
-  const rest = [
+  if (plan === null) {
+    const main = histories.find(({ relation }) => relation === 'main')?.id ?? '';
+    const reason = copies.length === 1 ? 'ZooKeeper loads' : 'loses the fewest writes';
+    return `Nothing was written. Choose the history to keep. This keeps ${main}, which ${reason}, and exports the rest:
+${commandWith(options, ['--survivor', main, '--export', 'other-history.jsonl'])}`;
+  }
+  const { survivor } = selectionOf(options);
+  const kept = [
     ...(survivor === null ? [] : ['--survivor', survivor]),
     ...(options.export === undefined || isExported || plan.isComplete ? [] : ['--export', options.export]),
     ...(options.serverList ? ['--server-list', options.serverList.replaceAll('\n', ',')] : []),
     ...(options.closeSessions ? ['--close-sessions'] : []),
-    '--out',
-    out,
+    ...['--out', options.out ?? 'recovered'],
   ];
-  return plan.isComplete
-    ? `To write the data directory:\n  muster recover ${command(...rest)}`
-    : `No data directory was written. Add any other copy or backup that you have. To accept this result:
-  muster recover ${command(...rest, '--confirm', plan.id)}`;
+  if (plan.isComplete) return `To write the data directory:\n${commandWith(options, kept)}`;
+  return `No data directory was written. Add any other copy or backup that you have. To accept this result:
+${commandWith(options, [...kept, '--confirm', plan.id])}`;
 }
