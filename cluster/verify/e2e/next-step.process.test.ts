@@ -73,6 +73,7 @@ it.each(['1001', '1004', '1103'])(
       folder: home.folder,
       log: (line) => lines.push(line),
     });
-    expect(lines.at(-1)).toMatch(/^(\d+) of \1 statements agree/);
+    expect(lines.join('\n')).toMatch(/^(\d+) of \1 statements agree/m);
+    expect(lines.at(-1)).toMatch(/^(\d+) of \1 facts have stayed/);
   },
 );
