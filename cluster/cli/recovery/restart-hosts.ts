@@ -74,8 +74,8 @@ function checkText(check: RestartCheck, options?: Parameters<typeof findingsText
 function withCheck(ending: SessionEnd, shown: RestartCheck | undefined) {
   if (shown === undefined) return { ...ending, check: null };
   const { state: _, ...check } = shown;
-  const { report, outcome } = ending;
-  if (report === undefined || !['blocked', 'planned', 'declined'].includes(outcome))
+  const { report, outcome, hasLosses } = ending;
+  if (report === undefined || hasLosses || !['blocked', 'planned', 'declined'].includes(outcome))
     return { ...ending, check };
   const servers = report.servers.map((row) => {
     const server = check.servers.find(({ name }) => name === row.name);
