@@ -1,6 +1,6 @@
 /** Everything that a released version stored or offered still works. See `testing/released-home.ts` for the fixtures. */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { RoundResult } from '#api/faults/application-tests.ts';
@@ -107,6 +107,14 @@ const releases = [
     formula: 6,
     score: /100 \/ 100/,
   },
+  {
+    release: 'd1587baa',
+    backup: '2027-01-04T171818.984Z-200000007.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'my-drill-0iexvz',
+    formula: 6,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -121,6 +129,7 @@ const homes = {
   f26603d9: createHome(),
   '51c3623f': createHome(),
   '07f928d6': createHome(),
+  d1587baa: createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -412,7 +421,12 @@ forReleases([{ release: 'f26603d9' }, { release: '51c3623f' }] as const, ({ rele
 });
 
 forReleases(
-  [{ release: 'f26603d9' }, { release: '51c3623f' }, { release: '07f928d6' }] as const,
+  [
+    { release: 'f26603d9' },
+    { release: '51c3623f' },
+    { release: '07f928d6' },
+    { release: 'd1587baa' },
+  ] as const,
   ({ release }) => {
     it('keeps every flag of the programs that npm scripts run', () => {
       const released = readList(homes[release].folder, 'flags.txt');
@@ -439,6 +453,44 @@ forRelease('07f928d6', () => {
     );
     expect(listed).toContain('"durationMs":2344,"repairedBy":["operator","timer"]');
   });
+});
+
+forRelease('d1587baa', () => {
+  const home = homes.d1587baa;
+  const pages = () => ['routine.txt', 'rare-repairs.txt'].flatMap((name) => readList(home.folder, name));
+
+  it('draws the timeline of a report', async () => {
+    const page = String((await home.run(['drill', 'report', 'my-drill-0iexvz', '--format', 'html'])).stdout);
+    expect(page).toContain('title="The process of member 3 was ended by SIGKILL." data-mark=');
+  });
+
+  it.skipIf(process.platform === 'win32')('keeps the functions and the settings of the routine', async () => {
+    const functions = pages().flatMap((line) => /^ {4}(zk_\w+)\(\)/.exec(line)?.[1] ?? []);
+    expect(functions).toHaveLength(15);
+    const folder = join(home.folder, 'server');
+    mkdirSync(join(folder, 'data/version-2'), { recursive: true });
+    writeFileSync(join(folder, 'data/myid'), '2\n');
+    writeFileSync(join(folder, 'zoo.cfg'), `dataDir=${folder}/data\nserver.2=zk-2:2888:3888\n`);
+    writeFileSync(
+      join(folder, 'server.log'),
+      '2027-01-04 10:00:00,000 [myid:2] - WARN  [main] - A warning\n',
+    );
+    writeFileSync(join(folder, 'zookeeper.jar'), '');
+    await home.run(['runbook', 'zookeeper-routine', '--script', join(folder, 'routine.sh')]);
+    // These are the printed settings, adapted as an operator would.
+    const settings = `CONF=$PWD/zoo.cfg HOST=127.0.0.1 PORT=1 COPY=$PWD JARS=$PWD/zookeeper.jar
+      zk_text() { cat server.log; }; zk_pid() { return 1; }; zk_stop() { :; }; zk_start() { :; }`;
+    const script = `${settings}\n. ./routine.sh && declare -F ${functions.join(' ')} && zk_conf && zk_log`;
+    const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' });
+    expect([status, stdout], stderr).toEqual([
+      0,
+      expect.stringMatching(/myid:2.*server\.2=zk-2.*A warning/s),
+    ]);
+  });
+});
+
+forReleases([{ release: '07f928d6' }, { release: 'd1587baa' }] as const, ({ release }) => {
+  const home = homes[release];
 
   it('accepts the options of `muster test`, and keeps its verdicts, JSON fields and JUnit cases', () => {
     const cwd = join(home.folder, 'application');

@@ -16,6 +16,8 @@
  * `muster rm -r` on `/flags`, an answer to every lesson, and the recording of a drill that cut off the clients.
  * Version 0.8.0 ran that drill too, so its report has lanes and its recording a summary. `application` has a faulty
  * client and the arguments with which `muster test` ran there, and `output` has the JSON and the JUnit file of that run.
+ * Version 0.9.0 did the same with its new options of `muster test`. `routine.txt` and `rare-repairs.txt` are its pages
+ * of shell functions.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
@@ -32,7 +34,8 @@ export type Release =
   | '6eb4712a'
   | 'f26603d9'
   | '51c3623f'
-  | '07f928d6';
+  | '07f928d6'
+  | 'd1587baa';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
