@@ -45,8 +45,10 @@ path_parts() {
     case $part in '' | .) continue ;; ..) visited=${visited%/*} && continue ;; esac
     mount_answers "$visited/$part" || return 1
     printf '%s\n' "$visited/$part"
-    if [ ! -L "$visited/$part" ]; then visited=$visited/$part && continue; fi
-    target=$(readlink "$visited/$part") hops=$((hops + 1))
+    if [ ! -L "$visited/$part" ] || ! target=$(readlink "$visited/$part" 2>/dev/null); then
+      visited=$visited/$part && continue
+    fi
+    hops=$((hops + 1))
     case $target in /*) visited= ;; esac
     rest=$target/$rest
   done

@@ -10,6 +10,8 @@ import { differingSettings } from './pending-changes.ts';
 export interface IneffectiveLine {
   /** Present if the line is at fault only if it was edited, because `conf` reports some values in another form. */
   readonly setting?: string;
+  /** The setting of a line that a later one replaces. If its value has changed, the later line was the edit. */
+  readonly replaced?: string;
   readonly text: DisplayText;
 }
 
@@ -21,6 +23,7 @@ export function ineffectiveLines(server: Participant): readonly IneffectiveLine[
       return last === undefined || last === value
         ? []
         : {
+            replaced: name,
             text: messages.overriddenLine({
               line: escapeControls(`${name}=${value}`),
               value: escapeControls(last),

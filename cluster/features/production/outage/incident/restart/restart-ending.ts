@@ -112,7 +112,9 @@ function ineffectiveTexts(
     .flatMap((name) => {
       const edited = versions?.[name]?.expected.editedSettings ?? [];
       const lines = (processes.get(name)?.ineffective ?? []).filter(
-        ({ setting }) => setting === undefined || edited.includes(setting),
+        ({ setting, replaced }) =>
+          (setting === undefined || edited.includes(setting)) &&
+          (replaced === undefined || !edited.includes(replaced)),
       );
       const pending = check.servers.find((it) => it.name === name)?.pendingChanges ?? [];
       return [...lines.map(({ text }) => text), ...pending].map((text) => ({ name, text }));

@@ -1,10 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { statSync } from 'node:fs';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import type { RestartSelection } from '#api/outage/incidents.ts';
 import type { RestartObstacle } from '#api/outage/restart-check.ts';
 import { fail, ok } from '#base/result.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
+import type { IneffectiveLine } from '../../diagnosis/next-start/ineffective-edits.ts';
 import { writeEvidence } from '../../diagnosis/testing/outages.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import {
@@ -59,7 +60,7 @@ class Servers {
 
   #count = (change: string) => this.changes.filter((it) => it === change).length;
 
-  readonly #check: RestartEnvironment['check'] = async (skipped) => {
+  readonly check: RestartEnvironment['check'] = async (skipped) => {
     this.skipped = skipped;
     const members = sketchMembers(
       this.ids.map((id) =>
@@ -108,7 +109,7 @@ class Servers {
       probeAccess: async () => ok([]),
       sampleSockets: async () => [],
       refresh: async () => {
-        const checked = await this.#check([]);
+        const checked = await this.check([]);
         return checked.ok ? checked.value.context.members : [];
       },
       stopUnloaded: async ({ id }) => {
@@ -116,7 +117,7 @@ class Servers {
         return [];
       },
       isDryRun: false,
-      check: this.#check,
+      check: this.check,
       checkStarts: async () => [],
       show: ignore,
       report: ignore,
@@ -675,4 +676,31 @@ it('names a change that is still pending after the restart', async () => {
   expect((await servers.restart()).texts.map(String)).toContain(
     'The following is still without effect on zk-3. The unit needs a reload.',
   );
+});
+
+it.each<[string, IneffectiveLine, string[], boolean]>([
+  ['a misspelled key', { text: 'A line.' }, [], true],
+  [
+    'an edited setting that the process lacks',
+    { setting: 'initLimit', text: 'A line.' },
+    ['initLimit'],
+    true,
+  ],
+  ['a setting that is only reported in another form', { setting: 'dataDir', text: 'A line.' }, [], false],
+  ['an edit that a later line replaces', { replaced: 'initLimit', text: 'A line.' }, [], true],
+  ['an old line that the edit replaces', { replaced: 'initLimit', text: 'A line.' }, ['initLimit'], false],
+])('decides whether %s is named as without effect', async (_, line, editedSettings, isNamed) => {
+  const servers = new Servers();
+  servers.pendingChanges = (id) => (servers.changes.includes(`start ${id}`) ? [] : ['A file has changed.']);
+  const check: RestartEnvironment['check'] = async (unreachable) => {
+    const checked = await servers.check(unreachable);
+    assert(checked.ok);
+    const processes = [...checked.value.processes].map(
+      ([name, own]) =>
+        [name, { ...own, next: { ...own.next, editedSettings }, ineffective: [line] }] as const,
+    );
+    return ok({ ...checked.value, processes: new Map(processes) });
+  };
+  const { outcome, texts } = await servers.restart({ check });
+  expect([outcome, String(texts).includes('without effect')]).toEqual(['verified', isNamed]);
 });
