@@ -20,24 +20,32 @@ export async function run(name, args) {
   });
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
   if (!existsSync(program)) throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
-  if (name === 'muster' && args[0] === 'test') returnToCaller(process.env);
+  if (name === 'muster') returnToCaller(args, process.env);
   process.env['MUSTER_COMMAND'] ??= checkoutCommand;
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
 }
 
 /**
- * npm runs a script in the root of its package, with the programs and the settings of that package. The application of
- * `muster test` belongs to the folder in which the user has typed the command.
- * @param {NodeJS.ProcessEnv} env
+ * npm runs a script in the root of its package, but a path belongs to the folder in which the user has typed the command.
+ * The application of `muster test` also gets none of the programs and the settings of this package.
+ * @param {readonly string[]} args @param {NodeJS.ProcessEnv} env
  */
-function returnToCaller(env) {
+function returnToCaller(args, env) {
   const folder = env['INIT_CWD'];
   const isOwnScript = resolve(env['npm_package_json'] ?? '') === join(repositoryRoot, 'package.json');
   if (folder === undefined || !isOwnScript || resolve(folder) === resolve(repositoryRoot)) return;
+  const kept = args[0] === 'test' ? undefined : findCheckoutPath([...args, env['MUSTER_HOME'] ?? ''], folder);
+  if (kept !== undefined) {
+    process.stderr.write(
+      `${kept} exists only in ${resolve(repositoryRoot)}, so paths are resolved from there.\n`,
+    );
+    return;
+  }
   process.chdir(folder);
   env['PWD'] = folder;
   env['MUSTER_COMMAND'] ??= `npm --prefix "${resolve(repositoryRoot)}" run -s muster --`;
+  if (args[0] !== 'test') return;
   const ownPrograms = join(repositoryRoot, 'node_modules', '.bin');
   env['PATH'] = env['PATH']
     ?.split(delimiter)
@@ -46,6 +54,21 @@ function returnToCaller(env) {
   for (const name of Object.keys(env))
     if (/^npm_(?:package_|lifecycle_|config_(?:(?:local_|global_)?prefix|globalconfig|loglevel)$)/.test(name))
       delete env[name];
+}
+
+/**
+ * A script that was written for version 0.9 or earlier names its files from the root of the checkout.
+ * @param {readonly string[]} words @param {string} folder
+ */
+function findCheckoutPath(words, folder) {
+  return words
+    .map((word) => word.replace(/^--[\w-]+=/, ''))
+    .find(
+      (path) =>
+        /[./\\]/.test(path) &&
+        existsSync(resolve(repositoryRoot, path)) &&
+        !existsSync(resolve(folder, path)),
+    );
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

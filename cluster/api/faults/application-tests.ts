@@ -20,6 +20,22 @@ export const findingKinds = [
   'noEvidence',
 ] as const;
 
+const pathEvent = z.object({
+  /** The time since the fault began. It is negative before the fault. */
+  offsetMs: z.number(),
+  instance: z.number().nullable(),
+  /** The hexadecimal id. */
+  session: z.string(),
+  /** The kind of request, or `sessionEnd` if the server has deleted the znode together with its session. */
+  request: z.string(),
+  path: z.string(),
+  /** `ok`, `lost` if Muster has discarded the reply, `failed` for a `multi`, or the name of ZooKeeper's error. */
+  result: z.string(),
+  /** How often the session has sent it in a row. The time is that of the last one. */
+  count: z.number(),
+});
+export type PathEvent = z.infer<typeof pathEvent>;
+
 const testFinding = z.object({
   kind: z.enum(findingKinds),
   text: displayText,
@@ -27,6 +43,10 @@ const testFinding = z.object({
   advice: displayText.nullable(),
   /** The znodes that the finding is about. For a queue, that is the parent. */
   paths: z.array(z.string()).readonly(),
+  /** The last requests on those paths, the oldest first. */
+  requests: z.array(pathEvent).readonly().optional(),
+  /** The last lines of the application and of the invariant at the moment when that failed. */
+  output: z.array(z.string()).readonly().optional(),
 });
 export type TestFinding = z.infer<typeof testFinding>;
 

@@ -1,5 +1,6 @@
 /** The result of `muster test` as one HTML page. */
 
+import type { PathEvent } from '#api/faults/application-tests.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { durationText } from '#base/duration-text.ts';
 import { type Html, html } from '#base/html.ts';
@@ -12,7 +13,9 @@ import {
   headlineOf,
   notesOf,
   type ReportedRound,
+  requestRows,
   runsText,
+  shownOutput,
   type TestResult,
   totalText,
 } from './test-result.ts';
@@ -26,6 +29,7 @@ td:first-child{width:30%}td small{display:block}
 .status{padding:1px 8px;border-radius:4px;font-size:13px;font-weight:600;white-space:nowrap}
 .status.passed{background:var(--ok-soft);color:var(--ok)}.status.failed{background:var(--bad-soft);color:var(--bad)}
 .status.skipped{background:var(--sunken);color:var(--ink-2)}.status.notTested{background:var(--warn-soft);color:var(--warn)}
+.requests{margin:8px 0 12px;overflow-x:auto;font-size:13px}.requests td{width:auto;white-space:nowrap}
 li p{color:var(--ink-2)}ul+p{margin-top:8px}
 pre{padding:10px 12px;border-radius:6px;background:var(--sunken);white-space:pre-wrap}
 @media(max-width:600px){main{padding:16px}.number{display:none}th,td{padding-right:8px}}
@@ -61,13 +65,24 @@ function row(round: ReportedRound): Html {
 <td>${badge(round)}</td><td>${text(headlineOf(round))}</td><td class="number">${text(durationText(durationMs))}</td></tr>`;
 }
 
+function requestTable(events: readonly PathEvent[]): Html | string {
+  const [header = [], ...rows] = requestRows(events);
+  if (rows.length === 0) return '';
+  return html`<div class="requests"><table aria-label="Last requests"><tr>${header.map((it) => html`<th>${it}</th>`)}</tr>
+${rows.map((cells) => html`<tr>${cells.map((it) => html`<td>${text(it)}</td>`)}</tr>`)}</table></div>`;
+}
+
 function details(round: ReportedRound): Html {
-  const { name, fault, status, summary, findings, accepted, lanes, output, outputFile, repeat } = round;
+  const { name, fault, status, summary, findings, accepted, lanes, outputFile, repeat } = round;
   const items = [
-    ...findings.map((it) => html`<li>${text(it.text)}<p>${text(it.advice ?? '')}</p></li>`),
+    ...findings.map(
+      (it) =>
+        html`<li>${text(it.text)}<p>${text(it.advice ?? '')}</p>${requestTable(it.requests ?? [])}</li>`,
+    ),
     ...accepted.map((it) => html`<li>Accepted: ${text(it.text)}</li>`),
   ];
-  const lastOutput = html`<h3 class="below">Last output</h3>
+  const { title, lines: output } = shownOutput(round);
+  const lastOutput = html`<h3 class="below">${title}</h3>
 ${output.length === 0 ? html`<p>The application printed nothing.</p>` : html`<pre><code>${text(output.join('\n'))}</code></pre>`}`;
   return html`<section id="${name}"><h2>${name}: ${text(fault)} ${badge(round)}</h2>
 ${items.length === 0 ? '' : html`<ul>${items}</ul>`}<p>${text(summary)}</p>

@@ -2,9 +2,10 @@
 
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import { durationText } from '#base/duration-text.ts';
+import { generalize } from '#base/path-pattern.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
+import { shortPath } from '#features/practice/application-test/rules/evidence.ts';
 import { controlName } from '#features/practice/application-test/rules/rounds.ts';
-import { generalize } from '#features/practice/client-history/recovery-rules.ts';
 import { table } from '../shared/table.ts';
 import { columnsOf, fitTerminal, type TerminalSize } from '../shared/wrap.ts';
 import {
@@ -12,6 +13,8 @@ import {
   headlineOf,
   notesOf,
   type ReportedRound,
+  requestRows,
+  shownOutput,
   statusText,
   type TestResult,
   totalText,
@@ -35,22 +38,25 @@ export function resultText(result: TestResult, terminal: TerminalSize): string {
 
 /** Each line of the application's output takes one row of a terminal. The commands to copy are not wrapped. */
 export function detailLines(round: ReportedRound, terminal: TerminalSize): readonly string[] {
-  const { name, fault, status, summary, findings, accepted, output, outputFile, repeat } = round;
-  const sentences = [
-    ...findings.flatMap(({ text, advice }) => [`  ${text}`, ...(advice === null ? [] : [`    ${advice}`])]),
-    ...accepted.map(({ text }) => `  Accepted: ${text}`),
-    ...(String(summary) === '' ? [] : [`  ${summary}`]),
-  ];
+  const { name, fault, status, summary, findings, accepted, outputFile, repeat } = round;
+  const wrap = (line: string) => fitTerminal(line, terminal);
   const head = [
     `${name}${String(fault) === '' ? '' : ` (${fault})`}: ${statusText(round)}`,
-    ...sentences.map((line) => fitTerminal(line, terminal)),
+    ...findings.flatMap(({ text, advice, requests }) => [
+      wrap(`  ${text}`),
+      ...(advice === null ? [] : [wrap(`    ${advice}`)]),
+      ...(requests === undefined ? [] : table(requestRows(requests)).replace(/^/gm, '      ').split('\n')),
+    ]),
+    ...accepted.map(({ text }) => wrap(`  Accepted: ${text}`)),
+    ...(String(summary) === '' ? [] : [wrap(`  ${summary}`)]),
   ];
-  if (status === 'passed' || round.durationMs === 0) return head;
+  if (status === 'passed' || status === 'skipped' || round.durationMs === 0) return head;
   const width = columnsOf(terminal) ?? Number.POSITIVE_INFINITY;
-  const rows = output.map((line) => `    | ${Number.isFinite(width) ? line.replaceAll('\t', '  ') : line}`);
+  const { title, lines } = shownOutput(round);
+  const rows = lines.map((line) => `    | ${Number.isFinite(width) ? line.replaceAll('\t', '  ') : line}`);
   return [
     ...head,
-    output.length === 0 ? '  The application printed nothing.' : '  Last output:',
+    lines.length === 0 ? '  The application printed nothing.' : `  ${title}:`,
     ...rows.map((row) => (row.length > width ? `${row.slice(0, width - 1)}…` : row)),
     ...(outputFile === null ? [] : [`  Whole output: ${outputFile}`]),
     `  To repeat: ${repeat}`,
@@ -58,10 +64,13 @@ export function detailLines(round: ReportedRound, terminal: TerminalSize): reado
   ];
 }
 
-/** The numbers in a path can differ in the next test. */
+/** The numbers in a path can differ in the next test. A long or encoded name would give an unreadable pattern. */
+const acceptancePattern = (path: string): string =>
+  path.replace(/[^/]+/g, (name) => (name.includes('%') || shortPath(name) !== name ? '*' : generalize(name)));
+
 function acceptLines(round: string, findings: readonly TestFinding[]): readonly string[] {
   const targets = new Set(
-    findings.flatMap(({ kind, paths }) => (paths.length === 0 ? kind : paths.map(generalize))),
+    findings.flatMap(({ kind, paths }) => (paths.length === 0 ? kind : paths.map(acceptancePattern))),
   );
   if (round === controlName || targets.size === 0 || targets.size > acceptancesShownMax) return [];
   return [

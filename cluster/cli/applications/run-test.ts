@@ -50,9 +50,13 @@ export async function runTest(invocation: Invocation, options: TestOptions): Pro
     command: invocation.command,
     engine: options.engine ?? defaultEngine,
     instances: options.instances ?? 1,
-    sessionTimeoutMs: test.sessionTimeoutMs,
+    sessionTimeoutMs: test.timeouts?.grantedMs ?? null,
+    requestedSessionTimeoutMs: test.timeouts?.requestedMs ?? null,
     durationMs: Math.round(performance.now() - startedMs),
     rounds,
+    leftOut: test.leftOut.flatMap(({ name, fault }) =>
+      fault.kind === 'lostReply' ? { name, request: fault.request, path: fault.place?.path ?? '/' } : [],
+    ),
     unusedAcceptances: unusedAcceptances(options.accept ?? [], rounds, isComplete).map(
       ({ round, target }) => `${round}:${target}`,
     ),
@@ -83,7 +87,6 @@ async function runRounds(command: readonly string[], options: TestOptions, signa
     probe: options.probe ?? null,
     restart: options.restart === true,
     timeoutMs: options.timeout ?? null,
-    jobs,
     outputFolder: options.output ?? null,
     openEnsemble: () => ensembles.open(() => test.pendingRuns),
   });

@@ -3,6 +3,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { findingKinds } from '#api/faults/application-tests.ts';
 import { findUnknownInstance } from '#features/practice/application-test/processes/placeholders.ts';
+import { placeSeparator } from '#features/practice/application-test/rules/places.ts';
 import {
   controlName,
   fixedRoundNames,
@@ -29,10 +30,10 @@ MUSTER_CONNECT or MUSTER_ROUND_DIR. No shell reads the application's arguments.
   {round-dir}        an empty folder that the instances share
   {port} to {port4}  free ports for this instance; {ports} lists the first port of every instance
 
-The first round is the control, without a fault. The others are disconnect, leader, expire, cut, quorum, and one lost
-reply for each kind of request, such as lose-create-ephemeral. Each has a fresh ensemble and fresh processes. A round
-passes if the application again holds and does what it did in the control. The exit code is 0 only if every round
-passes or is skipped.
+The first round is the control, without a fault. The others are disconnect, leader, expire, cut, quorum, and a lost
+reply for each kind of request and each place in the tree, such as lose-create-ephemeral and lose-getData@config. Each
+has a fresh ensemble and fresh processes. A round passes if the application again holds and does what it did in the
+control. The exit code is 0 only if every round passes or is skipped.
 
 Examples:
   $ muster test -- python3 worker.py "{connect}"
@@ -105,7 +106,7 @@ function withApplicationOptions(command: Command): Command {
     .option('--probe <command>', 'a shell command that must succeed at the end of each round', parseCommand)
     .option(
       '--timeout <duration>',
-      'time to start (default: 30s, or 2min with a --ready option) and to recover (default: two session timeouts, at least 20s); without a --ready option, the control lasts this long',
+      'time to start (default: 30s, or 2min with a --ready option) and to recover (default: the requested plus the granted session timeout, at least 20s); without a --ready option, the control also lasts this long',
       parseTimeout,
     );
 }
@@ -156,7 +157,9 @@ function findMistake(words: readonly string[], options: TestOptions): string | n
 }
 
 function checkRound(pattern: string): string {
-  if (roundNames.some((name) => matchesPattern(pattern, name))) return pattern;
+  const [kind = '', place] = pattern.split(placeSeparator);
+  const names = place === undefined ? roundNames : roundNames.slice(fixedRoundNames.length);
+  if (place !== '' && names.some((name) => matchesPattern(kind, name))) return pattern;
   throw new InvalidArgumentError(
     `Expected ${fixedRoundNames.join(', ')}, or a lost reply from the table of a full run, such as lose-create-ephemeral.`,
   );

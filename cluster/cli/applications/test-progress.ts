@@ -31,13 +31,9 @@ export class TestProgress {
     if (!process.stderr.isTTY) printError(`[1] ${controlName}: No fault…`);
   }
 
-  readonly onPlan: CommandTestOptions<unknown>['onPlan'] = ({ rounds, durationMs, isCorrected }) => {
+  readonly onPlan: CommandTestOptions<unknown>['onPlan'] = ({ rounds, durationMs }) => {
     this.#finished = 1;
     this.#total = rounds + 1;
-    if (isCorrected)
-      printError(
-        'The first control had missed a part of the start, so every round runs again. --ready-line avoids that.',
-      );
     if (rounds === 0) return;
     const duration = durationText(Math.ceil(durationMs / estimateStepMs) * estimateStepMs);
     const jobs = this.#jobs === 1 ? '' : `, up to ${this.#jobs} at a time,`;
@@ -49,7 +45,7 @@ export class TestProgress {
   };
 
   readonly onResult = (round: CommandRound): void => {
-    this.#finished += 1;
+    if (round.name !== controlName) this.#finished += 1;
     const position = round.name === controlName ? '[1]' : `[${this.#finished}/${this.#total}]`;
     printError(`${position} ${round.name}: ${statusText(round)} (${durationText(round.durationMs)})`);
   };

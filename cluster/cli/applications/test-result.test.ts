@@ -29,6 +29,8 @@ const result: TestResult = {
   engine: 'raft',
   instances: 1,
   sessionTimeoutMs: 6_000,
+  requestedSessionTimeoutMs: 6_000,
+  leftOut: [],
   durationMs: 4_000,
   unusedAcceptances: [],
   rounds: [
@@ -42,7 +44,18 @@ const result: TestResult = {
           kind: 'watcher',
           text: `1 watch is missing: /${markup}. It has 0.`,
           advice: markup,
-          paths: ['/w-7'],
+          paths: ['/w-7', '/rpc/tcp%3A%2F%2F10.0.0.1'],
+          requests: [
+            {
+              offsetMs: 1_200,
+              instance: 2,
+              session: '0x7',
+              request: 'create',
+              path: markup,
+              result: 'nodeExists',
+              count: 3,
+            },
+          ],
         },
       ],
       output: [markup],
@@ -112,6 +125,32 @@ it('shows skipped rounds, repetitions, accepted findings and unused acceptances 
   expect(junitXml(mixed)).toContain('failures="1" errors="0" skipped="1"');
 });
 
+it('shows the requests of a finding, the output of a failed invariant, and what has limited the test', () => {
+  const invariant = {
+    kind: 'invariant',
+    text: 'It failed.',
+    advice: null,
+    paths: [],
+    output: ['both lead'],
+  } as const;
+  const limited: TestResult = {
+    ...result,
+    requestedSessionTimeoutMs: 30_000,
+    leftOut: [{ name: 'lose-getData@a', request: 'getData', path: '/a/b' }],
+    rounds: [...result.rounds, { ...passed, status: 'failed', findings: [invariant], output: ['one leads'] }],
+  };
+  for (const document of [resultText(limited, {}), junitXml(limited), resultPage(limited)]) {
+    for (const part of [
+      /\+1\.2 s.*2.*0x7.*create.*NodeExists, 3 times/,
+      /both lead/,
+      /timeout of 30 s, and was granted 6 s/,
+      /left out getData on \/a\/b/,
+    ])
+      expect(document).toMatch(part);
+    expect(document).not.toContain('one leads');
+  }
+});
+
 it('gives each engine and program its own class in the JUnit file', () => {
   const classOf = (changes: Partial<TestResult>) =>
     /classname="(.*?)"/.exec(junitXml({ ...result, ...changes }))?.[1];
@@ -127,7 +166,9 @@ it('gives each line of the output one row of a terminal, and says how to accept 
   const rounds = result.rounds.map((round) => ({ ...round, output: ['x'.repeat(300)] }));
   const lines = resultText({ ...result, rounds }, { columns: 80 }).split('\n');
   expect(lines.find((line) => line.includes('xxx'))).toHaveLength(80);
-  expect(lines).toContainEqual(expect.stringMatching(/^ {2}To accept: --accept .expire:\/w-\*.$/));
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^ {2}To accept: --accept .expire:\/w-\*. --accept .expire:\/rpc\/\*.$/),
+  );
 });
 
 it.each([

@@ -1,7 +1,11 @@
 /** The result of `muster test`, from which the text, the JSON, the JUnit file and the report are made. */
 
 import type { EngineName } from '#api/engine/engines.ts';
+import type { PathEvent } from '#api/faults/application-tests.ts';
+import { durationText } from '#base/duration-text.ts';
 import type { CommandRound } from '#features/practice/application-test/round-result.ts';
+import { shortPath } from '#features/practice/application-test/rules/evidence.ts';
+import { placeRoundsMax } from '#features/practice/application-test/rules/rounds.ts';
 import { countText } from '../shared/count-text.ts';
 
 export interface ReportedRound extends CommandRound {
@@ -16,8 +20,12 @@ export interface TestResult {
   readonly instances: number;
   /** Null if the application has opened no session. */
   readonly sessionTimeoutMs: number | null;
+  /** The timeout that the application has asked for, or the granted one if that is longer. */
+  readonly requestedSessionTimeoutMs: number | null;
   readonly durationMs: number;
   readonly rounds: readonly ReportedRound[];
+  /** The lost replies that exceed the limit, with the names by which `--only` runs them. */
+  readonly leftOut: readonly { readonly name: string; readonly request: string; readonly path: string }[];
   /** The values of `--accept` whose finding has not occurred. */
   readonly unusedAcceptances: readonly string[];
 }
@@ -34,8 +42,18 @@ export const runsText = ({ runs: { total, withStatus } }: CommandRound): string 
 
 export const statusText = (round: CommandRound): string => statusTexts[round.status] + runsText(round);
 
-export function totalText({ rounds, isPassed }: TestResult): string {
-  if (rounds[0]?.status === 'failed') return 'The control failed, so no fault was injected.';
+export function totalText(result: TestResult): string {
+  const { rounds, leftOut } = result;
+  if (rounds[0]?.status === 'failed')
+    return rounds.slice(1).some(({ durationMs }) => durationMs > 0)
+      ? 'A longer control failed, so the application also fails without a fault.'
+      : 'The control failed, so no fault was injected.';
+  const rest =
+    leftOut.length === 0 ? '' : ` The test left out ${countText(leftOut.length, 'further request')}.`;
+  return countsText(result) + rest;
+}
+
+function countsText({ rounds, isPassed }: TestResult): string {
   const count = (status: CommandRound['status']) => rounds.filter((round) => round.status === status).length;
   const acceptances = rounds.flatMap((round) => round.accepted).length;
   const accepted = acceptances === 0 ? '' : `, with ${countText(acceptances, 'accepted finding')}`;
@@ -55,14 +73,52 @@ export function headlineOf({ findings, accepted, summary, status }: CommandRound
 
 /** A round that was never started has nothing to add to its row. */
 export const hasDetails = ({ status, accepted, durationMs }: CommandRound): boolean =>
-  (status !== 'passed' || accepted.length > 0) && durationMs > 0;
+  (status === 'failed' || status === 'notTested' || accepted.length > 0) && durationMs > 0;
 
 /** What the reader should know, although it fails no round. */
-export function notesOf({ rounds, unusedAcceptances }: TestResult): readonly string[] {
+export function notesOf(result: TestResult): readonly string[] {
+  const { rounds, unusedAcceptances, leftOut, sessionTimeoutMs, requestedSessionTimeoutMs } = result;
+  const [granted, requested] = [sessionTimeoutMs ?? 0, requestedSessionTimeoutMs ?? 0];
+  const requests = leftOut.map(({ request, path }) => `${request} on ${shortPath(path)}`);
   return [
+    ...(requested > granted
+      ? [
+          `The application asked for a session timeout of ${durationText(requested)}, and was granted ${durationText(granted)}.`,
+        ]
+      : []),
+    ...(leftOut.length === 0
+      ? []
+      : [
+          `A test loses replies in at most ${placeRoundsMax} further places, so it left out ${requests.join(', ')}. --only "lose-*@*" runs every place.`,
+        ]),
     ...new Set(rounds.flatMap(({ warnings }) => warnings.map(String))),
     ...unusedAcceptances.map(
       (it) => `The accepted finding ${it} no longer occurs. Remove its --accept, unless it is a race.`,
     ),
   ];
+}
+
+/** The header and the rows of the table of a finding's last requests. The times count from the start of the fault. */
+export const requestRows = (events: readonly PathEvent[]): readonly (readonly string[])[] => [
+  ['Time', 'Instance', 'Session', 'Request', 'Path', 'Result'],
+  ...events.map(({ offsetMs, instance, session, request, path, result, count }) => [
+    `${offsetMs < 0 ? '' : '+'}${(offsetMs / 1_000).toFixed(1)} s`,
+    String(instance ?? 'unknown'),
+    session,
+    request === 'sessionEnd' ? '(session ended)' : request,
+    shortPath(path),
+    (request === 'sessionEnd' ? 'deleted' : resultName(result)) + (count > 1 ? `, ${count} times` : ''),
+  ]),
+];
+
+/** An error has the name that the clients give it, such as NodeExists. */
+const resultName = (result: string): string =>
+  ({ ok: 'OK', lost: 'reply lost', failed: 'failed' })[result] ??
+  result.replace(/^./, (it) => it.toUpperCase());
+
+export function shownOutput({ findings, output }: CommandRound) {
+  const atFailure = findings.find((it) => it.output !== undefined)?.output;
+  return atFailure === undefined
+    ? { title: 'Last output', lines: output }
+    : { title: 'Output when the invariant failed', lines: atFailure };
 }

@@ -67,6 +67,8 @@ export interface ApplicationFaults {
     readonly sessions: readonly string[] | null;
     /** These sessions never lose the reply. */
     readonly exempt: readonly string[];
+    /** The requests on paths with these patterns keep their replies. */
+    readonly except?: readonly string[] | undefined;
   } | null;
 }
 

@@ -32,9 +32,7 @@ it('lets only the session of the fault lose a reply, and delivers everything unt
   const clients = ['1', '2'].map((id) => connect(sessions, id));
   sessions.setFaults({ sessions: [{ session: '2', losesReplyIn: '/app' }], applications: null });
   const withheld = (path: string) =>
-    clients.map(({ reader }) =>
-      reader.gate?.withholds({ answeredKind: null, writtenPaths: ['/other', path] }),
-    );
+    clients.map(({ reader }) => reader.gate?.withholds({ answered: null, writtenPaths: ['/other', path] }));
   expect(['/app/a', '/apple'].map(withheld)).toEqual([
     [undefined, true],
     [undefined, false],
@@ -63,9 +61,22 @@ it.each([
   const clients = [connect(sessions, '1'), connect(sessions, '2'), connect(sessions, '3', false)];
   const lostReply = { kind: 'delete', sessions: targets, exempt };
   sessions.setFaults({ sessions: [], applications: { holdsNewSessions: false, lostReply } });
-  const withheld = (answeredKind: string | null) =>
-    clients.map(({ reader }) => reader.gate?.withholds({ answeredKind, writtenPaths: ['/a'] }));
+  const withheld = (kind: string | null) =>
+    clients.map(({ reader }) =>
+      reader.gate?.withholds({ answered: kind === null ? null : { kind, path: '/a' }, writtenPaths: ['/a'] }),
+    );
   expect(withheld('delete')).toEqual(expected);
   expect([...withheld('create'), ...withheld(null)]).not.toContain(true);
   expect(clients.map(({ reader }) => reader.gate?.isTraced)).toEqual([true, true, undefined]);
+});
+
+it('spares the requests in the places that the fault excepts, whatever their numbers', () => {
+  const sessions = new FaultySessions();
+  const { reader } = connect(sessions, '1');
+  const lostReply = { kind: 'delete', sessions: null, exempt: [], except: ['/jobs-*/**', '/a/w*'] };
+  sessions.setFaults({ sessions: [], applications: { holdsNewSessions: false, lostReply } });
+  const paths = ['/jobs-7/x', '/a/w12', '/a/leader', '/jobs-7'];
+  const isLost = (path: string) =>
+    reader.gate?.withholds({ answered: { kind: 'delete', path }, writtenPaths: [] });
+  expect(paths.filter(isLost)).toEqual(['/a/leader', '/jobs-7']);
 });

@@ -4,14 +4,15 @@
  */
 
 import { isWithin } from '#base/path.ts';
-import type { MemberFaults } from './member-faults.ts';
+import { generalize, siblingsPattern } from '#base/path-pattern.ts';
+import type { ApplicationFaults, MemberFaults } from './member-faults.ts';
 
 type Faults = Pick<MemberFaults, 'sessions' | 'applications'>;
 
 export interface ReplyGate {
   readonly isTraced: boolean;
   withholds(reply: {
-    readonly answeredKind: string | null;
+    readonly answered: { readonly kind: string; readonly path: string } | null;
     readonly writtenPaths: readonly string[];
   }): boolean;
 }
@@ -93,24 +94,26 @@ export class SessionFilter {
     const isTarget =
       (test?.lostReply?.sessions?.includes(id) ?? true) && !test?.lostReply?.exempt.includes(id);
     const subtree = faults[0]?.losesReplyIn ?? null;
-    const kind = isTarget ? (test?.lostReply?.kind ?? null) : null;
+    const lost = isTarget ? (test?.lostReply ?? null) : null;
     // A gate makes the reader decode every reply, so a connection has none unless it needs one.
-    reader.gate = test === null && subtree === null ? null : replyGate(test !== null, { subtree, kind });
+    reader.gate = test === null && subtree === null ? null : replyGate(test !== null, { subtree, lost });
     const isHeld = test?.holdsNewSessions === true && reader.sessionId === null;
     if (isHeld || faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
-    else if (this.isBlocked && faults.length === 0 && kind === null) this.#host.disconnect();
+    else if (this.isBlocked && faults.length === 0 && lost === null) this.#host.disconnect();
   }
 }
 
-/** Withholds the reply to the first successful write in `subtree`, or to the first answered request of `kind`. */
+/** Withholds the reply to the first successful write in `subtree`, or to the first answered request that `lost` selects. */
 function replyGate(
   isTraced: boolean,
-  { subtree, kind }: { readonly subtree: string | null; readonly kind: string | null },
+  { subtree, lost }: { readonly subtree: string | null; readonly lost: ApplicationFaults['lostReply'] },
 ): ReplyGate {
+  const isSpared = (path: string) =>
+    [generalize(path), siblingsPattern(path)].some((pattern) => lost?.except?.includes(pattern));
   return {
     isTraced,
-    withholds: ({ answeredKind, writtenPaths }) =>
-      (kind !== null && answeredKind === kind) ||
+    withholds: ({ answered, writtenPaths }) =>
+      (answered !== null && answered.kind === lost?.kind && !isSpared(answered.path)) ||
       (subtree !== null && writtenPaths.some((path) => isWithin(path, subtree))),
   };
 }

@@ -21,7 +21,7 @@ import { ClientLabel } from './client-label.ts';
 import { FrameScanner } from './frame-scanner.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
 import { type TracedRequest, traceRequest } from './traced-requests.ts';
-import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
+import { type ConnectionReport, notableWaitMs, renewalTimeoutMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
 import { recordWrite, replyHeaderBytes } from './write-packets.ts';
 import { type Field, WriteCursor, WriteRecorder, writeKinds } from './write-records.ts';
@@ -43,9 +43,9 @@ export interface ObserverHost {
 interface ReplyGate {
   /** The requests are classified, and reported one by one. */
   readonly isTraced: boolean;
-  /** Whether the client receives neither this reply nor any later packet. `answeredKind` needs `isTraced`. */
+  /** Whether the client receives neither this reply nor any later packet. `answered` needs `isTraced`. */
   withholds(reply: {
-    readonly answeredKind: string | null;
+    readonly answered: Pick<TracedRequest, 'kind' | 'path'> | null;
     readonly writtenPaths: readonly string[];
   }): boolean;
 }
@@ -54,6 +54,7 @@ interface Client {
   readonly role: ClientRole;
   /** The decimal id of the session that it has, or has asked to resume. */
   readonly sessionId: string | null;
+  readonly requestedTimeoutMs: number;
 }
 
 /** The field is the id as the server encodes it. */
@@ -193,7 +194,7 @@ export class ConnectionObserver {
     if (!hasChanged && waiting === this.#reportedWaiting) return null;
     this.#unreported = nothingUnreported();
     this.#reportedWaiting = waiting;
-    const { sessionId, password, role, openedAtMs, timeoutMs } = phase.client;
+    const { sessionId, password, role, openedAtMs, timeoutMs, requestedTimeoutMs } = phase.client;
     const watchChanges = this.#watches.takeChanges();
     return {
       session: sessionId,
@@ -203,6 +204,7 @@ export class ConnectionObserver {
       label: this.#label.text,
       openedAtMs,
       timeoutMs,
+      ...(requestedTimeoutMs > timeoutMs && { requestedTimeoutMs }),
       closedAtMs: phase.kind === 'closed' ? phase.atMs : null,
       ...(phase.kind === 'closed' && { heardAtMs: phase.heardAtMs }),
       cutAtMs: this.#cutAtMs,
@@ -269,8 +271,9 @@ export class ConnectionObserver {
 
   #open(frame: Uint8Array, client: Client): void {
     const hello = decodeConnectResponse(frame);
+    const isRenewal = client.requestedTimeoutMs === renewalTimeoutMs;
     // A read-only connection neither opens nor renews a session of the ensemble.
-    if (!hello.ok || hello.value.timeoutMs <= 0 || hello.value.readOnly) {
+    if (!hello.ok || hello.value.timeoutMs <= 0 || hello.value.readOnly || isRenewal) {
       this.#phase = { kind: 'ignored', client };
       return;
     }
@@ -282,6 +285,7 @@ export class ConnectionObserver {
       kind: isUnconfirmed ? 'unconfirmed' : 'open',
       client: {
         role: client.role,
+        requestedTimeoutMs: client.requestedTimeoutMs,
         sessionId: String(exactSessionIdOf(session)),
         password: Uint8Array.from(session.password),
         bytes: Uint8Array.from(session.id),
@@ -305,9 +309,9 @@ export class ConnectionObserver {
     const records = recorder.take();
     const writtenPaths: string[] = [];
     for (const write = new WriteCursor(records); write.next(); ) writtenPaths.push(write.path);
-    const answeredKind = traced?.outcome === 'answered' ? traced.kind : null;
+    const answered = traced?.outcome === 'answered' ? traced : null;
     const { requests } = this.#unreported;
-    if (!gate.withholds({ answeredKind, writtenPaths })) {
+    if (!gate.withholds({ answered, writtenPaths })) {
       if (traced === null) return false;
       if (requests.length < tracedPerReportMax) requests.push(traced);
       this.#host.defer(this);
@@ -367,6 +371,10 @@ const setsWatch = ({ bytes, end }: PendingRequest): boolean => bytes[end - 1] !=
 function clientOf(frame: Uint8Array): Client {
   const hello = decodeConnectRequest(frame);
   return hello.ok
-    ? { role: roleOf(hello.value.password), sessionId: resumedSessionId(frame) }
-    : { role: 'application', sessionId: null };
+    ? {
+        role: roleOf(hello.value.password),
+        sessionId: resumedSessionId(frame),
+        requestedTimeoutMs: hello.value.timeoutMs,
+      }
+    : { role: 'application', sessionId: null, requestedTimeoutMs: 0 };
 }

@@ -3,7 +3,7 @@
 import { ByteReader } from '#base/bytes.ts';
 import { crc32c } from '#base/checksum.ts';
 import { int32At } from '#base/frames.ts';
-import { zkErrorCodes } from '#engine/store/errors.ts';
+import { type ZkError, zkErrorCodes } from '#engine/store/errors.ts';
 import type { CreateMode } from '#engine/store/records.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
@@ -48,7 +48,13 @@ export interface TracedRequest {
   readonly outcome: 'answered' | 'nodeExists' | 'refused' | 'lost';
   /** The checksum of the data of a sequential create, by which a repetition is recognized. Otherwise 0. */
   readonly checksum: number;
+  /** The error in the header of the reply. */
+  readonly error?: ZkError;
 }
+
+const errorNames = new Map<number, ZkError>(
+  Object.entries(zkErrorCodes).flatMap(([name, code]) => (code === 0 ? [] : [[code, name as ZkError]])),
+);
 
 /** Takes both frames without their lengths. Returns null for a request that concerns only the connection. */
 export function traceRequest(requestFrame: Uint8Array, reply: Uint8Array): TracedRequest | null {
@@ -58,8 +64,9 @@ export function traceRequest(requestFrame: Uint8Array, reply: Uint8Array): Trace
   if (!decoded.ok || described === null || /^\/zookeeper(\/|$)/.test(described.path)) return null;
   const { request } = decoded.value;
   const outcome = outcomeOf(described.kind, reply);
+  const error = errorNames.get(int32At(reply, replyHeaderBytes - 4));
   if (request.kind !== 'create' || outcome !== 'answered' || !described.kind.endsWith('sequential'))
-    return { ...described, outcome, checksum: 0 };
+    return { ...described, outcome, checksum: 0, ...(error !== undefined && { error }) };
   const path = new ByteReader(reply.subarray(replyHeaderBytes)).readString() ?? described.path;
   return { kind: described.kind, path, outcome, checksum: crc32c(request.data ?? new Uint8Array()) };
 }

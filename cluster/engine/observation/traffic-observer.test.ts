@@ -12,7 +12,7 @@ import { encodeReply, type ResponseBody } from '#engine/store/wire/reply.ts';
 import { appendRequest } from '#engine/store/wire/request-client.ts';
 import { encodeWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { TrafficObserver } from './traffic-observer.ts';
-import type { TrafficReport } from './traffic-report.ts';
+import { renewalTimeoutMs, type TrafficReport } from './traffic-report.ts';
 import { watchBits } from './watched-paths.ts';
 import { WriteCursor, writeKinds } from './write-records.ts';
 
@@ -22,6 +22,7 @@ function connect({
   handshakeMs = 0,
   role = 'application' as ClientRole,
   granted = {},
+  timeoutMs = 4_000,
 } = {}) {
   const clock = { nowMs: 1_000 };
   const reports: TrafficReport[] = [];
@@ -37,7 +38,7 @@ function connect({
   };
   deliver(
     'fromClient',
-    encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs: 4_000, session: newSessionFor(role) }),
+    encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs, session: newSessionFor(role) }),
   );
   clock.nowMs += handshakeMs;
   deliver(
@@ -248,7 +249,7 @@ it('reports each request of a traced connection, and loses the reply to the firs
   const { connection, exchange, state } = connect();
   connection.gate = {
     isTraced: true,
-    withholds: ({ answeredKind }) => answeredKind === 'create-ephemeral-sequential',
+    withholds: ({ answered }) => answered?.kind === 'create-ephemeral-sequential',
   };
   exchange({ kind: 'exists', path: '/zookeeper/config', watch: true }, { kind: 'error', error: 'noNode' });
   exchange({ kind: 'exists', path: '/l', watch: true }, { kind: 'error', error: 'noNode' });
@@ -258,11 +259,19 @@ it('reports each request of a traced connection, and loses the reply to the firs
     timeoutMs: 4_000,
     requests: [
       { kind: 'exists-watch', path: '/l', outcome: 'answered' },
-      { kind: 'create-ephemeral-sequential', path: '/l/lock-', outcome: 'refused' },
+      { kind: 'create-ephemeral-sequential', path: '/l/lock-', outcome: 'refused', error: 'noNode' },
       { kind: 'create-ephemeral-sequential', path: '/l/lock-0000000001', outcome: 'lost' },
     ],
   });
   expect(connection.toClient(Uint8Array.of(0))).toBe(0);
+});
+
+it('reports a timeout that was not granted, and no connection with which Muster renews a session', () => {
+  expect(connect({ timeoutMs: 30_000 }).state()).toMatchObject({
+    timeoutMs: 4_000,
+    requestedTimeoutMs: 30_000,
+  });
+  expect(connect({ timeoutMs: renewalTimeoutMs }).state()).toBeUndefined();
 });
 
 it('loses no reply to a refused write, and follows nothing after a lost reply', () => {

@@ -12,6 +12,9 @@ export interface WaitStart {
   readonly isUpperBound: boolean;
 }
 
+/** A connect request with this timeout is Muster's, which renews a session for a test. It is not reported. */
+export const renewalTimeoutMs = 0x7fff_4d55;
+
 /** The state of a connection that has changed. The client's address identifies the connection on its member. */
 export interface ConnectionReport {
   /** The decimal session id. */
@@ -25,6 +28,8 @@ export interface ConnectionReport {
   readonly openedAtMs: number;
   /** The negotiated session timeout. */
   readonly timeoutMs: number;
+  /** The timeout that the client has asked for, if it was granted less. */
+  readonly requestedTimeoutMs?: number;
   readonly closedAtMs: number | null;
   /** When the last bytes of the client arrived. Only the report of a closed connection has it. */
   readonly heardAtMs?: number;

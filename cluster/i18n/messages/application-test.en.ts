@@ -13,6 +13,8 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   lostFirstReply: 'The reply to the first {request} is lost',
   lostReply: 'The reply to a repeated {request} is lost',
   lostReplyOn: '{fault}, on {path}',
+  lostReplyAt: 'The reply to {request} on {path} is lost',
+  instance: 'Instance {instance}',
   replyWasLost: 'The reply to {request} on {path} was lost.',
   undone: 'Muster undid the fault.',
 
@@ -28,7 +30,6 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   cameBack: 'As in the control: {items}.',
   restarted: { one: 'A process was restarted once.', other: 'The processes were restarted {count} times.' },
   refusedStart: 'Instance {instance} exited during its start, and was started once more.',
-  extended: 'A round showed more than the first control, so the control was extended to {duration}.',
   unusedWatches: 'Not compared, because the application ignored their creation: {paths}.',
   idleLikeControl: 'The application became idle, as it does without a fault.',
 
@@ -52,6 +53,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
     other:
       '{count} watches are missing: {paths}. Under those parents, the application has {found}, and the control {expected}.',
   },
+  someOf: { one: 'one of {paths}', other: '{count} of {paths}' },
   request: '{request} on {path}',
   stopped: {
     one: 'The application has stopped a request that it repeats in the control: {requests}.',
@@ -64,6 +66,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   moreOfKind: { one: 'There is 1 more such case.', other: 'There are {count} more such cases.' },
   exitCode: 'Instance {instance} exited with code {code}.',
   exitSignal: 'Instance {instance} was ended by {signal}.',
+  exitsWithoutFault: 'The application exits without a fault, after {duration}.',
   notEnded: 'The application is still running, although it ends in the control.',
   probeFailed: 'The probe {problem}.',
   failedWith: 'failed with code {code}',
@@ -81,20 +84,28 @@ export const applicationTestMessages = defineMessages('applicationTest', {
 
   noSessionAdvice:
     'The application has no connection. It must reconnect, and open a new session after an expiry.',
-  ownZnodeAdvice:
-    'The application got NodeExists for {path}, and that znode is gone now. After NodeExists, compare the owner of the znode with the present session, and create it again once the old one is deleted.',
-  createAdvice:
-    'Muster saw no create that replaced it. Create it again in every new session, and repeat a request that ConnectionLoss has interrupted.',
-  queueAdvice:
-    'An instance has no znode in this queue, so it cannot become the holder. It may also still act as the holder, beside the real one; `muster test --invariant` can check that. If a recipe such as LeaderLatch manages the znode, upgrade its library, or close the recipe and start a new one after a lost session.',
   watchAdvice:
     'The application is connected, but has not set the watch again. Set it after every reconnection, and repeat a request that ConnectionLoss has interrupted.',
+  createAdvice:
+    'Create it again in every new session, and repeat a request that ConnectionLoss has interrupted.',
+  queueAdvice:
+    'An instance has no znode in this queue. `muster test --invariant` can check whether it still acts as the holder. If a recipe such as LeaderLatch manages the znode, upgrade its library, or close the recipe and start a new one after a lost session.',
+  usedOldZnode:
+    'The new session used this znode while the old session still owned it. It was deleted {duration} later. Compare its ephemeralOwner with the present session, and create it again once it is deleted.',
+  foundOldZnode:
+    'The new session got NodeExists while the old session still owned this znode. It was deleted {duration} later. Compare its ephemeralOwner with the present session, and create it again once it is deleted.',
+  notCreatedAgain:
+    'The znode was deleted with its session, and the instance has sent no request for it since. Create it again in every new session.',
+  foundOwnZnode:
+    'The application got no reply to {request} on {path}, sent it again, and got NodeExists for the znode that it had created itself. After NodeExists, check whose znode it is.',
+  notRepeated:
+    'The application got no reply to {request} on {path}, and has not sent it again. Repeat a request that ConnectionLoss has interrupted.',
   stoppedAdvice: 'Check that the loop which sends this request continues after an error.',
   duplicateAdvice:
     'After an error, find the znode that the session already has, and use or delete it before creating another one. A unique id in its name identifies it.',
   exitAdvice: 'If a service manager restarts this application in production, add --restart.',
   controlExitAdvice:
-    'No fault was injected. Check the command and its output. Files from an earlier test and a port that is in use are possible causes; MUSTER_DIR and MUSTER_PORT give fresh ones.',
+    'Check the command and its output. Files from an earlier test and a port that is in use are possible causes; MUSTER_DIR and MUSTER_PORT give fresh ones.',
   readyAdvice:
     'Every instance must print the text of --ready-line, and pass --ready-command. If the application needs longer to start, raise --timeout.',
   invariantAdvice:
@@ -105,6 +116,10 @@ export const applicationTestMessages = defineMessages('applicationTest', {
     'Give the application work to do during the test. If it was still starting, give `muster test` the option --ready-line or --timeout. It also takes --probe.',
 
   controlFailed: 'The control has failed, so there is nothing to compare with.',
+  longerControlFailed: 'A control that lasted as long as this round has also failed. {finding}',
+  placeNotUsed: 'The application did not send this request in this run, so no reply was lost.',
+  notKept:
+    'An abandoned session expired before Muster could renew it. Use fewer jobs, or a longer --max-session-timeout.',
   notLikeControl: 'The application was not in the state of the control before the fault. {difference}',
   endedBeforeFault:
     'The application ended before the fault. Each round has a new ensemble, so files from an earlier round are a possible cause, and so is a fixed port. Keep its files in the folder MUSTER_DIR, and use the port MUSTER_PORT.',
@@ -128,7 +143,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   waitsForSetup: 'Waiting for the set-up command.',
   waitsForStart: 'Waiting for the application to finish its start.',
   waitsForSession: 'Waiting for the first session.',
-  waitsForDuration: 'Observing the application for {duration}, in case it starts slowly or stops by itself.',
+  waitsForDuration: 'Observing the application without a fault for {duration}.',
   waitsForQuiet: 'Waiting until the application has done nothing new for {duration}.',
   waitsForEvidence: 'Waiting for an ephemeral znode, a watch or a repeated request.',
   waitsForReaction: 'Waiting to see whether the application reacts to its watches.',

@@ -15,6 +15,8 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   lostFirstReply: '第一个 {request} 的响应丢失',
   lostReply: '一个重复发送的 {request} 的响应丢失',
   lostReplyOn: '{fault}，路径为 {path}',
+  lostReplyAt: '{path} 上 {request} 的响应丢失',
+  instance: '实例 {instance}',
   replyWasLost: '对 {path} 的 {request} 的响应已丢失。',
   undone: 'Muster 撤销了故障。',
 
@@ -30,7 +32,6 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   cameBack: '与对照轮一致：{items}。',
   restarted: '进程共重启了 {count} 次。',
   refusedStart: '实例 {instance} 在启动期间退出，已再启动一次。',
-  extended: '某一轮的内容多于首次对照轮，因此对照轮已延长至 {duration}。',
   unusedWatches: '应用对以下 znode 的创建没有反应，因此不比较其监视：{paths}。',
   idleLikeControl: '应用已转为空闲，与无故障时一致。',
 
@@ -42,6 +43,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   missingWatcher:
     '缺少 {count} 个监视：{paths}。在同一父节点下，应用现有 {found} 个，对照轮中有 {expected} 个。',
   request: '对 {path} 的 {request}',
+  someOf: '{paths} 中的 {count} 个',
   stopped: '应用已停止发送 {count} 种在对照轮中重复发送的请求：{requests}。',
   fewerSessions: '{request}（{expected} 个会话中只有 {found} 个）',
   skipped: '应用已结束，但没有执行对照轮中的这些写入：{requests}。',
@@ -50,6 +52,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   moreOfKind: '还有 {count} 处同类情况。',
   exitCode: '实例 {instance} 已退出，退出码为 {code}。',
   exitSignal: '实例 {instance} 被 {signal} 终止。',
+  exitsWithoutFault: '应用在没有故障时也会退出，时间为启动后 {duration}。',
   notEnded: '应用仍在运行，而它在对照轮中会结束。',
   probeFailed: '探测{problem}。',
   failedWith: '失败，退出码为 {code}',
@@ -65,18 +68,25 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   nothingToCompare: '应用不保留临时 znode 或监视，也不重复发送请求，因此没有可比较的内容。',
 
   noSessionAdvice: '应用没有连接。它必须重连，并在会话过期后建立新会话。',
-  ownZnodeAdvice:
-    '应用创建 {path} 时收到了 NodeExists，而该 znode 现已不存在。收到 NodeExists 后，请比较该 znode 的所有者与当前会话，并在旧 znode 被删除后重新创建。',
-  createAdvice: 'Muster 没有看到替代它的创建。请在每个新会话中重新创建，并重试被 ConnectionLoss 中断的请求。',
-  queueAdvice:
-    '有实例在该队列中没有 znode，因此无法成为持有者。它也可能仍以持有者的身份与真正的持有者同时工作；可用 `muster test --invariant` 检查。如果该 znode 由 LeaderLatch 之类的实现管理，请升级其所在的库，或在会话丢失后将其关闭并重新创建。',
   watchAdvice: '应用已连接，但没有重新设置监视。请在每次重连后设置监视，并重试被 ConnectionLoss 中断的请求。',
+  createAdvice: '请在每个新会话中重新创建它，并重试被 ConnectionLoss 中断的请求。',
+  queueAdvice:
+    '有一个实例在此队列中没有 znode。`muster test --invariant` 可以检查它是否仍以持有者身份工作。如果该 znode 由 LeaderLatch 之类的 recipe 管理，请升级其库，或在会话丢失后关闭该 recipe 并启动一个新的。',
+  usedOldZnode:
+    '新会话在旧会话仍拥有此 znode 时使用了它。{duration}后它被删除。请将它的 ephemeralOwner 与当前会话比较，并在它被删除后重新创建。',
+  foundOldZnode:
+    '新会话在旧会话仍拥有此 znode 时收到了 NodeExists。{duration}后它被删除。请将它的 ephemeralOwner 与当前会话比较，并在它被删除后重新创建。',
+  notCreatedAgain: '该 znode 已随其会话被删除，此后该实例没有再对它发送请求。请在每个新会话中重新创建它。',
+  foundOwnZnode:
+    '应用没有收到 {path} 上 {request} 的响应，再次发送后因自己已创建的 znode 而收到 NodeExists。收到 NodeExists 后，请检查该 znode 属于谁。',
+  notRepeated:
+    '应用没有收到 {path} 上 {request} 的响应，也没有再次发送。请重试被 ConnectionLoss 中断的请求。',
   stoppedAdvice: '请检查发送该请求的循环在出错后是否继续。',
   duplicateAdvice:
     '出错后，请先找到会话已创建的 znode，继续使用或将其删除，然后再创建新的。可在名称中加入唯一标识以便识别。',
   exitAdvice: '如果生产环境中由服务管理器重启该应用，请加上 --restart。',
   controlExitAdvice:
-    '此时没有注入故障。请检查命令及其输出。原因可能是之前测试留下的文件或端口已被占用；MUSTER_DIR 和 MUSTER_PORT 提供新的文件夹和端口。',
+    '请检查命令及其输出。原因可能是之前测试留下的文件或端口已被占用；MUSTER_DIR 和 MUSTER_PORT 提供新的文件夹和端口。',
   readyAdvice:
     '每个实例都必须输出 --ready-line 的文本，并通过 --ready-command。如果应用启动较慢，请增大 --timeout。',
   invariantAdvice:
@@ -87,6 +97,9 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
     '请让应用在测试期间有工作可做。如果应用当时仍在启动，请为 `muster test` 加上 --ready-line 或 --timeout。也可以使用 --probe。',
 
   controlFailed: '对照轮未通过，因此没有比较的依据。',
+  longerControlFailed: '与本轮时长相同的对照轮也失败了。{finding}',
+  placeNotUsed: '应用在本次运行中没有发送此请求，因此没有响应丢失。',
+  notKept: '一个被放弃的会话在 Muster 续期之前已过期。请减少并行数，或调高 --max-session-timeout。',
   notLikeControl: '故障之前，应用未处于对照轮的状态。{difference}',
   endedBeforeFault:
     '应用在故障之前已结束。每一轮都使用新的集群，因此原因可能是之前某一轮留下的文件，也可能是固定端口。请将其文件放在 MUSTER_DIR 文件夹中，并使用端口 MUSTER_PORT。',
@@ -110,7 +123,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   waitsForSetup: '正在等待准备命令。',
   waitsForStart: '正在等待应用完成启动。',
   waitsForSession: '正在等待第一个会话。',
-  waitsForDuration: '正在观察应用 {duration}，以防其启动较慢或自行停止。',
+  waitsForDuration: '正在无故障状态下观察应用 {duration}。',
   waitsForQuiet: '正在等待应用连续 {duration} 没有新的行为。',
   waitsForEvidence: '正在等待临时 znode、监视或重复的请求。',
   waitsForReaction: '正在确认应用是否对其监视作出反应。',

@@ -1,4 +1,5 @@
 /** `muster test` on a real client that registers itself, with or without a recovery from an expiry. */
+
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -6,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
+import { findApache } from '#client/testing/apache.ts';
 import { sendCommand } from './testing/instance-console.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
@@ -34,7 +36,7 @@ async function test(options: readonly string[], ...command: readonly string[]) {
 
 it('names the znode that a client has not created again, and saves the timeline', async () => {
   const report = join(home.folder, 'report.html');
-  const options = ['--only', 'expire', '--timeout', '15s', '--report', report];
+  const options = ['--only', 'expire', '--ready-line', 'registered', '--timeout', '15s', '--report', report];
   expect(await test(options, process.execPath, '-e', service, '{connect}')).toMatchObject({
     code: 1,
     isPassed: false,
@@ -43,12 +45,21 @@ it('names the znode that a client has not created again, and saves the timeline'
       {
         name: 'expire',
         status: 'failed',
-        findings: [{ kind: 'registration', text: expect.stringContaining('missing: /worker.') }],
+        findings: [
+          {
+            kind: 'registration',
+            text: expect.stringContaining('missing: /worker.'),
+            requests: [
+              { instance: 1, request: 'create-ephemeral', result: 'ok' },
+              { instance: 1, request: 'sessionEnd' },
+            ],
+          },
+        ],
         output: ['registered'],
       },
     ],
   });
-  expect(readFileSync(report, 'utf8')).toMatch(/Timeline.*>Session expired</s);
+  expect(readFileSync(report, 'utf8')).toMatch(/Timeline.*>Instance 1</s);
 }, 180_000);
 
 it('passes two instances that lose a reply, and saves the files of a CI job', {
@@ -111,6 +122,52 @@ describe('further cases', { tags: ['exhaustive'], timeout: 600_000 }, () => {
       0,
       ['control', 'disconnect', 'leader', 'lose-create-ephemeral', 'expire', 'cut', 'quorum'],
     ]);
+  });
+
+  it.each(['raft', ...(findApache().ok ? ['zookeeper'] : [])])(
+    'keeps an abandoned session for the timeout that the client has asked for, on %s',
+    async (engine) => {
+      // It opens a new session after a lost connection, and tries to register three times in 10 s.
+      const impatient = `
+      const zookeeper = require(${library});
+      (function connect() {
+        const client = zookeeper.createClient(process.argv[1], { sessionTimeout: 25000, spinDelay: 100 });
+        const register = () => client.create('/worker', zookeeper.CreateMode.EPHEMERAL, () => console.log('tried'));
+        client.once('connected', () => [0, 5000, 10000].forEach((ms) => setTimeout(register, ms)));
+        client.once('disconnected', () => { client.connectionManager.connect = () => undefined; connect(); });
+        client.connect();
+      })();
+      setInterval(() => undefined, 1000);`;
+      const options = [
+        '--engine',
+        engine,
+        '--only',
+        'quorum',
+        '--ready-line',
+        'tried',
+        '--max-session-timeout',
+        '6s',
+      ];
+      expect(await test(options, process.execPath, '-e', impatient, '{connect}')).toMatchObject({
+        sessionTimeoutMs: 6_000,
+        requestedSessionTimeoutMs: 25_000,
+        rounds: [{}, { status: 'failed', findings: [{ advice: expect.stringContaining('got NodeExists') }] }],
+      });
+    },
+  );
+
+  it('resolves the paths of every command from the folder in which npm was called', {
+    tags: ['posix'],
+  }, async () => {
+    const diagnose = (path: string) =>
+      promisify(execFile)(
+        'npm',
+        ['--prefix', repositoryRoot, 'run', '-s', 'muster', '--', 'diagnose', path],
+        { cwd: home.folder },
+      ).catch((failure) => failure);
+    writeFileSync(join(home.folder, 'server.log'), 'java.io.IOException: No space left on device\n');
+    expect((await diagnose('server.log')).stderr).not.toMatch(/ENOENT|exists only in/);
+    expect((await diagnose('README.md')).stderr).toContain('README.md exists only in');
   });
 
   it('follows a connected client into its new sessions', async () => {

@@ -45,6 +45,7 @@ export const memberFaults = z.object({
           kind: z.string(),
           sessions: z.array(z.string()).readonly().nullable(),
           exempt: z.array(z.string()).readonly(),
+          except: z.array(z.string()).readonly().optional(),
         })
         .nullable(),
     })

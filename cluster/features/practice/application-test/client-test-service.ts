@@ -131,7 +131,7 @@ export class ClientTestService {
     const options = {
       application: connectedClient,
       startTimeoutMs: connectTimeoutMs,
-      durationMinMs: 0,
+      durationMinMs: () => 0,
       hasCheck: false,
       onConnected: () => undefined,
     };
@@ -160,20 +160,20 @@ export class ClientTestService {
       fault: round.fault,
       application: connectedClient,
       timeoutMs: null,
-      startTimeoutMs: allowedTimeMs({
-        expectation,
-        timeoutMs: hasPassed ? null : afterFailureMs,
-        slowdown: 1,
-      }),
-      slowdown: 1,
+      startTimeoutMs: allowedTimeMs(
+        {
+          expectation,
+          timeoutMs: hasPassed ? null : afterFailureMs,
+        },
+        observation.record,
+      ),
       delayMs: 0,
-      isKnown: () => false,
       acceptsPath: () => false,
       targets: () => observation.connected,
       isRestricted: true,
       onStarted: () => undefined,
     });
-    const verdict = judged.ok ? verdictOf(judged.value) : notTested(judged.error);
+    const verdict = judged.ok ? verdictOf(judged.value, observation.record) : notTested(judged.error);
     this.#finishRound({ ...verdict, fault: faultText(round, observation.record) });
   }
 

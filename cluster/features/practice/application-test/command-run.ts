@@ -7,6 +7,7 @@ import { parseServers } from '#base/connect-string.ts';
 import { hexId } from '#base/ids.ts';
 import type { Stop } from '#base/scope.ts';
 import { startRoleRelay } from '#client/role-relay.ts';
+import type { ConnectionReport } from '#engine/observation/traffic-report.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import type { ObservedSession } from '../client-history/session-history.ts';
@@ -16,8 +17,11 @@ import { Observation } from './observation.ts';
 import { Application, type ApplicationOptions } from './processes/application.ts';
 import type { ProcessSet } from './processes/process-set.ts';
 import { type CheckResult, InvariantMonitor, notChecked, runProbe } from './processes/shell-commands.ts';
+import { findInstance } from './processes/socket-owner.ts';
 import { findProcessesOf } from './processes/watchdog.ts';
 import { onlyTracing } from './round-faults.ts';
+import { shortPath } from './rules/evidence.ts';
+import type { Interval } from './rules/loops.ts';
 import type { RunRecord } from './rules/run-record.ts';
 import type { TestEnsemble } from './test-ensemble.ts';
 import type { TestedApplication } from './tested-application.ts';
@@ -58,6 +62,9 @@ export class CommandRun implements TestedApplication {
   /** The sessions on this connection string are not the application's, so the checks can use the ensemble. */
   readonly #relay: { readonly connect: string; readonly close: Stop };
   readonly #isLauncher: boolean;
+  readonly #stopAttributing: Stop;
+  /** The addresses of the connections whose instance has been looked for. */
+  readonly #searched = new Set<string>();
   #invariant: InvariantMonitor | null = null;
   /** The sessions that were opened before the second instance started. */
   #firstSessions: readonly ObservedSession[] = [];
@@ -98,6 +105,19 @@ export class CommandRun implements TestedApplication {
     this.#processes = processes;
     this.#relay = relay;
     this.#isLauncher = context.isLauncher;
+    this.#stopAttributing = ensemble.onTraffic(({ connections }) => {
+      for (const connection of connections) void this.#attribute(connection);
+    });
+  }
+
+  async #attribute({ session, address, role }: ConnectionReport): Promise<void> {
+    const { record, exempt } = this.observation;
+    const { folder, ports } = this.#processes.resources;
+    if (role !== 'application' || exempt.includes(session) || record.instances.has(session)) return;
+    if (this.#searched.has(address)) return;
+    if (ports.length > 1) this.#searched.add(address);
+    const instance = ports.length === 1 ? 1 : await findInstance(address, folder);
+    if (instance !== null) record.instances.set(session, instance);
   }
 
   /** The first instance gets a head start, so that it is the one that leads or holds a lock in every round. */
@@ -153,14 +173,15 @@ export class CommandRun implements TestedApplication {
         command,
         connect,
         signal: this.observation.signal,
+        readOutput: () => this.application.output.lines,
       });
   };
 
   /** The runs before `fromMs` belong to the start. After the end of the application, there is nothing to check. */
-  async finishInvariant(fromMs: number): Promise<CheckResult> {
+  async finishInvariant(fromMs: number, excused: Interval | null = null): Promise<CheckResult> {
     const { ends, faultAtMs } = this.observation.record.state;
     const toMs = (this.hasEnded() ? ends.at(-1)?.atMs : undefined) ?? Number.POSITIVE_INFINITY;
-    return (await this.#invariant?.finish({ fromMs, toMs }, faultAtMs)) ?? notChecked;
+    return (await this.#invariant?.finish({ fromMs, toMs }, { faultAtMs, excused })) ?? notChecked;
   }
 
   async probe(timeoutMs: number): Promise<CheckResult> {
@@ -173,6 +194,11 @@ export class CommandRun implements TestedApplication {
   /** The timeline from the start of the application until now. */
   readLanes(): Lanes | null {
     const { ensemble, record } = this.observation;
+    // The lanes join the sessions that have the same name.
+    for (const [id, instance] of record.instances) {
+      const session = ensemble.explanations.clients.sessions.get(id);
+      if (session !== undefined) session.name = messages.instance({ instance });
+    }
     const range = { failure: null, fromMs: record.startedAtMs, toMs: Date.now(), clients: clientLanes };
     const read = ensemble.explanations.readLanes(range);
     if (!read.ok) return null;
@@ -182,7 +208,7 @@ export class CommandRun implements TestedApplication {
     );
     if (record.state.lostReply === null) return { ...read.value, marks };
     const { request, atMs } = record.state.lostReply;
-    const text = messages.replyWasLost({ request: request.kind, path: request.path });
+    const text = messages.replyWasLost({ request: request.kind, path: shortPath(request.path) });
     const loss = { kind: 'fault', atMs, members: [], label: text, text, by: null } as const;
     return { ...read.value, marks: [loss, ...marks.filter(({ kind }) => kind !== 'fault')] };
   }
@@ -191,6 +217,7 @@ export class CommandRun implements TestedApplication {
   async close(): Promise<readonly DisplayText[]> {
     const { observation } = this;
     observation.close();
+    this.#stopAttributing();
     observation.waitingFor = messages.waitsForEnd;
     await this.#daemonSearch;
     const daemons = await this.#processes.stop();

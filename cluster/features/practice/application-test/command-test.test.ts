@@ -15,7 +15,7 @@ const gone: Script = () => [{}];
 
 /** The control lasts 10 s, a round with a long fault 20 s, and any other round 5 s after the start. Null is an error. */
 function createTest(
-  control: Script,
+  control: Script | { readonly first: Script; readonly longer: 'exits' },
   round: (plan: RoundPlan) => Script | null,
   options: Partial<CommandTestOptions<ApiError>> = {},
 ) {
@@ -28,12 +28,18 @@ function createTest(
   };
   const test: CommandTest<ApiError> = new CommandTest<ApiError>({
     runner: {
-      async control({ name }, durationMinMs) {
+      async control({ name }, horizonMs) {
         await begin(name);
-        const run = record(control, Math.max(40, durationMinMs / 250));
+        const timeouts = { grantedMs: 6_000, requestedMs: 6_000 };
+        const exit = { kind: 'exit', text: 'It exits.', advice: null, paths: [] } as const;
+        if ('longer' in control && horizonMs !== null) return ok({ control: fail([exit]), timeouts, traces });
+        const run = record(
+          'first' in control ? control.first : control,
+          Math.max(40, (horizonMs ?? 0) / 250),
+        );
         return ok({
           control: ok({ expectation: expectationFrom(run), end: endWith(run), evidence: [] }),
-          sessionTimeoutMs: 6_000,
+          timeouts,
           traces,
         });
       },
@@ -73,43 +79,44 @@ function createTest(
 
 const failsExpiry = ({ fault }: RoundPlan) => (fault.kind === 'expire' ? gone : registered);
 
-it.each([1, 3])(
-  'runs the earlier rounds again once a round has shown a late registration, with %i jobs',
-  async (jobs) => {
-    const slow: Script = (step) => [{ watches: ['/settings'], owns: step < 44 ? [] : ['/s/a'] }];
-    const round = ({ fault }: RoundPlan): Script =>
-      fault.kind === 'expire' ? () => [{ watches: ['/settings'] }] : slow;
-    const { run, test, started, concurrency } = createTest(slow, round, { jobs });
-    expect((await run()).statuses).toMatchObject({ disconnect: 'passed', expire: 'failed', cut: 'passed' });
-    expect(String(test.rounds[0]?.summary)).toMatch(/1 ephemeral znode, 1 watch.*extended/);
-    expect([started.filter((name) => name === 'control').length, Math.max(...concurrency)]).toEqual([
-      2,
-      jobs,
-    ]);
-  },
-);
+/** Its loop ends after 11 s. */
+const finishing: Script = (step) => [{ owns: ['/s/a'], sends: step < 44 ? [['exists', '/x']] : [] }];
 
-it('runs one longer control, and no round again, if only the faults leave more', async () => {
-  const { run, started } = createTest(registered, () => () => [{ owns: ['/s/a'], watches: ['/old'] }]);
-  await run();
-  expect(started).toEqual(['control', 'disconnect', 'leader', 'expire', 'cut', 'control', 'quorum']);
+it.each([1, 4])('gives each round the result that it has alone, with %i jobs', async (jobs) => {
+  const round = ({ fault }: RoundPlan) => (['expire', 'cut'].includes(fault.kind) ? gone : finishing);
+  const resultsOf = ({ rounds }: CommandTest<ApiError>) =>
+    rounds.slice(1).map((it) => ({ ...it, durationMs: 0 }));
+  const whole = createTest(finishing, round, { jobs });
+  expect((await whole.run()).statuses).toMatchObject({ expire: 'failed', cut: 'failed', quorum: 'passed' });
+  expect(Math.max(...whole.concurrency)).toBe(jobs);
+  for (const result of resultsOf(whole.test)) {
+    const alone = createTest(finishing, round, { only: [result.name] });
+    await alone.run();
+    expect(resultsOf(alone.test)).toEqual([result]);
+  }
 });
 
-it('no longer waits for a loop that a longer control has ended', async () => {
-  const script: Script = (step) => [{ owns: ['/s/a'], sends: step < 44 ? [['exists', '/x']] : [] }];
-  const expected: number[] = [];
-  const { run } = createTest(
-    script,
-    ({ expectation }) => {
-      expected.push(expectation.activities.size);
-      return script;
+it('reports a longer control that fails, and does not blame the fault', async () => {
+  const { run, test } = createTest({ first: finishing, longer: 'exits' }, () => finishing, { only: ['cut'] });
+  expect((await run()).statuses).toEqual({ control: 'failed', cut: 'notTested' });
+  expect(String(test.rounds[1]?.summary)).toContain('has also failed. It exits.');
+});
+
+it('names the places over the limit, runs them on request, and skips the places of a skipped kind', async () => {
+  const reads: Script = (step) => [
+    {
+      owns: ['/s/a'],
+      sends: step === 0 ? [...'ghijklmnopqrstuvwx'].map((it) => ['getData', `/${it}/a`]) : [],
     },
-    { only: ['cut', 'quorum'] },
-  );
-  expect([(await run()).statuses, expected]).toEqual([
-    { control: 'passed', cut: 'passed', quorum: 'passed' },
-    [1, 0],
-  ]);
+  ];
+  const plan = async (options: Partial<CommandTestOptions<ApiError>>) => {
+    const { run, test, started } = createTest(reads, () => registered, options);
+    await run();
+    return [started.filter((name) => name.startsWith('lose')).length, test.leftOut.map(({ name }) => name)];
+  };
+  expect(await plan({})).toEqual([17, ['lose-getData@x']]);
+  expect(await plan({ only: ['lose-getData@x'] })).toEqual([1, []]);
+  expect(await plan({ skip: ['lose-getData'] })).toEqual([0, []]);
 });
 
 it('lists a skipped round without running it, and a round that the application does not have as not tested', async () => {

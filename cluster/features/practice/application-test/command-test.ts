@@ -1,7 +1,15 @@
-/** Tests a command: runs the control, schedules the rounds, and corrects the control if a round contradicts it. */
+/**
+ * Tests a command: runs the control, and then the rounds.
+ *
+ * The control shows what the application holds and repeats without a fault, and a round passes if the application
+ * returns to that state. A verdict can be trusted because of this invariant: it is a function of the options, the
+ * control and the round's own run. Each run has its own ensemble, folders and processes, and the plan never changes.
+ *
+ * Anything that one round learns from another would break the invariant, such as a shorter wait for a known finding or
+ * a shared longer control. So would a time limit that depends on `jobs`, or on the selected rounds.
+ */
 
 import type { ApiError } from '#api/errors.ts';
-import { assert } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import {
@@ -12,21 +20,13 @@ import {
   roundVerdict,
   type Verdict,
 } from './round-result.ts';
-import type { Control, RoundRun, RoundRunner, Task } from './round-runner.ts';
+import type { ControlRun, RoundRun, RoundRunner, Task } from './round-runner.ts';
 import type { Expectation } from './rules/expectation.ts';
-import {
-  confirmFindings,
-  expectsMore,
-  findSurplus,
-  horizonOf,
-  mayBeVoluntary,
-  withoutEndedLoops,
-} from './rules/longer-control.ts';
+import { confirmFindings, horizonOf, mayBeVoluntary } from './rules/longer-control.ts';
+import { placeSeparator } from './rules/places.ts';
 import { chooseRounds, controlName, expectedDurationMs, type Round } from './rules/rounds.ts';
-import { type Acceptance, Acceptances, matchesPattern } from './rules/selection.ts';
+import { type Acceptance, Acceptances, coversRound, matchesPattern } from './rules/selection.ts';
 
-/** An application that shows more in every longer control would otherwise be tested for ever. */
-const correctionsMax = 3;
 /** Each repetition injects its fault at another moment. The step is no divisor of the usual periods. */
 const delayMs = { step: 370, max: 2_000 };
 
@@ -39,8 +39,7 @@ export interface CommandTestOptions<Failure> {
   readonly repeat: number;
   readonly jobs: number;
   readonly signal: AbortSignal;
-  /** The rounds are known. After a correction of the control, all of them run again. */
-  onPlan(plan: { readonly rounds: number; readonly durationMs: number; readonly isCorrected: boolean }): void;
+  onPlan(plan: { readonly rounds: number; readonly durationMs: number }): void;
   onResult(round: CommandRound): void;
 }
 
@@ -49,30 +48,20 @@ interface Run {
   readonly repetition: number;
 }
 
-/**
- * These invariants hold:
- * - At most `jobs` copies of the application run at a time. A longer control takes the place of the round that needs it.
- * - Every result belongs to the present plan. A correction discards the results, and stops the running rounds.
- */
+/** At most `jobs` copies of the application run at a time. A longer control takes the place of the round that needs it. */
 export class CommandTest<Failure> {
-  /** Null until the application has opened a session. */
-  sessionTimeoutMs: number | null = null;
+  timeouts: ControlRun['timeouts'] = null;
+  /** The selected rounds that exceed the limit on lost replies. */
+  leftOut: readonly Round[] = [];
   /** What is running now. */
   readonly tasks = new Set<Task>();
   readonly #options: CommandTestOptions<Failure>;
+  /** Stops the running rounds after an error. */
+  readonly #controller = new AbortController();
   #control: CommandRound | null = null;
-  #plan: {
-    expectation: Expectation;
-    readonly rounds: readonly Round[];
-    readonly controller: AbortController;
-  } | null = null;
+  #plan: readonly Round[] | null = null;
   #queue: Run[] = [];
   readonly #results = new Map<string, readonly CommandRound[]>();
-  #longestControl: Control | null = null;
-  #extension: Promise<unknown> = Promise.resolve();
-  /** The keys that rounds have had and a longer control has not, so that the fault is their cause. */
-  readonly #causedByFaults = new Set<string>();
-  #corrections = 0;
   #error: Failure | ApiError | null = null;
 
   constructor(options: CommandTestOptions<Failure>) {
@@ -85,7 +74,7 @@ export class CommandTest<Failure> {
     const control =
       this.#control ??
       omittedRound({ name: controlName, title: messages.control }, 'notTested', messages.interrupted);
-    const planned = (this.#plan?.rounds ?? []).map((round) => {
+    const planned = (this.#plan ?? []).map((round) => {
       if (this.#isSkipped(round)) return omittedRound(round, 'skipped', messages.skippedRound);
       const runs = this.#results.get(round.name) ?? [];
       const stopped = omittedRound(round, 'notTested', messages.interrupted);
@@ -110,15 +99,16 @@ export class CommandTest<Failure> {
   async run(): Promise<Result<null, Failure | ApiError>> {
     const { signal } = this.#options;
     try {
-      await this.#runControl(0, signal);
-      await this.#runRounds();
+      const control = await this.#runControl(controlName, null);
+      if (control?.ok) await this.#runRounds(control.value.expectation);
     } catch (failure) {
       if (!signal.aborted) throw failure;
     }
     return this.#error === null || signal.aborted ? ok(null) : fail(this.#error);
   }
 
-  async #runRounds(): Promise<void> {
+  async #runRounds(expectation: Expectation): Promise<void> {
+    this.#makePlan(expectation);
     const running = new Set<Promise<unknown>>();
     try {
       for (;;) {
@@ -128,49 +118,44 @@ export class CommandTest<Failure> {
         if (next === undefined && running.size === 0) return;
         if (next === undefined) await Promise.race(running);
         else {
-          const job: Promise<unknown> = this.#runRound(next).then(() => running.delete(job));
+          const job: Promise<unknown> = this.#runRound(next, expectation).then(() => running.delete(job));
           running.add(job);
         }
       }
     } finally {
-      this.#plan?.controller.abort();
+      this.#controller.abort();
       await Promise.allSettled(running);
     }
   }
 
-  async #runControl(durationMinMs: number, signal: AbortSignal): Promise<void> {
+  /** The result of the first control is reported, and that of a longer one if it is the first to fail. */
+  async #runControl(name: string, horizonMs: number | null): Promise<ControlRun['control'] | null> {
     const startedAtMs = Date.now();
-    const ran = await this.#withTask(controlName, signal, (task) =>
-      this.#options.runner.control(task, durationMinMs),
-    );
-    if (ran === null) return;
-    const { control } = ran;
-    const plan = this.#plan;
-    if (control.ok) this.#longestControl = control.value;
-    if (plan !== null) {
-      // A longer control that fails neither corrects nor excuses anything.
-      if (!control.ok) return;
-      const { expectation } = control.value;
-      plan.expectation = withoutEndedLoops(plan.expectation, expectation);
-      if (this.#corrections >= correctionsMax || !expectsMore(expectation, plan.expectation)) return;
-      this.#corrections += 1;
+    const ran = await this.#withTask(name, (task) => this.#options.runner.control(task, horizonMs));
+    if (ran === null) return null;
+    this.timeouts ??= ran.timeouts;
+    if (this.#control === null || (this.#control.status === 'passed' && !ran.control.ok)) {
+      this.#control = timed(controlVerdict(ran), startedAtMs);
+      this.#options.onResult(this.#control);
     }
-    this.sessionTimeoutMs = ran.sessionTimeoutMs || null;
-    this.#control = timed(controlVerdict(ran, plan !== null), startedAtMs);
-    this.#options.onResult(this.#control);
-    if (control.ok) this.#makePlan(control.value.expectation);
+    return ran.control;
   }
 
   #makePlan(expectation: Expectation): void {
     const { only, repeat, jobs, onPlan } = this.#options;
-    const rounds = chooseRounds(expectation, 'observed').filter(
-      ({ name }) => only.length === 0 || only.some((pattern) => matchesPattern(pattern, name)),
+    const named = only.filter((pattern) => pattern.includes(placeSeparator));
+    const isIn = (patterns: readonly string[], { name }: Round) =>
+      patterns.some((it) => matchesPattern(it, name));
+    const matching = chooseRounds(expectation, 'observed').filter(
+      (it) => only.length === 0 || isIn(only, it),
     );
-    const selected = rounds.filter((round) => !this.#isSkipped(round));
+    const isPlanned = (round: Round) => round.omission === undefined || isIn(named, round);
+    this.#plan = matching.filter(isPlanned);
+    this.leftOut = matching.filter(
+      (it) => it.omission === 'overLimit' && !isPlanned(it) && !this.#isSkipped(it),
+    );
+    const selected = this.#plan.filter((round) => !this.#isSkipped(round));
     const durationOf = ({ round }: Run) => expectedDurationMs(expectation, round);
-    this.#plan?.controller.abort();
-    this.#plan = { expectation, rounds, controller: new AbortController() };
-    this.#results.clear();
     this.#queue = selected.flatMap((round) =>
       Array.from({ length: repeat }, (_, repetition) => ({ round, repetition })),
     );
@@ -178,86 +163,55 @@ export class CommandTest<Failure> {
     if (jobs > 1) this.#queue.sort((a, b) => durationOf(b) - durationOf(a));
     const durations = this.#queue.map(durationOf);
     const durationMs = Math.max(0, ...durations, durations.reduce((sum, it) => sum + it, 0) / jobs);
-    onPlan({ rounds: selected.length, durationMs, isCorrected: this.#corrections > 0 });
+    onPlan({ rounds: selected.length, durationMs });
   }
 
-  async #runRound({ round, repetition }: Run): Promise<void> {
+  async #runRound({ round, repetition }: Run, expectation: Expectation): Promise<void> {
     const { runner, accept, repeat } = this.#options;
-    const plan = this.#plan;
-    assert(plan !== null, 'a round runs without a control');
     const startedAtMs = Date.now();
     const acceptances = new Acceptances(accept, round.name);
-    const signal = AbortSignal.any([this.#options.signal, plan.controller.signal]);
-    const ran = await this.#withTask(round.name, signal, (task) =>
+    const ran = await this.#withTask(round.name, (task) =>
       runner.round(task, {
-        expectation: plan.expectation,
+        expectation,
         fault: round.fault,
         delayMs: (repetition * delayMs.step) % delayMs.max,
         acceptsPath: acceptances.acceptsPath,
-        isKnown: (finding) =>
-          acceptances.accepts(finding) ||
-          [...this.#results.values()]
-            .flat()
-            .some(({ findings }) => findings.some(({ text }) => String(text) === String(finding.text))),
       }),
     );
-    if (ran === null) return;
-    const judged = await this.#confirm(ran, { expectation: plan.expectation, round, acceptances, signal });
-    if (signal.aborted) return;
+    const judged = ran === null ? null : await this.#confirm(ran, { expectation, round, acceptances });
+    if (ran === null || judged === null) return;
     const result = timed(roundVerdict(round, { ...ran, judged }, acceptances), startedAtMs);
     const runs = [...(this.#results.get(round.name) ?? []), result];
     this.#results.set(round.name, runs);
     if (runs.length === repeat) this.#options.onResult(combineRuns(runs));
   }
 
-  /** An application can also start late or stop by itself. Only a control that lasts as long as the round shows that. */
+  /** Only a control that lasts as long as the round shows whether the application stops by itself. Null if stopped. */
   async #confirm(
     { judged, record }: RoundRun,
-    context: { expectation: Expectation; round: Round; acceptances: Acceptances; signal: AbortSignal },
-  ): Promise<RoundRun['judged']> {
-    const { expectation, round, acceptances, signal } = context;
-    if (record === null || expectation.isFinished) return judged;
-    const toMs = record.samples.at(-1)?.atMs ?? 0;
-    const findings = judged.ok ? judged.value.findings.filter((it) => !acceptances.accepts(it)) : [];
-    const isVoluntary = mayBeVoluntary(findings, record);
-    // A session that waits for itself has a znode and a watch too many, and that is no sign of a slow start.
-    const surplus = findings.some(({ kind }) => kind === 'ownLock')
-      ? []
-      : findSurplus(expectation, record, toMs);
-    // Without a signal, the fault may have come during a start that the control has not outlasted.
-    const mayBeStarting =
-      !expectation.start.hasSignal &&
-      round.fault.kind !== 'lostReply' &&
-      findings.some(({ kind }) => kind === 'exit');
-    const extend = async () => {
-      const { expectation: longest, end } = this.#longestControl ?? {
-        expectation,
-        end: { isFinished: false },
-      };
-      const hasSurplus = surplus.some((key) => !this.#causedByFaults.has(key));
-      const isOlder = toMs - (record.state.connectedAtMs ?? toMs) > longest.observedMs;
-      if (signal.aborted || end.isFinished || !isOlder || !(isVoluntary || hasSurplus || mayBeStarting))
-        return;
-      await this.#runControl(horizonOf(record, toMs), signal);
-      for (const key of surplus) this.#causedByFaults.add(key);
-    };
-    // One longer control can answer for several rounds, so they take turns.
-    if (isVoluntary || mayBeStarting || surplus.length > 0) {
-      this.#extension = this.#extension.then(extend);
-      await this.#extension;
-    }
-    const control = this.#longestControl;
-    if (!judged.ok || !isVoluntary || control === null) return judged;
-    const longer = { record: control.expectation.control, end: control.end };
+    { expectation, round, acceptances }: { expectation: Expectation; round: Round; acceptances: Acceptances },
+  ): Promise<RoundRun['judged'] | null> {
+    if (!judged.ok || record === null || expectation.isFinished) return judged;
+    const { findings, period } = judged.value;
+    const isOlder = period.toMs - (record.state.connectedAtMs ?? period.toMs) > expectation.observedMs;
+    const open = findings.filter((it) => !acceptances.accepts(it));
+    if (!isOlder || !mayBeVoluntary(open, record, expectation)) return judged;
+    const control = await this.#runControl(
+      `${controlName}-for-${round.name}`,
+      horizonOf(record, period.toMs),
+    );
+    if (control === null) return null;
+    if (!control.ok) return fail(messages.longerControlFailed({ finding: control.error[0]?.text ?? '' }));
+    const longer = { record: control.value.expectation.control, end: control.value.end };
     return ok({ ...judged.value, ...confirmFindings({ ...judged.value, record }, longer) });
   }
 
   /** Returns null if the task was stopped or has had an error, which ends the test. */
   async #withTask<Value>(
     name: string,
-    signal: AbortSignal,
     action: (task: Task) => Promise<Result<Value, Failure | ApiError>>,
   ): Promise<Value | null> {
+    const signal = AbortSignal.any([this.#options.signal, this.#controller.signal]);
     const task: Task = { name, signal, waitingFor: () => null };
     this.tasks.add(task);
     try {
@@ -266,7 +220,7 @@ export class CommandTest<Failure> {
       if (signal.aborted) return null;
       if (ran.ok) return ran.value;
       this.#error = ran.error;
-      this.#plan?.controller.abort();
+      this.#controller.abort();
     } catch (failure) {
       if (!signal.aborted) throw failure;
     } finally {
@@ -276,7 +230,7 @@ export class CommandTest<Failure> {
   }
 
   #isSkipped({ name }: Round): boolean {
-    return this.#options.skip.some((pattern) => matchesPattern(pattern, name));
+    return this.#options.skip.some((pattern) => coversRound(pattern, name));
   }
 }
 

@@ -3,7 +3,7 @@
 import { connectPlaceholder, type TestFinding } from '#api/faults/application-tests.ts';
 import { durationText } from '#base/duration-text.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { DisplayText } from '#i18n/message.ts';
+import { type DisplayText, joinText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import type { Observation } from './observation.ts';
 import { exitFinding } from './rules/comparison.ts';
@@ -19,7 +19,7 @@ export interface ControlOptions {
   /** The longest wait for the signal of the start, and then for the first session. */
   readonly startTimeoutMs: number;
   /** The control lasts at least this long, counted from the first session. */
-  readonly durationMinMs: number;
+  durationMinMs(sessionTimeoutMs: number): number;
   /** A command of the user is evidence, even if the ensemble sees nothing to compare. */
   readonly hasCheck: boolean;
   /** The start may have ended. Only the whole control shows when it has. */
@@ -31,12 +31,15 @@ export async function observeControl(
   options: ControlOptions,
 ): Promise<Result<Omit<ControlEnd, 'unusedWatches'>, readonly TestFinding[]>> {
   const { record, clock } = observation;
-  const { application, startTimeoutMs, durationMinMs } = options;
-  const crashes = () =>
-    exitFinding(
-      record.state.ends.filter(({ code }) => code !== 0),
-      messages.controlExitAdvice,
-    );
+  const { application, startTimeoutMs } = options;
+  const crashes = () => {
+    const ends = record.state.ends.filter(({ code }) => code !== 0);
+    const duration = durationText((ends[0]?.atMs ?? 0) - record.startedAtMs);
+    return exitFinding(ends, messages.controlExitAdvice).map((it) => ({
+      ...it,
+      text: joinText([messages.exitsWithoutFault({ duration }), it.text], ' '),
+    }));
+  };
   const isOver = () => crashes().length > 0 || application.hasEnded();
   observation.waitingFor = messages.waitsForStart;
   await application.start();
@@ -54,6 +57,7 @@ export async function observeControl(
     return fail([noEvidence(text, advice), ...crashes()]);
   }
   options.onConnected();
+  const durationMinMs = options.durationMinMs(record.state.sessionTimeoutMs);
   const end = () => ({ atMs: clock.nowMs(), isFinished: application.hasEnded() });
   /** Returns null once the control is complete. */
   const awaited = (nowMs: number): DisplayText | null => {

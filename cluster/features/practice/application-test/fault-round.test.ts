@@ -28,7 +28,7 @@ const observe = ({ observation }: SimulatedClient, options: Partial<ControlOptio
   observeControl(observation, {
     application: connectedClient,
     startTimeoutMs: 30_000,
-    durationMinMs: 0,
+    durationMinMs: () => 0,
     hasCheck: false,
     onConnected: () => undefined,
     ...options,
@@ -47,9 +47,7 @@ async function round({ observation }: SimulatedClient, options: Partial<RoundOpt
     application: connectedClient,
     timeoutMs: null,
     startTimeoutMs: 30_000,
-    slowdown: 1,
     delayMs: 0,
-    isKnown: () => false,
     acceptsPath: () => false,
     targets: () => observation.connected,
     isRestricted: false,
@@ -68,7 +66,7 @@ describe('the control', () => {
     ['must be observed for 2 min', 90_000, 120_000, 120],
   ])('outlasts the start of an application that %s', async (_, atMs, durationMinMs, expected) => {
     const client = service(atMs);
-    const { holdings, start } = await control(client, { durationMinMs });
+    const { holdings, start } = await control(client, { durationMinMs: () => durationMinMs });
     expect([holdings.size, seconds(start.durationMs), seconds(client.ageMs)]).toEqual([
       1,
       atMs / 1_000,
@@ -130,13 +128,19 @@ describe('a round', () => {
     expect(await round(client, { application })).toEqual(['start']);
   });
 
-  it('says what it is waiting for, and waits less for a known finding', async () => {
-    const [unknown, known] = [service(0), service(0)];
-    await round(unknown);
-    await round(known, { isKnown: () => true });
-    expect(String(known.observation.waitingFor)).toContain('1 ephemeral znode is missing: /services/a.');
-    expect([unknown, known].map(({ ageMs, faultAtMs }) => seconds(ageMs - Number(faultAtMs)))).toEqual([
-      20, 6,
+  it('says what it is waiting for, and waits as long for an accepted finding', async () => {
+    const [open, accepted] = [service(0), service(0)];
+    await round(open);
+    await round(accepted, { acceptsPath: () => true });
+    expect(String(open.observation.waitingFor)).toContain('1 ephemeral znode is missing: /services/a.');
+    expect([open, accepted].map(({ ageMs, faultAtMs }) => seconds(ageMs - Number(faultAtMs)))).toEqual([
+      21, 21,
     ]);
+  });
+
+  it('passes an application that waits for the timeout that it has asked for', async () => {
+    const expectation = await control(service(0));
+    expectation.control.addSession({ timeoutMs: 6_000, requestedTimeoutMs: 30_000 }, 0);
+    expect(await round(service(0, 31_000), { expectation })).toEqual([]);
   });
 });

@@ -99,14 +99,14 @@ export class Observation {
 
   #addTraffic({ connections, atMs }: TrafficReport): void {
     const { record } = this;
-    for (const { session: id, openedAtMs, timeoutMs, requests = [] } of connections) {
+    for (const { session: id, openedAtMs, requests = [] } of connections) {
       const session = this.ensemble.explanations.clients.sessions.get(id);
       if (session === undefined || !this.#isRecorded(session)) continue;
       const isTested = this.#isTested(session);
       const beforeMs = this.#openedAtMs.get(id) ?? openedAtMs;
       this.#openedAtMs.set(id, Math.max(beforeMs, openedAtMs));
       if (isTested && openedAtMs > beforeMs) record.markDisturbed(openedAtMs);
-      if (isTested) record.addSession({ timeoutMs }, atMs);
+      if (isTested) record.addSession(session.connection, atMs);
       for (const request of requests) record.addRequest(request, { id, isTested }, atMs);
     }
   }

@@ -24,6 +24,7 @@ export async function awaitRecovery(observation: Observation, options: RoundOpti
   const stableMs = Math.max(reactionMs, longestPeriodMs(expectation));
   const deadline = new Deadline(options, {
     nowMs: clock.nowMs(),
+    allowedMs: allowedTimeMs(options, record),
     calmMs: Math.max(stableMs, settlingMs({ mayRetry })),
   });
   for (;;) {
@@ -59,30 +60,32 @@ export async function awaitRecovery(observation: Observation, options: RoundOpti
 /** The time allowed starts again with each disturbance, and whenever more has come back than before. */
 class Deadline {
   readonly #options: RoundOptions;
-  readonly #calmMs: number;
+  readonly #waitMs: number;
   /** A client that doubles its pauses can stay away for twice as long as the outage has lasted. */
   readonly #backoffMs: number;
   readonly #limitMs: number;
   #best = { progress: 0, atMs: 0 };
   #startingSinceMs: number | null = null;
 
-  constructor(options: RoundOptions, { nowMs, calmMs }: { readonly nowMs: number; readonly calmMs: number }) {
+  constructor(
+    options: RoundOptions,
+    { nowMs, allowedMs, calmMs }: Readonly<Record<'nowMs' | 'allowedMs' | 'calmMs', number>>,
+  ) {
     const { fault, expectation, startTimeoutMs } = options;
     this.#options = options;
-    this.#calmMs = calmMs;
+    this.#waitMs = Math.max(allowedMs, calmMs);
     this.#backoffMs = 'durationMs' in fault ? 2 * fault.durationMs : 0;
     const expiriesMs = 2 * expectation.control.state.sessionTimeoutMs;
     const startMs = expectation.start.hasSignal ? startTimeoutMs : 0;
-    this.#limitMs =
-      nowMs + attemptsMax * allowedTimeMs(options) + this.#backoffMs + calmMs + expiriesMs + startMs;
+    this.#limitMs = nowMs + attemptsMax * allowedMs + this.#backoffMs + calmMs + expiriesMs + startMs;
   }
 
   /** Returns the time at which the round ends, unless more comes back. */
   update(
-    { progress, findings, period: { toMs } }: Judgement,
+    { progress, period: { toMs } }: Judgement,
     state: { readonly disturbedAtMs: number; readonly isAway: boolean; readonly isStarting: boolean },
   ): number {
-    const { expectation, timeoutMs, isKnown, startTimeoutMs } = this.#options;
+    const { expectation, startTimeoutMs } = this.#options;
     const { sessionTimeoutMs } = expectation.control.state;
     if (progress > this.#best.progress || this.#best.atMs < state.disturbedAtMs)
       this.#best = { progress, atMs: toMs };
@@ -90,12 +93,7 @@ class Deadline {
     // A restart can wait for the expiry of the previous session.
     if (this.#startingSinceMs !== null)
       return Math.min(this.#startingSinceMs + startTimeoutMs + sessionTimeoutMs, this.#limitMs);
-    const isRepetition = findings.length > 0 && findings.every(isKnown);
-    const waitMs = allowedTimeMs({
-      ...this.#options,
-      timeoutMs: timeoutMs ?? (isRepetition ? sessionTimeoutMs : null),
-    });
-    const dueMs = this.#best.atMs + Math.max(waitMs, this.#calmMs, state.isAway ? this.#backoffMs : 0);
+    const dueMs = this.#best.atMs + Math.max(this.#waitMs, state.isAway ? this.#backoffMs : 0);
     return Math.min(dueMs, this.#limitMs);
   }
 }

@@ -49,10 +49,13 @@ export class RoundFaults {
   }
 
   /** The connection that loses the reply stays blocked until `undo`. */
-  loseReply(kind: string, sessions: readonly string[] | null): Promise<void> {
+  loseReply(
+    { request: kind, place }: Extract<RoundFault, { readonly kind: 'lostReply' }>,
+    sessions: readonly string[] | null,
+  ): Promise<void> {
     return this.#observation.ensemble.faults.setApplicationFaults({
       ...onlyTracing,
-      lostReply: { kind, sessions, exempt: this.#observation.exempt },
+      lostReply: { kind, sessions, exempt: this.#observation.exempt, except: place?.except },
     });
   }
 

@@ -1,15 +1,17 @@
 /** The options of a round with a fault, and the times that follow from them. */
 
-import type { TestFinding } from '#api/faults/application-tests.ts';
 import type { Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import type { ObservedSession } from '../client-history/session-history.ts';
 import { periodsAllowed } from './rules/comparison.ts';
 import { type Expectation, longestPeriodMs, startupMs } from './rules/expectation.ts';
 import type { RoundFault } from './rules/rounds.ts';
+import { fullTimeoutMs, type RunRecord } from './rules/run-record.ts';
 import type { TestedApplication } from './tested-application.ts';
 
 const recoveryMinMs = 20_000;
+/** A program that ends by itself may need this many times as long as in the control. */
+const workAllowance = 3;
 
 export interface RoundOptions {
   readonly expectation: Expectation;
@@ -19,12 +21,8 @@ export interface RoundOptions {
   readonly timeoutMs: number | null;
   /** The longest wait for the end of a start. */
   readonly startTimeoutMs: number;
-  /** The factor by which a start can be slower than in the control, because several rounds share the machine. */
-  readonly slowdown: number;
   /** The time between the end of the start and the fault. */
   readonly delayMs: number;
-  /** A round that has only accepted findings, or those of earlier rounds, waits for one session timeout. */
-  isKnown(finding: TestFinding): boolean;
   acceptsPath(path: string): boolean;
   /** The sessions that the fault affects, among the connected ones. */
   targets(): readonly ObservedSession[];
@@ -37,15 +35,23 @@ export interface RoundOptions {
 /** The error says why the round is not tested. */
 export type Tested<Value = null> = Promise<Result<Value, DisplayText>>;
 
-/** A client may have to wait for the expiry of its previous session, and then repeats its start. */
-export function allowedTimeMs({
-  expectation,
-  timeoutMs,
-  slowdown,
-}: Pick<RoundOptions, 'expectation' | 'timeoutMs' | 'slowdown'>): number {
-  const baseMs = timeoutMs ?? Math.max(2 * expectation.control.state.sessionTimeoutMs, recoveryMinMs);
+/**
+ * A client may wait for the expiry of its previous session, for as long as the timeout that it has asked for, and then
+ * repeats its start. On a busy machine, that takes longer than in the control, which the round's own start shows.
+ */
+export function allowedTimeMs(
+  { expectation, timeoutMs }: Pick<RoundOptions, 'expectation' | 'timeoutMs'>,
+  { startedAtMs, state: { lostReply, faultAtMs } }: RunRecord,
+): number {
+  const { control, start, isFinished } = expectation;
+  const baseMs =
+    timeoutMs ?? Math.max(fullTimeoutMs(control) + control.state.sessionTimeoutMs, recoveryMinMs);
+  const ownStartMs = (lostReply?.atMs ?? faultAtMs ?? startedAtMs) - startedAtMs;
+  const startMs = (isFinished ? workAllowance : 1) * startupMs(expectation) + ownStartMs;
   // With a signal, the time for the recovery begins only after each start.
-  const { hasSignal, durationMs } = expectation.start;
-  const startMs = hasSignal && !expectation.isFinished ? durationMs : slowdown * startupMs(expectation);
-  return baseMs + startMs + periodsAllowed * longestPeriodMs(expectation);
+  return (
+    baseMs +
+    (start.hasSignal && !isFinished ? start.durationMs : startMs) +
+    periodsAllowed * longestPeriodMs(expectation)
+  );
 }

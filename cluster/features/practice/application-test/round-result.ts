@@ -2,7 +2,6 @@
 
 import type { RoundResult, TestFinding } from '#api/faults/application-tests.ts';
 import { assert } from '#base/assert.ts';
-import { durationText } from '#base/duration-text.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import { shortList } from '../client-history/session-text.ts';
@@ -43,26 +42,19 @@ export function omittedRound(
   };
 }
 
-export function controlVerdict(
-  { control, traces }: ControlRun & { readonly traces: Traces },
-  isExtended: boolean,
-): Verdict {
+export function controlVerdict({ control, traces }: ControlRun & { readonly traces: Traces }): Verdict {
   const common = { name: controlName, fault: messages.control, accepted: [], runs: once, ...traces };
   if (!control.ok) return { ...common, status: 'failed', summary: '', findings: control.error };
-  const summary = controlSummary(control.value, isExtended);
+  const summary = controlSummary(control.value);
   return { ...common, status: 'passed', summary, findings: [], output: [], lanes: null };
 }
 
-function controlSummary(
-  { expectation, end: { unusedWatches }, evidence }: Control,
-  isExtended: boolean,
-): DisplayText {
+function controlSummary({ expectation, end: { unusedWatches }, evidence }: Control): DisplayText {
   const items = joinText([...describeExpectation(expectation), ...evidence], ', ');
   const paths = shortList([...new Set(unusedWatches)]);
   return sentences([
     messages.observed({ items }),
     unusedWatches.length === 0 ? '' : messages.unusedWatches({ paths }),
-    isExtended ? messages.extended({ duration: durationText(expectation.observedMs) }) : '',
   ]);
 }
 
@@ -76,8 +68,11 @@ export function roundVerdict(
   const accepted = all.filter(accepts);
   const evidence = judged.ok ? [...judged.value.evidence, ...checks.evidence] : [];
   // A broken invariant is a failure, even if the round could not be completed.
-  const { status, summary } =
-    judged.ok || findings.length > 0 ? verdictOf({ findings, evidence }) : notTested(judged.error);
+  const verdict =
+    judged.ok || findings.length > 0 ? verdictOf({ findings, evidence }, record) : notTested(judged.error);
+  const { summary } = verdict;
+  // A correct application need not use every place in every run.
+  const status = summary === messages.placeNotUsed ? 'skipped' : verdict.status;
   return {
     name: round.name,
     fault: record === null ? round.title : faultText(round, record),
@@ -86,11 +81,11 @@ export function roundVerdict(
       judged.ok && evidence.length === 0 && accepted.length > 0 ? '' : summary,
       ...(record === null ? [] : restartNotes(record)),
     ]),
-    findings,
+    findings: verdict.findings,
     accepted,
     runs: once,
     ...traces,
-    output: status === 'passed' ? [] : traces.output,
+    output: status === 'passed' || status === 'skipped' ? [] : traces.output,
     lanes: status === 'failed' ? traces.lanes : null,
   };
 }
@@ -107,7 +102,7 @@ function restartNotes({ state: { ends } }: RunRecord): readonly DisplayText[] {
 
 /** The worst run stands for a repeated round. */
 export function combineRuns(runs: readonly CommandRound[]): CommandRound {
-  const worst = ['failed', 'notTested', 'passed'].flatMap(
+  const worst = ['failed', 'notTested', 'passed', 'skipped'].flatMap(
     (status) => runs.find((run) => run.status === status) ?? [],
   )[0];
   assert(worst !== undefined, 'a round has no run');

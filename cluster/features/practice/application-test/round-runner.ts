@@ -27,6 +27,7 @@ import {
   hasEvidence,
   startupMs,
 } from './rules/expectation.ts';
+import { observationMs } from './rules/loops.ts';
 import { restartOf } from './rules/restarts.ts';
 import type { RunRecord } from './rules/run-record.ts';
 import type { TestEnsemble } from './test-ensemble.ts';
@@ -35,6 +36,12 @@ import { findUnusedWatches } from './unused-watches.ts';
 const connectTimeoutMs = 30_000;
 /** The default limit for the set-up, and for a start whose end has a signal. */
 const startTimeoutMs = 120_000;
+/** On a busy machine, a start may take this many times as long as in the control. */
+const startAllowance = 8;
+/** The first control outlasts a short round, so that it shows what the application does by itself in that time. */
+const controlMinMs = 20_000;
+/** The invariant runs for at least this long after the time in which it is excused. */
+const invariantMinMs = 1_000;
 
 export interface OpenedEnsemble {
   readonly ensemble: TestEnsemble;
@@ -48,7 +55,6 @@ export interface RunnerOptions<Failure> extends RunOptions {
   readonly restart: boolean;
   /** The time to start and to recover. Null selects the defaults. */
   readonly timeoutMs: number | null;
-  readonly jobs: number;
   readonly outputFolder: string | null;
   openEnsemble(): Promise<Result<OpenedEnsemble, Failure>>;
 }
@@ -77,7 +83,8 @@ export interface Control {
 
 export interface ControlRun {
   readonly control: Result<Control, readonly TestFinding[]>;
-  readonly sessionTimeoutMs: number;
+  /** Null if the application has opened no session. */
+  readonly timeouts: { readonly grantedMs: number; readonly requestedMs: number } | null;
 }
 
 export interface RoundRun {
@@ -87,7 +94,7 @@ export interface RoundRun {
   readonly record: RunRecord | null;
 }
 
-export type RoundPlan = Pick<RoundOptions, 'expectation' | 'fault' | 'delayMs' | 'isKnown' | 'acceptsPath'>;
+export type RoundPlan = Pick<RoundOptions, 'expectation' | 'fault' | 'delayMs' | 'acceptsPath'>;
 export type Ran<Value, Failure> = Promise<Result<Value & { readonly traces: Traces }, Failure | ApiError>>;
 
 interface Script<Value> extends Pick<RunContext, 'restartOf' | 'isLauncher'> {
@@ -104,15 +111,15 @@ export class RoundRunner<Failure> {
     this.#options = options;
   }
 
-  /** The control lasts at least `durationMinMs`, and without a signal of the start also as long as `--timeout`. */
-  control(task: Task, durationMinMs: number): Ran<ControlRun, Failure> {
+  /** With `horizonMs`, it is a longer control, which lasts until that age of the first session. */
+  control(task: Task, horizonMs: number | null): Ran<ControlRun, Failure> {
     return this.#run<ControlRun>(task, {
       restartOf: () => null,
       isLauncher: false,
-      run: (run) => this.#control(run, durationMinMs),
+      run: (run) => this.#control(run, horizonMs),
       setupFailed: (text) => ({
         control: fail([{ kind: 'start', text, advice: null, paths: [] }]),
-        sessionTimeoutMs: 0,
+        timeouts: null,
       }),
     });
   }
@@ -126,22 +133,34 @@ export class RoundRunner<Failure> {
     });
   }
 
-  async #control(run: CommandRun, durationMinMs: number): Promise<ControlRun & Pick<CheckResult, 'lines'>> {
+  async #control(
+    run: CommandRun,
+    horizonMs: number | null,
+  ): Promise<ControlRun & Pick<CheckResult, 'lines'>> {
     const { timeoutMs, probe, invariant, readyLine, readyCommand } = this.#options;
     const { observation } = run;
     const hasSignal = readyLine !== null || readyCommand !== null;
-    const hasCheck = probe !== null || invariant !== null;
+    // An application that has become idle is a valid result of a longer control.
+    const hasCheck = probe !== null || invariant !== null || horizonMs !== null;
     const observed = await observeControl(observation, {
       application: run,
       startTimeoutMs: timeoutMs ?? (hasSignal ? startTimeoutMs : connectTimeoutMs),
-      durationMinMs: Math.max(durationMinMs, hasSignal ? 0 : (timeoutMs ?? 0)),
+      // Without a signal, the start may last as long as the longest fault and its recovery.
+      durationMinMs: (sessionTimeoutMs) =>
+        horizonMs ??
+        Math.max(controlMinMs, ...(hasSignal ? [] : [2 * sessionTimeoutMs + observationMs, timeoutMs ?? 0])),
       hasCheck,
       onConnected: run.startInvariant,
     });
-    const { sessionTimeoutMs, connectedAtMs } = observation.record.state;
+    const {
+      sessionTimeoutMs: grantedMs,
+      requestedTimeoutMs: requestedMs,
+      connectedAtMs,
+    } = observation.record.state;
+    const timeouts = connectedAtMs === null ? null : { grantedMs, requestedMs };
     const failed = (findings: readonly TestFinding[], lines: readonly string[] = []) => ({
       control: fail(findings),
-      sessionTimeoutMs,
+      timeouts,
       lines,
     });
     if (!observed.ok) return failed(observed.error);
@@ -150,7 +169,7 @@ export class RoundRunner<Failure> {
     const first = expectationOf(record, { ...observed.value, unusedWatches: [] });
     const held = await run.finishInvariant((connectedAtMs ?? 0) + first.start.durationMs);
     if (held.findings.length > 0) return failed(held.findings, held.lines);
-    const probed = await run.probe(allowedTimeMs({ expectation: first, timeoutMs, slowdown: 1 }));
+    const probed = await run.probe(allowedTimeMs({ expectation: first, timeoutMs }, record));
     if (probed.findings.length > 0) return failed(probed.findings, probed.lines);
     const end = {
       ...observed.value,
@@ -158,25 +177,33 @@ export class RoundRunner<Failure> {
     };
     const expectation = expectationOf(record, end);
     const evidence = [...held.evidence, ...probed.evidence];
-    if (!hasEvidence(expectation) && evidence.length === 0) return failed([nothingToCompare]);
-    return { control: ok({ expectation, end, evidence }), sessionTimeoutMs, lines: [] };
+    if (!hasEvidence(expectation) && evidence.length === 0 && horizonMs === null)
+      return failed([nothingToCompare]);
+    return { control: ok({ expectation, end, evidence }), timeouts, lines: [] };
   }
 
   async #round(run: CommandRun, plan: RoundPlan): Promise<RoundRun & Pick<CheckResult, 'lines'>> {
-    const { timeoutMs, jobs } = this.#options;
+    const { timeoutMs, invariant } = this.#options;
     const { observation } = run;
     const options: RoundOptions = {
       ...plan,
       application: run,
       timeoutMs,
-      slowdown: jobs,
-      startTimeoutMs: (timeoutMs ?? connectTimeoutMs) + 2 * jobs * startupMs(plan.expectation),
+      startTimeoutMs: (timeoutMs ?? connectTimeoutMs) + startAllowance * startupMs(plan.expectation),
       // The other instances stay, so that one of them can take over.
       targets: () => (plan.fault.kind === 'cut' ? run.firstInstance : observation.connected),
       isRestricted: false,
       onStarted: run.startInvariant,
     };
     const judged = await runFaultRound(observation, options);
+    const { faultAtMs, sessionTimeoutMs } = observation.record.state;
+    // ZooKeeper never ends a session before its timeout, and a correct client may rely on that. Only `expire` does.
+    const excused =
+      plan.fault.kind === 'expire' && faultAtMs !== null
+        ? { fromMs: faultAtMs, toMs: faultAtMs + sessionTimeoutMs }
+        : null;
+    if (excused !== null && invariant !== null)
+      await observation.until(() => run.hasEnded(), excused.toMs + invariantMinMs - Date.now());
     observation.close();
     const record = observation.record.copy();
     const hasRecovered =
@@ -184,8 +211,10 @@ export class RoundRunner<Failure> {
       judged.value.findings.every(({ paths }) => paths.length > 0 && paths.every(plan.acceptsPath));
     // After a lost reply of the start, an accepted finding can have kept the start from ending.
     if (hasRecovered) run.startInvariant();
-    const probed = judged.ok ? await run.probe(hasRecovered ? allowedTimeMs(options) : 0) : notChecked;
-    const held = await run.finishInvariant(0);
+    const probed = judged.ok
+      ? await run.probe(hasRecovered ? allowedTimeMs(options, record) : 0)
+      : notChecked;
+    const held = await run.finishInvariant(0, excused);
     const checks = {
       findings: [...held.findings, ...probed.findings],
       evidence: [...held.evidence, ...probed.evidence],

@@ -1,7 +1,8 @@
 /** The ephemeral znodes that applications have lost with their sessions, until a successor replaces each. */
 
 import { hexId } from '#base/ids.ts';
-import { parentPath } from '#base/path.ts';
+import { nameOf, parentPath } from '#base/path.ts';
+import { generalize } from '#base/path-pattern.ts';
 import { clientRecoveryMessages as messages } from '#i18n/messages/client-recovery.en.ts';
 import type { Ephemeral } from './ephemeral-owners.ts';
 import { ItemTable, missingItemsMax, type TableHost } from './item-table.ts';
@@ -10,14 +11,25 @@ import type { SessionHistory } from './session-history.ts';
 
 const lossesPerLockMax = 50;
 
+/** Among the possible successors, the same or a similar name goes first. That leaves the instance that has not returned. */
+const groupsOf = (path: string): readonly string[] => [
+  path,
+  `${ephemeralKey(path)} ${generalize(path)}`,
+  ...successorKeys(ephemeralKey(path)),
+];
+const similarGroups = 2;
+const outlineOf = (path: string): string => generalize(`${path.split('/')[1]} ${nameOf(path)}`);
+
 type Host = TableHost & { sessions(): SessionHistory };
 
 /** Invariant: a znode makes up for one loss only, and `isSuccessor` records that it has. */
 export class LostEphemerals {
-  /** The key of an item is its path, and its groups are its `successorKeys`. */
+  /** The key of an item is its path, and its groups are those of `groupsOf`. */
   readonly table: ItemTable;
   /** The locks that have lost more contenders than have joined since, each with the times of those losses. */
   readonly leftLocks = new Map<string, readonly number[]>();
+  /** When an application first had a znode with each key. */
+  readonly #usedSinceMs = new Map<string, number>();
   readonly #host: Host;
   readonly #roles: ZnodeRoles;
 
@@ -37,16 +49,24 @@ export class LostEphemerals {
     }
     const text = messages.ephemeral({ path, session: hexId(session) });
     const description = { kind: 'ephemeral', path, session, text, advice: messages.ephemeralAdvice } as const;
-    const groups = successorKeys.map((keyOf) => keyOf(path));
-    this.table.add(path, groups, { description, fromMs, requiresZnode: false });
+    this.table.add(path, groupsOf(path), { description, fromMs, requiresZnode: false });
+  }
+
+  /** An application has created this znode. */
+  noteUse({ path, atMs }: Ephemeral): void {
+    const key = ephemeralKey(path);
+    if (!this.#usedSinceMs.has(key) && this.#usedSinceMs.size < missingItemsMax)
+      this.#usedSinceMs.set(key, atMs);
   }
 
   replaceWith(znodes: readonly Ephemeral[]): void {
-    for (const keyOf of this.table.size === 0 ? [] : successorKeys)
-      for (const znode of znodes) {
-        const replaced = [...this.table.inGroup(keyOf(znode.path))].findLast(
+    const successors = this.table.size === 0 ? [] : znodes.map((it) => [it, groupsOf(it.path)] as const);
+    for (let rank = 0; successors.some(([, groups]) => rank < groups.length); rank += 1)
+      for (const [znode, { [rank]: group = '' }] of successors) {
+        const replaced = [...this.table.inGroup(group)].findLast(
           ([path, { fromMs }]) =>
-            path === znode.path || this.#mayReplace(znode, fromMs, keyOf === ephemeralKey),
+            path === znode.path ||
+            this.#mayReplace(znode, { path, fromMs }, rank < similarGroups ? null : group),
         );
         if (replaced === undefined) continue;
         znode.isSuccessor = true;
@@ -55,10 +75,21 @@ export class LostEphemerals {
     if (this.leftLocks.size > 0) for (const znode of znodes) this.#rejoinLock(znode);
   }
 
-  /** Other applications can use the same parent, so a registration under another name needs a new connection. */
-  #mayReplace({ path, session, atMs, isSuccessor }: Ephemeral, fromMs: number, isRenamed: boolean): boolean {
+  /** `sharedKey` is null if the znode has the name of the lost one, apart from its numbers. */
+  #mayReplace(
+    { path, session, atMs, isSuccessor }: Ephemeral,
+    { path: lost, fromMs }: { readonly path: string; readonly fromMs: number },
+    sharedKey: string | null,
+  ): boolean {
     if (isSuccessor || atMs < fromMs) return false;
-    if (!isRenamed || this.#roles.of(path) !== 'registration') return true;
+    if (sharedKey === null) return true;
+    const key = ephemeralKey(path);
+    const wasInUse = (this.#usedSinceMs.get(key) ?? atMs) < fromMs;
+    if (!successorKeys(key, { wasInUse }).includes(sharedKey)) return false;
+    if (sharedKey === key && this.#roles.of(path) !== 'registration') return true;
+    // Unlike a test, this also sees other applications. So another name needs a new connection, and another parent
+    // also needs the same name in the same top-level znode.
+    if (sharedKey !== key && outlineOf(path) !== outlineOf(lost)) return false;
     const owner = this.#host.sessions().get(session);
     return owner?.role === 'application' && owner.connection.openedAtMs >= fromMs;
   }

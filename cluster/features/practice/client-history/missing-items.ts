@@ -55,7 +55,10 @@ export class MissingItems implements HoldingsListener {
   }
 
   created(znode: Ephemeral): void {
-    if (this.#host.sessions().get(znode.session)?.role === 'application') this.used.add(znode.path);
+    if (this.#host.sessions().get(znode.session)?.role === 'application') {
+      this.used.add(znode.path);
+      this.#ephemerals.noteUse(znode);
+    }
     this.#ownLocks.created(znode);
     this.#ephemerals.replaceWith([znode]);
   }

@@ -4,7 +4,7 @@
  *
  * These invariants hold for all four:
  * - An ephemeral znode has one role, which follows from its path and from the watches on its siblings.
- * - Only a znode with the same `siblingsKey` can replace another, and it replaces at most one.
+ * - `successorKeys` alone decides what can replace what, and a successor replaces at most one loss.
  * - A session waits for itself only with an exclusive znode behind another of its znodes in the same queue.
  * - An application has recovered only if nothing is missing and it has had the time to react to the last disturbance.
  */
@@ -12,6 +12,7 @@
 import { assert } from '#base/assert.ts';
 import { contenderKind, isLease, sequenceOf } from '#base/lock-recipes.ts';
 import { childPathOf, nameOf, parentPath } from '#base/path.ts';
+import { generalize, siblingsPattern } from '#base/path-pattern.ts';
 import { take } from '#base/take.ts';
 
 /** Apache's client waits up to two seconds before it reconnects. */
@@ -19,8 +20,6 @@ export const reactionMs = 3_000;
 /** A client may repeat a create whose reply it has lost after a longer pause. */
 export const retryMs = 8_000;
 const queuesMax = 10_000;
-/** This matches a UUID, or a long number such as a sequence number, a session id or a timestamp. */
-const generatedPart = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?=[a-f]*\d)[\da-f]{6,}/gi;
 
 /** A `candidate` takes part in an election. A `lease` belongs to a semaphore, whose leases are held together. */
 export type ZnodeRole = 'registration' | 'candidate' | 'lock' | 'lease';
@@ -60,26 +59,26 @@ export class ZnodeRoles {
   }
 }
 
-/** The path without its numbers and UUIDs, which can be process ids, ports, session ids or sequence numbers. */
-export const generalize = (path: string): string => path.replace(generatedPart, '*').replace(/[\d*]+/g, '*');
-
 /** The key that something of this kind shares with the same on the path's siblings. */
-export const siblingsKey = (kind: string, path: string): string =>
-  `${kind} ${childPathOf(generalize(parentPath(path)), '**')}`;
+export const siblingsKey = (kind: string, path: string): string => `${kind} ${siblingsPattern(path)}`;
 
 /** A client may return under any name, but a registration does not replace a place in a queue. */
 export const ephemeralKey = (path: string): string =>
   siblingsKey(namedRole(path) === 'registration' ? 'registration' : 'contender', path);
 
 /**
- * The keys that an ephemeral znode shares with its possible successors, from the closest match to the loosest. Matching
- * in this order leaves the znode of the instance that has not returned.
+ * A znode, a watch or a request can replace another if both have one of these keys. The closest match comes first.
+ *
+ * A name can be random in a way that `generalize` does not recognize, as that of a pod is. So one name in the key may
+ * differ, unless the successor's key was in use before the loss: it then belongs to something else.
  */
-export const successorKeys: readonly ((path: string) => string)[] = [
-  (path) => path,
-  (path) => `${ephemeralKey(path)} ${generalize(path)}`,
-  ephemeralKey,
-];
+export function successorKeys(key: string, { wasInUse } = { wasInUse: false }): readonly string[] {
+  const names = wasInUse ? [] : key.split('/');
+  const variants = names.flatMap((name, index) =>
+    index === 0 || name === '**' ? [] : names.with(index, '?').join('/'),
+  );
+  return [key, ...variants];
+}
 
 /** Several sequential znodes of one session under one parent. */
 export interface OwnQueue {

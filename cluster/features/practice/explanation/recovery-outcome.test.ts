@@ -41,6 +41,7 @@ describe('a lost ephemeral znode', () => {
       (_: number, session: number) => `worker-${4_700 + session}`,
       (_: number, session: number) => `10.0.0.5:${41_200 + session}`,
       (_: number, session: number) => String.fromCharCode(103 + session).repeat(3),
+      (_: number, session: number) => `orders-${String.fromCharCode(103 + session).repeat(5)}/alive`,
     ];
     const fates = fc.array(fc.constantFrom('stays', 'returns', 'fails'), { maxLength: 5 });
     await fc.assert(
@@ -68,6 +69,15 @@ describe('a lost ephemeral znode', () => {
     const scene = connect(create(connect(new Scene(), 1), 1, '/services/orders'), 2);
     await expire(scene, 1);
     expect(await outstanding(create(scene, 2, '/services/billing'))).toEqual(['ephemeral /services/orders']);
+  });
+
+  it('is not replaced by a new instance of an application that has had its own parent before', async () => {
+    const scene = new Scene();
+    for (const [id, name] of ['orders', 'billing'].entries())
+      create(connect(scene, id + 1), id + 1, `/services/${name}/a-1`);
+    await expire(scene, 1);
+    create(scene.client(3, 1, { openedAtMs: scene.nowMs }), 3, '/services/billing/a-2');
+    expect(await outstanding(scene)).toEqual(['ephemeral /services/orders/a-1']);
   });
 
   it('is not replaced by a znode that returns before its own loss is found', async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Interval } from '../rules/loops.ts';
 import { RunRecord } from '../rules/run-record.ts';
 import { Application, type ApplicationOptions } from './application.ts';
 import { OutputLog, OutputTail } from './output.ts';
@@ -141,9 +142,18 @@ describe('in a POSIX shell', { tags: ['posix'], timeout: 30_000 }, () => {
   it('fails an invariant that has failed once, unless that was during the start', async () => {
     const { processes, readLog } = await openRound();
     const command = 'test -f {dir}/ran && echo held || { touch {dir}/ran; false; }';
-    const monitor = new InvariantMonitor(processes, { command, connect: '', signal });
+    let runs = 0;
+    const monitor = new InvariantMonitor(processes, {
+      command,
+      connect: '',
+      signal,
+      readOutput: () => [`moment ${runs++}`],
+    });
     await expect.poll(readLog, patiently).toContain('held');
-    const from = (fromMs: number) => monitor.finish({ fromMs, toMs: Number.POSITIVE_INFINITY }, null);
+    const from = (fromMs: number, excused: Interval | null = null) =>
+      monitor.finish({ fromMs, toMs: Number.POSITIVE_INFINITY }, { faultAtMs: null, excused });
+    expect((await from(0)).findings[0]?.output).toEqual(['moment 0']);
+    expect((await from(0, { fromMs: 0, toMs: Date.now() })).findings).toEqual([]);
     expect(String((await from(0)).findings[0]?.text)).toMatch(
       /^The invariant failed with code 1 .* in 1 of \d+ runs/,
     );

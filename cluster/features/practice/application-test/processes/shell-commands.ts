@@ -74,14 +74,22 @@ export async function runProbe(
 /** Runs the invariant again and again, from its construction until `finish`. */
 export class InvariantMonitor {
   readonly #runs: Interval[] = [];
-  readonly #failures: (CommandEnd & Interval)[] = [];
+  readonly #failures: (CommandEnd & Interval & { readonly output: readonly string[] })[] = [];
   readonly #running: Promise<void>;
+  readonly #readOutput: () => readonly string[];
   #isFinishing = false;
 
   constructor(
     processes: ProcessSet,
-    options: Pick<ShellCommand, 'command' | 'signal'> & { readonly connect: string },
+    {
+      readOutput,
+      ...options
+    }: Pick<ShellCommand, 'command' | 'signal'> & {
+      readonly connect: string;
+      readonly readOutput: () => readonly string[];
+    },
   ) {
+    this.#readOutput = readOutput;
     this.#running = this.#repeat(processes, { ...options, name: 'invariant', timeoutMs: runTimeoutMs });
     // `finish` rethrows the failure. A round that is stopped never calls it.
     this.#running.catch(() => undefined);
@@ -93,30 +101,43 @@ export class InvariantMonitor {
       const end = await runCommand(processes, run);
       const interval = { fromMs, toMs: Date.now() };
       this.#runs.push(interval);
-      const lines = this.#failures.length < outputsKeptMax ? end.lines : [];
-      if (end.problem !== null) this.#failures.push({ ...end, ...interval, lines });
+      const isKept = this.#failures.length < outputsKeptMax;
+      const lines = isKept ? end.lines : [];
+      if (end.problem !== null)
+        this.#failures.push({
+          ...end,
+          ...interval,
+          lines,
+          output: isKept ? [...this.#readOutput(), ...lines] : [],
+        });
       if (!this.#isFinishing) await sleep(invariantPauseMs, null, { signal: run.signal });
       if (this.#isFinishing) return;
     }
   }
 
-  /** Only the runs that lie within the interval count. Without one, the invariant is no evidence. */
-  async finish({ fromMs, toMs }: Interval, faultAtMs: number | null): Promise<CheckResult> {
+  /** Only the runs that lie within the interval count, unless they overlap `excused`. Without one, the invariant is no evidence. */
+  async finish(
+    { fromMs, toMs }: Interval,
+    { faultAtMs, excused }: { readonly faultAtMs: number | null; readonly excused: Interval | null },
+  ): Promise<CheckResult> {
     this.#isFinishing = true;
     await this.#running;
-    const counts = (run: Interval) => run.fromMs >= fromMs && run.toMs <= toMs;
+    const counts = (run: Interval) =>
+      run.fromMs >= fromMs &&
+      run.toMs <= toMs &&
+      (excused === null || run.toMs < excused.fromMs || run.fromMs > excused.toMs);
     const count = this.#runs.filter(counts).length;
     const failures = this.#failures.filter(counts);
     const [first] = failures;
     if (first === undefined)
       return { ...notChecked, evidence: count === 0 ? [] : [messages.invariantHeld({ count })] };
-    const { problem, lines, toMs: atMs } = first;
+    const { problem, lines, output, toMs: atMs } = first;
     const isAfterFault = faultAtMs !== null && atMs >= faultAtMs;
     const when = isAfterFault
       ? messages.invariantFailedAfter({ problem, duration: durationText(atMs - faultAtMs) })
       : messages.invariantFailed({ problem });
     const text = joinText([when, messages.failedRuns({ failed: failures.length, total: count })], ' ');
     const advice = isAfterFault ? null : messages.invariantAdvice;
-    return { findings: [{ kind: 'invariant', text, advice, paths: [] }], evidence: [], lines };
+    return { findings: [{ kind: 'invariant', text, advice, paths: [], output }], evidence: [], lines };
   }
 }

@@ -97,13 +97,17 @@ describe('what an application holds', () => {
     expect([finding?.kind, String(finding?.text)]).toEqual(['candidate', expect.stringContaining(text)]);
   });
 
-  it('blames NodeExists only if the application got it', () => {
-    const control = () => [{ owns: ['/a/b'] }];
-    const refused: Script = (step) => [
-      { sends: step === 0 ? [['create-ephemeral', '/a/b', { outcome: 'nodeExists' }]] : [] },
-    ];
-    const blames = (round: Script) => String(judge(control, round)[0]?.advice).includes('NodeExists');
-    expect([blames(refused), blames(() => [{}])]).toEqual([true, false]);
+  it('names the path that the round has had, and says so if any of several can be the missing one', () => {
+    const [moved] = judge(
+      () => [{ owns: ['/s/w-1'] }],
+      (step) => [{ owns: step < 8 ? ['/s/w-2'] : [] }],
+    );
+    const [flapping] = judge(
+      () => [{ owns: ['/s/a', '/s/b'] }],
+      (step) => [{ owns: step === 50 ? ['/s/a'] : ['/s/a', '/s/b'] }],
+    );
+    expect(moved?.paths).toEqual(['/s/w-2']);
+    expect(String(flapping?.text)).toContain('missing: one of /s/a, /s/b.');
   });
 });
 
@@ -164,8 +168,9 @@ describe('what an application repeats', () => {
       (steps: number): Script =>
       (step) => [{ sends: step < steps ? [['setData', '/job']] : [] }];
     const run = record(writer(60), 90);
-    const findings = findingsOf(expectationFrom(record(writer(60))), run);
-    expect(mayBeVoluntary(findings, run)).toBe(true);
+    const expectation = expectationFrom(record(writer(60)));
+    const findings = findingsOf(expectation, run);
+    expect(mayBeVoluntary(findings, run, expectation)).toBe(true);
     const against = (control: RunRecord) =>
       confirmFindings(
         { findings, period: periodOf(run), record: run },
@@ -184,9 +189,10 @@ describe('what an application repeats', () => {
       const run = record((step) => [
         step < 20 ? whole : { owns, sends: step === 20 ? [['delete', '/services/a']] : [] },
       ]);
-      const findings = findingsOf(expectationFrom(record(() => [whole])), run);
+      const expectation = expectationFrom(record(() => [whole]));
+      const findings = findingsOf(expectation, run);
       expect(findings.map(({ kind }) => kind)).toContain('watcher');
-      expect(mayBeVoluntary(findings, run)).toBe(expected);
+      expect(mayBeVoluntary(findings, run, expectation)).toBe(expected);
     },
   );
 });
@@ -294,7 +300,7 @@ describe('the rounds', () => {
   it.each([1, 2_000])('follow the kinds of requests and the session timeout, with %i znodes', (znodes) => {
     const rounds = chooseRounds(application(znodes), 'observed');
     expect(
-      rounds.map(({ name, fault }) => ('durationMs' in fault ? `${name} ${fault.durationMs}` : name)),
+      rounds.filter(({ omission }) => omission === undefined).map(({ name, fault }) => ('durationMs' in fault ? `${name} ${fault.durationMs}` : name)),
     ).toEqual([
       ...['disconnect', 'leader', 'lose-setData', 'lose-setData-later', 'lose-getData-watch'],
       ...['expire', 'cut 12000', 'quorum 9000'],

@@ -2,11 +2,12 @@
 
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import { parentPath } from '#base/path.ts';
+import { generalize } from '#base/path-pattern.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import { generalize } from '../../client-history/recovery-rules.ts';
 import { shortList } from '../../client-history/session-text.ts';
 import { duplicateFinding, findDuplicates } from './duplicates.ts';
+import { shortPath } from './evidence.ts';
 import { type Expectation, type ExpectedHolding, longestPeriodMs } from './expectation.ts';
 import { matchCounts } from './keys.ts';
 import type { Loop } from './loops.ts';
@@ -169,7 +170,7 @@ function compareHoldings(
   const findings = textGroups.flatMap((group) => {
     const lacking = counted.filter((it) => texts[it.kind] === group && it.found < it.count);
     const missing = lacking.flatMap((holding) =>
-      missingPaths(holding.paths, run.state.present.get(holding.key) ?? []).map((path) => ({
+      missingPaths(pathsBefore(holding, run), run.state.present.get(holding.key) ?? []).map((path) => ({
         holding,
         path: group.kind === 'candidate' ? parentPath(path) : path,
       })),
@@ -189,12 +190,8 @@ function holdingFinding(
   const expected = sum(lacking.map(({ count }) => count));
   const found = sum(lacking.map((it) => it.found));
   const paths = pathsOf(missing);
-  const existing = lacking.flatMap(({ key }) => {
-    const path = run.existing.get(key);
-    return path === undefined || run.state.present.get(key)?.includes(path)
-      ? []
-      : messages.ownZnodeAdvice({ path });
-  });
+  const count = Math.min(expected - found, missing.length);
+  const list = shortList(paths.map(shortPath));
   const usual = {
     registration: messages.createAdvice,
     candidate: messages.queueAdvice,
@@ -203,17 +200,23 @@ function holdingFinding(
   return {
     kind,
     text: describe({
-      count: Math.min(expected - found, missing.length),
-      paths: shortList(paths),
+      count,
+      paths: paths.length > count ? messages.someOf({ count, paths: list }) : list,
       found,
       expected,
     }),
-    advice: isConnected(run) ? (existing[0] ?? usual[kind]) : messages.noSessionAdvice,
+    advice: isConnected(run) ? usual[kind] : messages.noSessionAdvice,
     paths,
   };
 }
 
-/** The paths of the control that have no counterpart now. A count that was low only for a while leaves all of them. */
+/** The round's own paths have its ports and ids. The control's stand in for those that it has never had. */
+function pathsBefore({ key, paths }: Counted, run: RunRecord): readonly string[] {
+  const own = run.holdings.get(key)?.paths ?? [];
+  return own.length >= paths.length ? own : paths;
+}
+
+/** The paths that have no counterpart now. A count that was low only for a while leaves all of them. */
 function missingPaths(expected: readonly string[], present: readonly string[]): readonly string[] {
   let [missing, spare] = [expected, present];
   for (const keyOf of [(path: string) => path, generalize])
@@ -280,7 +283,7 @@ function activityEvidence(activities: readonly Loop[]): readonly DisplayText[] {
 /** The name of a sequential znode means nothing in another run. */
 function namedRequest({ kind, path: sent }: Pick<Loop, 'kind' | 'path'>) {
   const path = sent.replace(/[^/]*\d{10}$/, '*');
-  return { path, text: messages.request({ request: kind, path }) };
+  return { path, text: messages.request({ request: kind, path: shortPath(path) }) };
 }
 
 const pathsOf = (items: readonly { readonly path: string }[]): readonly string[] => [

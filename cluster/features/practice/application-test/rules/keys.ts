@@ -3,14 +3,12 @@
  * path that can differ between runs, such as sequence numbers, process ids and ports.
  */
 
-import { generalize } from '../../client-history/recovery-rules.ts';
+import { generalize } from '#base/path-pattern.ts';
+import { successorKeys } from '../../client-history/recovery-rules.ts';
 
 export const exactKey = (kind: string, path: string): string => `${kind} ${generalize(path)}`;
 
-/**
- * Returns what was found of each expected key. A name can also be random in a way that `generalize` does not recognize.
- * So a key that the control never had makes up for an expected key from which it differs in one name.
- */
+/** Returns what was found of each expected key, including what replaces it. `known` has the keys of the control. */
 export function matchCounts(
   expected: ReadonlyMap<string, { readonly count: number }>,
   found: ReadonlyMap<string, number>,
@@ -19,17 +17,13 @@ export function matchCounts(
   const spares = new Map<string, { left: number }[]>();
   for (const [key, left] of found) {
     const spare = { left };
-    for (const variant of known.has(key) ? [] : variantsOf(key)) {
-      const list = spares.get(variant) ?? [];
-      list.push(spare);
-      spares.set(variant, list);
-    }
+    for (const shared of successorKeys(key, { wasInUse: known.has(key) })) append(spares, shared, spare);
   }
   const matched = new Map<string, number>();
   for (const [key, { count }] of expected) {
-    let total = Math.min(count, found.get(key) ?? 0);
-    for (const variant of total < count && spares.size > 0 ? variantsOf(key) : []) {
-      const list = spares.get(variant) ?? [];
+    let total = 0;
+    for (const shared of successorKeys(key)) {
+      const list = spares.get(shared) ?? [];
       for (let spare = list.at(-1); spare !== undefined && total < count; spare = list.at(-1)) {
         const taken = Math.min(spare.left, count - total);
         total += taken;
@@ -42,9 +36,8 @@ export function matchCounts(
   return matched;
 }
 
-function variantsOf(key: string): readonly string[] {
-  const parts = key.split('/');
-  return parts.flatMap((part, index) =>
-    index === 0 || part === '**' ? [] : parts.with(index, '?').join('/'),
-  );
+export function append<Item>(lists: Map<string, Item[]>, key: string, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
 }

@@ -1,30 +1,42 @@
 import { expect, it } from 'vitest';
-import { expectationFrom, record, type Script } from '../testing/scripted-record.ts';
-import { expectsMore } from './longer-control.ts';
+import {
+  ended,
+  expectationFrom,
+  findingsOf,
+  record,
+  type Session,
+  startMs,
+} from '../testing/scripted-record.ts';
+import { mayBeVoluntary } from './longer-control.ts';
 
-const queue = (length: number) =>
-  Array.from({ length }, (_, index) => ({ owns: [`/l/lock-000000000${index}`] }));
+const loop = { sends: [['setData', '/job']] } as const;
+const working: Session = { owns: ['/s/a', '/t/a'], ...loop };
 
-it.each<[string, Script, Script, boolean]>([
+it.each<[string, Session, number | null, { withSignal: boolean; without: boolean }]>([
+  ['an ended loop', { owns: ['/s/a', '/t/a'] }, null, { withSignal: true, without: true }],
   [
-    'a late registration',
-    () => [{ watches: ['/c'] }],
-    (step) => [{ watches: ['/c'], owns: step < 48 ? [] : ['/s/a'] }],
-    true,
+    'a znode that it has deleted',
+    { owns: ['/t/a'], sends: [['delete', '/s/a'], ...loop.sends] },
+    null,
+    { withSignal: false, without: true },
   ],
   [
-    'a late loop of a request of the start',
-    (step) => [{ owns: ['/s/a'], sends: step === 0 ? [['getData', '/c']] : [] }],
-    (step) => [{ owns: ['/s/a'], sends: step === 0 || step > 48 ? [['getData', '/c']] : [] }],
-    true,
+    'a znode beside one that it has replaced',
+    { owns: ['/s/a'], sends: [['delete', '/s/a'], ...loop.sends] },
+    null,
+    { withSignal: false, without: false },
   ],
-  [
-    'a queue that is longer more often',
-    (step) => queue(step % 4 === 0 ? 2 : 1),
-    (step) => queue(step % 4 === 3 ? 1 : 2),
-    false,
-  ],
-  ['another random name', () => [{ owns: ['/w/gh/alive'] }], () => [{ owns: ['/w/jk/alive'] }], false],
-])('decides whether %s corrects the first control', (_, first, longer, expected) => {
-  expect(expectsMore(expectationFrom(record(longer, 120)), expectationFrom(record(first)))).toBe(expected);
+  ['an ended loop and a znode that went with the session', {}, null, { withSignal: false, without: false }],
+  ['an exit with code 0', working, 0, { withSignal: true, without: true }],
+  ['an exit with code 1', working, 1, { withSignal: false, without: true }],
+])('decides whether %s needs a longer control', (_, later, code, expected) => {
+  const decide = (hasSignal: boolean) => {
+    const control = record(() => [working]);
+    if (hasSignal) control.markReady(startMs);
+    const expectation = expectationFrom(control);
+    const run = record((step) => [step < 20 ? working : later]);
+    if (code !== null) ended(run, code);
+    return mayBeVoluntary(findingsOf(expectation, run), run, expectation);
+  };
+  expect({ withSignal: decide(true), without: decide(false) }).toEqual(expected);
 });

@@ -12,7 +12,7 @@ const slowSpreadMax = 1.25;
 /** Within such a loop, the requests of one iteration are at most this far apart. */
 const iterationMs = 2_000;
 /** A client may choose at random among more siblings than this, so their requests are compared together. */
-const siblingsApartMax = 3;
+export const siblingsApartMax = 3;
 const pauseMinMs = 1_500;
 /** Another session can do these first, so only one has to succeed. */
 const contestedKinds: readonly RequestKind[] = ['create', 'create-ephemeral', 'delete', 'multi'];

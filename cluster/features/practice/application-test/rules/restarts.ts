@@ -20,7 +20,9 @@ export function restartOf(
   if (code === 0 && expectation.ended > 0) return null;
   if (isAlways) return 'always';
   const isInStart =
-    fault.kind === 'lostReply' && fault.isFirst && expectation.start.requests.has(fault.request);
+    fault.kind === 'lostReply' &&
+    fault.isFirst &&
+    (fault.place?.isInStart ?? expectation.start.requests.has(fault.request));
   const isFirstEnd = ends.every((end) => end.instance !== instance);
   return isInStart && lostReply !== null && !isReady && isFirstEnd ? 'refusedStart' : null;
 }

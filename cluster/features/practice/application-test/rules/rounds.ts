@@ -5,19 +5,29 @@ import { type RequestKind, requestKinds } from '#engine/observation/traced-reque
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import { reactionMs, siblingsKey } from '../../client-history/recovery-rules.ts';
+import { shortPath } from './evidence.ts';
 import { type Expectation, longestPeriodMs, startupMs } from './expectation.ts';
 import { exactKey } from './keys.ts';
+import { type Place, placeSeparator, placesOf } from './places.ts';
 
 export type RoundFault =
   | { readonly kind: 'disconnect' | 'leader' | 'expire' }
   | { readonly kind: 'cut' | 'quorum'; readonly durationMs: number }
   /** With `isFirst`, the fault is set before the application starts. */
-  | { readonly kind: 'lostReply'; readonly request: RequestKind; readonly isFirst: boolean };
+  | {
+      readonly kind: 'lostReply';
+      readonly request: RequestKind;
+      readonly isFirst: boolean;
+      /** Without a place, the next request of the kind loses its reply. */
+      readonly place?: Place;
+    };
 
 export interface Round {
   readonly name: string;
   readonly title: DisplayText;
   readonly fault: RoundFault;
+  /** Why the round runs only if it is named: another round loses the same reply, or the test has too many rounds. */
+  readonly omission?: 'covered' | 'overLimit';
 }
 
 export const controlName = 'control';
@@ -52,6 +62,7 @@ export function chooseRounds(expectation: Expectation, start: 'observed' | 'unob
     simple('disconnect'),
     simple('leader'),
     ...requestKinds.flatMap((kind) => lostReplies(expectation, kind, start)),
+    ...(start === 'observed' ? lostRepliesByPlace(expectation) : []),
     simple('expire'),
     lasting('cut'),
     lasting('quorum'),
@@ -80,6 +91,34 @@ function lostReplies(
       ? [round(`lose-${request}-later`, false)]
       : []),
   ];
+}
+
+/** A test has at most this many rounds for further places, in addition to those for the first request of each kind. */
+export const placeRoundsMax = 16;
+
+/** A mistake with an ephemeral znode or a watch lasts, while most other requests are simply repeated. */
+const kindsByRisk = [/^create-ephemeral/, /watch/i, /^(create-sequential|set|delete|multi$)/, /^create/, /./];
+const riskOf = (kind: RequestKind) => kindsByRisk.findIndex((pattern) => pattern.test(kind));
+
+function lostRepliesByPlace(expectation: Expectation): readonly Round[] {
+  let count = 0;
+  return requestKinds
+    .toSorted((a, b) => riskOf(a) - riskOf(b))
+    .flatMap((request) => {
+      const places = placesOf(expectation, request);
+      const hasLaterRound = lostReplies(expectation, request, 'observed').length > 1;
+      const loops = places.filter(({ isRepeated }) => isRepeated);
+      return places.map((place, index): Round => {
+        const isCovered = index === 0 || (hasLaterRound && loops.length === 1 && place.isRepeated);
+        if (!isCovered) count += 1;
+        return {
+          name: `lose-${request}${placeSeparator}${place.name}`,
+          title: messages.lostReplyAt({ request, path: shortPath(place.path) }),
+          fault: { kind: 'lostReply', request, isFirst: !place.isRepeated, place },
+          ...((isCovered || count > placeRoundsMax) && { omission: isCovered ? 'covered' : 'overLimit' }),
+        };
+      });
+    });
 }
 
 /** The ensemble's start, the reconnection and the end of the processes take about this long in each round. */

@@ -4,6 +4,7 @@ import { assert } from '#base/assert.ts';
 import { sequenceOf } from '#base/lock-recipes.ts';
 import { parentPath } from '#base/path.ts';
 import type { RequestKind, TracedRequest } from '#engine/observation/traced-requests.ts';
+import type { ConnectionReport } from '#engine/observation/traffic-report.ts';
 import { watchBits } from '#engine/observation/watched-paths.ts';
 import {
   ephemeralKey,
@@ -13,7 +14,8 @@ import {
   type ZnodeRole,
   ZnodeRoles,
 } from '../../client-history/recovery-rules.ts';
-import { exactKey } from './keys.ts';
+import { append, exactKey } from './keys.ts';
+import { addEvent, type PathHistory } from './path-history.ts';
 
 /** Requests that are closer together than this count as one occurrence. */
 const occurrenceMs = 250;
@@ -97,6 +99,8 @@ interface State {
   readonly seenAtMs: ReadonlyMap<string, number>;
   readonly lostReply: LostReply | null;
   readonly sessionTimeoutMs: number;
+  /** The longest timeout that a client has asked for, or else the granted one. */
+  readonly requestedTimeoutMs: number;
   readonly connectedAtMs: number | null;
   /** Null until the application has given the signal that it has started, and without such a signal. */
   readonly readyAtMs: number | null;
@@ -123,10 +127,12 @@ export class RunRecord {
   readonly firstRequests = new Map<RequestKind, { readonly path: string; readonly atMs: number }>();
   /** The keys of the sequential creates that a session has sent twice with the same data. */
   readonly repeatedData = new Set<string>();
-  /** The latest ephemeral znode under each key of a registration whose create was answered with NodeExists. */
-  readonly existing = new Map<string, string>();
+  readonly history: PathHistory = new Map();
+  /** The instance of each session, as far as it is known. */
+  readonly instances = new Map<string, number>();
   #state: { -readonly [Name in keyof State]: State[Name] };
   #mostConnected = 0;
+  #previous: readonly SessionState[] = [];
   readonly #checksums = new Set<string>();
   readonly #roles = new ZnodeRoles();
 
@@ -138,6 +144,7 @@ export class RunRecord {
       seenAtMs: new Map(),
       lostReply: null,
       sessionTimeoutMs: 0,
+      requestedTimeoutMs: 0,
       connectedAtMs: null,
       readyAtMs: null,
       faultAtMs: null,
@@ -170,12 +177,17 @@ export class RunRecord {
     if (end.restart !== null) this.markDisturbed(end.atMs);
   }
 
-  addSession({ timeoutMs }: Pick<SessionState, 'timeoutMs'>, atMs: number): void {
+  addSession(
+    { timeoutMs, requestedTimeoutMs = timeoutMs }: Pick<ConnectionReport, 'timeoutMs' | 'requestedTimeoutMs'>,
+    atMs: number,
+  ): void {
+    this.#state.requestedTimeoutMs = Math.max(this.#state.requestedTimeoutMs, requestedTimeoutMs);
     this.#state.connectedAtMs ??= atMs;
     this.#state.sessionTimeoutMs = Math.max(this.#state.sessionTimeoutMs, timeoutMs);
   }
 
   addSample(sessions: readonly SessionState[], atMs: number): void {
+    this.#addSessionEnds(sessions, atMs);
     const connected = sessions.filter(({ isConnected }) => isConnected);
     const { present, checked } = this.#addHoldings(connected, atMs);
     if (connected.length > this.#mostConnected) this.#markChanged(atMs);
@@ -203,6 +215,17 @@ export class RunRecord {
       ),
       hasAbandonedZnodes,
     });
+  }
+
+  #addSessionEnds(sessions: readonly SessionState[], atMs: number): void {
+    const live = new Set(sessions.map(({ id }) => id));
+    const ended = this.#previous.filter(({ id }) => !live.has(id));
+    // A sample comes late, and must not put a deletion after the create that has followed it.
+    const present = new Set(ended.length === 0 ? [] : sessions.flatMap(({ ephemerals }) => ephemerals));
+    for (const { id: session, ephemerals } of ended)
+      for (const path of ephemerals.filter((it) => !present.has(it)))
+        addEvent(this.history, { atMs, session, request: 'sessionEnd', path, result: 'ok' });
+    this.#previous = sessions;
   }
 
   /** Returns the paths of the sessions by their keys. */
@@ -240,8 +263,9 @@ export class RunRecord {
   }
 
   addRequest(request: TracedRequest, session: Pick<SessionState, 'id' | 'isTested'>, atMs: number): void {
-    const { kind, path, outcome } = request;
-    if (outcome === 'nodeExists' && kind === 'create-ephemeral') this.existing.set(ephemeralKey(path), path);
+    const { kind, path, outcome, error } = request;
+    const result = outcome === 'lost' ? outcome : (error ?? (outcome === 'answered' ? 'ok' : 'failed'));
+    addEvent(this.history, { atMs, session: session.id, request: kind, path, result });
     if (outcome === 'nodeExists' || outcome === 'refused') return;
     const siblings = siblingsKey(kind, path);
     if (session.isTested) {
@@ -307,8 +331,9 @@ export class RunRecord {
 const lengthsOf = (lists: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, number> =>
   new Map([...lists].map(([key, paths]) => [key, paths.length]));
 
-function append(lists: Map<string, string[]>, key: string, path: string): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [path]);
-  else list.push(path);
-}
+/** The default of `maxSessionTimeout`. */
+const usualTimeoutMaxMs = 40_000;
+
+/** The session timeout that the client has in production, where no test shortens it. */
+export const fullTimeoutMs = ({ state }: RunRecord): number =>
+  Math.max(state.sessionTimeoutMs, Math.min(state.requestedTimeoutMs, usualTimeoutMaxMs));

@@ -1,6 +1,7 @@
 /** The rounds that a team skips, and the findings that it accepts. */
 
 import type { TestFinding } from '#api/faults/application-tests.ts';
+import { placeSeparator } from './places.ts';
 
 export interface Acceptance {
   /** The name of a round, which can contain `*`. */
@@ -14,12 +15,16 @@ export function matchesPattern(pattern: string, text: string): boolean {
   return new RegExp(`^${literals.join('[^/]*')}$`).test(text);
 }
 
+/** The name of a lost reply also stands for the rounds of its further places. */
+export const coversRound = (pattern: string, round: string): boolean =>
+  [round, round.split(placeSeparator)[0] ?? ''].some((name) => matchesPattern(pattern, name));
+
 /** The acceptances that apply to one round. */
 export class Acceptances {
   readonly #all: readonly Acceptance[];
 
   constructor(acceptances: readonly Acceptance[], round: string) {
-    this.#all = acceptances.filter((it) => matchesPattern(it.round, round));
+    this.#all = acceptances.filter((it) => coversRound(it.round, round));
   }
 
   readonly acceptsPath = (path: string): boolean =>
@@ -40,7 +45,7 @@ export function unusedAcceptances(
   isComplete: boolean,
 ): readonly Acceptance[] {
   return acceptances.filter(({ round, target }) => {
-    const named = rounds.filter(({ name }) => matchesPattern(round, name));
+    const named = rounds.filter(({ name }) => coversRound(round, name));
     const isUsed = ({ kind, paths }: TestFinding) =>
       kind === target || paths.some((path) => matchesPattern(target, path));
     return (

@@ -8,6 +8,8 @@ import { RunRecord } from '../rules/run-record.ts';
 
 export type Request = readonly [kind: RequestKind, path: string, details?: Partial<TracedRequest>];
 export interface Session {
+  /** The default is its position, from 1. */
+  readonly id?: string;
   readonly owns?: readonly string[];
   readonly watches?: readonly string[];
   readonly bits?: number;
@@ -26,8 +28,8 @@ export function record(script: Script, steps = 56): RunRecord {
   const run = new RunRecord(startMs);
   for (let step = 0; step < steps; step += 1) {
     const atMs = startMs + step * stepMs;
-    const sessions = script(step).map(({ owns = [], watches = [], bits, sends = [], isAway }, index) => {
-      const session = { id: String(index + 1), isTested: true };
+    const sessions = script(step).map(({ id, owns = [], watches = [], bits, sends = [], isAway }, index) => {
+      const session = { id: id ?? String(index + 1), isTested: true };
       for (const [kind, path, details] of sends)
         run.addRequest({ kind, path, outcome: 'answered', checksum: 0, ...details }, session, atMs);
       const watched = new Map(watches.map((path) => [path, bits ?? watchBits.change]));
