@@ -15,6 +15,7 @@ import {
   type ReportedRound,
   requestRows,
   runsText,
+  shownFindings,
   shownOutput,
   type TestResult,
   totalText,
@@ -73,9 +74,9 @@ ${rows.map((cells) => html`<tr>${cells.map((it) => html`<td>${text(it)}</td>`)}<
 }
 
 function details(round: ReportedRound): Html {
-  const { name, fault, status, summary, findings, accepted, lanes, outputFile, repeat } = round;
+  const { name, fault, status, summary, accepted, lanes, outputFile, repeat } = round;
   const items = [
-    ...findings.map(
+    ...shownFindings(round).map(
       (it) =>
         html`<li>${text(it.text)}<p>${text(it.advice ?? '')}</p>${requestTable(it.requests ?? [])}</li>`,
     ),

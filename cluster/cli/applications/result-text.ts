@@ -14,6 +14,7 @@ import {
   notesOf,
   type ReportedRound,
   requestRows,
+  shownFindings,
   shownOutput,
   statusText,
   type TestResult,
@@ -42,7 +43,7 @@ export function detailLines(round: ReportedRound, terminal: TerminalSize): reado
   const wrap = (line: string) => fitTerminal(line, terminal);
   const head = [
     `${name}${String(fault) === '' ? '' : ` (${fault})`}: ${statusText(round)}`,
-    ...findings.flatMap(({ text, advice, requests }) => [
+    ...shownFindings(round).flatMap(({ text, advice, requests }) => [
       wrap(`  ${text}`),
       ...(advice === null ? [] : [wrap(`    ${advice}`)]),
       ...(requests === undefined ? [] : table(requestRows(requests)).replace(/^/gm, '      ').split('\n')),

@@ -1,7 +1,8 @@
 /** The result of `muster test`, from which the text, the JSON, the JUnit file and the report are made. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { EngineName } from '#api/engine/engines.ts';
-import type { PathEvent } from '#api/faults/application-tests.ts';
+import type { PathEvent, TestFinding } from '#api/faults/application-tests.ts';
 import { durationText } from '#base/duration-text.ts';
 import type { CommandRound } from '#features/practice/application-test/round-result.ts';
 import { shortPath } from '#features/practice/application-test/rules/evidence.ts';
@@ -122,3 +123,11 @@ export function shownOutput({ findings, output }: CommandRound) {
     ? { title: 'Last output', lines: output }
     : { title: 'Output when the invariant failed', lines: atFailure };
 }
+
+/** The findings of a round often share their requests, which are then shown with the first of them. */
+export const shownFindings = ({ findings }: CommandRound): readonly TestFinding[] =>
+  findings.map((finding, index) =>
+    findings.slice(0, index).some((it) => isDeepStrictEqual(it.requests, finding.requests))
+      ? { ...finding, requests: undefined }
+      : finding,
+  );

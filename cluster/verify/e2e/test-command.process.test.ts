@@ -170,6 +170,37 @@ describe('further cases', { tags: ['exhaustive'], timeout: 600_000 }, () => {
     expect((await diagnose('README.md')).stderr).toContain('README.md exists only in');
   });
 
+  it.skipIf(process.platform !== 'linux')('names the instance of each session', async () => {
+    const options = [
+      '--instances',
+      '2',
+      '--only',
+      'cut',
+      '--ready-line',
+      'registered',
+      '--max-session-timeout',
+      '6s',
+    ];
+    const { rounds } = await test(
+      options,
+      process.execPath,
+      '-e',
+      service,
+      '{connect}',
+      'faulty',
+      '/worker-{instance}',
+    );
+    expect(rounds[1].findings[0].requests).toEqual(
+      expect.arrayContaining(
+        [1, 2].map((instance) => expect.objectContaining({ instance, path: `/worker-${instance}` })),
+      ),
+    );
+    expect(rounds[1].lanes.clients.map(({ name }: { name: string }) => name).sort()).toEqual([
+      'Instance 1',
+      'Instance 2',
+    ]);
+  });
+
   it('follows a connected client into its new sessions', async () => {
     const instance = await home.up();
     const client = spawn(process.execPath, ['-e', service, instance.ready.connect, 'fixed']);

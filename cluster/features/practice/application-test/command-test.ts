@@ -23,9 +23,14 @@ import {
 import type { ControlRun, RoundRun, RoundRunner, Task } from './round-runner.ts';
 import type { Expectation } from './rules/expectation.ts';
 import { confirmFindings, horizonOf, mayBeVoluntary } from './rules/longer-control.ts';
-import { placeSeparator } from './rules/places.ts';
 import { chooseRounds, controlName, expectedDurationMs, type Round } from './rules/rounds.ts';
-import { type Acceptance, Acceptances, coversRound, matchesPattern } from './rules/selection.ts';
+import {
+  type Acceptance,
+  Acceptances,
+  coversRound,
+  matchesPattern,
+  selectRounds,
+} from './rules/selection.ts';
 
 /** Each repetition injects its fault at another moment. The step is no divisor of the usual periods. */
 const delayMs = { step: 370, max: 2_000 };
@@ -143,17 +148,9 @@ export class CommandTest<Failure> {
 
   #makePlan(expectation: Expectation): void {
     const { only, repeat, jobs, onPlan } = this.#options;
-    const named = only.filter((pattern) => pattern.includes(placeSeparator));
-    const isIn = (patterns: readonly string[], { name }: Round) =>
-      patterns.some((it) => matchesPattern(it, name));
-    const matching = chooseRounds(expectation, 'observed').filter(
-      (it) => only.length === 0 || isIn(only, it),
-    );
-    const isPlanned = (round: Round) => round.omission === undefined || isIn(named, round);
-    this.#plan = matching.filter(isPlanned);
-    this.leftOut = matching.filter(
-      (it) => it.omission === 'overLimit' && !isPlanned(it) && !this.#isSkipped(it),
-    );
+    const { planned, overLimit } = selectRounds(chooseRounds(expectation, 'observed'), only);
+    this.#plan = planned;
+    this.leftOut = overLimit.filter((round) => !this.#isSkipped(round));
     const selected = this.#plan.filter((round) => !this.#isSkipped(round));
     const durationOf = ({ round }: Run) => expectedDurationMs(expectation, round);
     this.#queue = selected.flatMap((round) =>

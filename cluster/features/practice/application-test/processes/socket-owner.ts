@@ -20,7 +20,7 @@ export async function findInstance(address: string, folder: string): Promise<num
   const owners = await Promise.all(
     pids.map(async (pid) => {
       const variables = (await orEmpty(readFile(`/proc/${pid}/environ`, 'utf8'))).split('\0');
-      if (!variables.includes(`MUSTER_ROUND_DIR=${folder}`)) return [];
+      if (!variables.some((it) => it.startsWith(`MUSTER_ROUND_DIR=${folder}/`))) return [];
       const descriptors = await namesIn(`/proc/${pid}/fd`);
       const files = await Promise.all(descriptors.map((it) => orEmpty(readlink(`/proc/${pid}/fd/${it}`))));
       if (!files.some((file) => sockets.includes(file))) return [];

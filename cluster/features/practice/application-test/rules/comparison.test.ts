@@ -300,7 +300,9 @@ describe('the rounds', () => {
   it.each([1, 2_000])('follow the kinds of requests and the session timeout, with %i znodes', (znodes) => {
     const rounds = chooseRounds(application(znodes), 'observed');
     expect(
-      rounds.filter(({ omission }) => omission === undefined).map(({ name, fault }) => ('durationMs' in fault ? `${name} ${fault.durationMs}` : name)),
+      rounds
+        .filter(({ omission }) => omission === undefined)
+        .map(({ name, fault }) => ('durationMs' in fault ? `${name} ${fault.durationMs}` : name)),
     ).toEqual([
       ...['disconnect', 'leader', 'lose-setData', 'lose-setData-later', 'lose-getData-watch'],
       ...['expire', 'cut 12000', 'quorum 9000'],

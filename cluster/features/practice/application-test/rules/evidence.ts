@@ -7,11 +7,11 @@ import { parentPath } from '#base/path.ts';
 import { generalize } from '#base/path-pattern.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import { eventsShownMax } from './path-history.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** The path of these findings is the parent of the znodes. */
 const queueKinds: readonly TestFinding['kind'][] = ['candidate', 'ownLock', 'duplicate'];
+const eventsShownMax = 8;
 const nameLengthMax = 48;
 
 /** A name can be a whole URL. */

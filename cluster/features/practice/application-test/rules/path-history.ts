@@ -3,7 +3,7 @@
 import type { PathEvent } from '#api/faults/application-tests.ts';
 import { generalize } from '#base/path-pattern.ts';
 
-export const eventsShownMax = 8;
+const eventsPerPathMax = 64;
 const pathsMax = 20_000;
 
 /** The session has its decimal id. */
@@ -25,6 +25,6 @@ export function addEvent(history: PathHistory, event: Omit<RecordedEvent, 'count
   const isRepeated = (['request', 'path', 'result'] as const).every(
     (field) => last?.[field] === event[field],
   );
-  const kept = isRepeated ? events.filter((it) => it !== last) : events.slice(1 - eventsShownMax);
+  const kept = isRepeated ? events.filter((it) => it !== last) : events.slice(1 - eventsPerPathMax);
   history.set(key, [...kept, { ...event, count: 1 + (isRepeated ? (last?.count ?? 0) : 0) }]);
 }

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { generalize, siblingsPattern } from '#base/path-pattern.ts';
 import { expectationFrom, type Request, record } from '../testing/scripted-record.ts';
 import { chooseRounds, placeRoundsMax, type Round } from './rounds.ts';
+import { selectRounds } from './selection.ts';
 
 const roundsFor = (sends: readonly Request[]) =>
   chooseRounds(
@@ -62,4 +63,18 @@ it('names a place without the parts that differ between runs', () => {
     ]).map(({ name }) => name);
   expect(names(4_711, 'xkq')).toEqual(names(80, 'mwr'));
   expect(names(1, 'x')).toContain('lose-create-ephemeral@hosts.h-N');
+});
+
+it('finds the round of a printed command although its parent has another random name', () => {
+  const rounds = roundsFor([
+    ['getData', '/first'],
+    ['getData', '/pods/xkq/state'],
+  ]);
+  const pathsOf = (name: string) =>
+    selectRounds(rounds, [name]).planned.map(({ fault }) => fault.kind === 'lostReply' && fault.place?.path);
+  expect(['lose-getData@pods.mwr', 'lose-getData@jobs', 'lose-delete@pods.xkq'].map(pathsOf)).toEqual([
+    ['/pods/xkq/state'],
+    [],
+    [],
+  ]);
 });

@@ -74,6 +74,8 @@ it('loses a reply in the start and another in the loop, if both send a request',
   const expectation = expectationFrom(record((step) => [{ sends: step === 0 ? first : loop }]));
   expect([...expectation.start.requests]).toEqual(['exists', 'create-ephemeral']);
   expect(
-    chooseRounds(expectation, 'observed').flatMap(({ name, omission }) => (omission === undefined && name.startsWith('lose') ? name : [])),
+    chooseRounds(expectation, 'observed').flatMap(({ name, omission }) =>
+      omission === undefined && name.startsWith('lose') ? name : [],
+    ),
   ).toEqual(['lose-create-ephemeral', 'lose-setData', 'lose-exists', 'lose-exists-later']);
 });
