@@ -16,6 +16,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   lostReplyAt: 'The reply to {request} on {path} is lost',
   instance: 'Instance {instance}',
   replyWasLost: 'The reply to {request} on {path} was lost.',
+  undoneLabel: 'Fault undone',
   undone: 'Muster undid the fault.',
 
   registrations: { one: '1 ephemeral znode', other: '{count} ephemeral znodes' },

@@ -18,6 +18,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   lostReplyAt: '{path} 上 {request} 的响应丢失',
   instance: '实例 {instance}',
   replyWasLost: '对 {path} 的 {request} 的响应已丢失。',
+  undoneLabel: '故障已撤销',
   undone: 'Muster 撤销了故障。',
 
   registrations: '{count} 个临时 znode',

@@ -204,7 +204,7 @@ export class CommandRun implements TestedApplication {
     if (!read.ok) return null;
     // The account takes the end of a fault for an operator's repair, and does not know the cause of a lost reply.
     const marks = read.value.marks.map((mark) =>
-      mark.kind === 'repair' ? { ...mark, text: messages.undone } : mark,
+      mark.kind === 'repair' ? { ...mark, label: messages.undoneLabel, text: messages.undone } : mark,
     );
     if (record.state.lostReply === null) return { ...read.value, marks };
     const { request, atMs } = record.state.lostReply;
