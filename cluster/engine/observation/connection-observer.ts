@@ -10,6 +10,7 @@ import {
   type ClientRole,
   decodeConnectResponse,
   exactSessionIdOf,
+  renewalTimeoutMs,
   resumedSessionId,
   roleOf,
 } from '#engine/store/wire/connect-client.ts';
@@ -21,7 +22,7 @@ import { ClientLabel } from './client-label.ts';
 import { FrameScanner } from './frame-scanner.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
 import { type TracedRequest, traceRequest } from './traced-requests.ts';
-import { type ConnectionReport, notableWaitMs, renewalTimeoutMs, type WaitStart } from './traffic-report.ts';
+import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
 import { recordWrite, replyHeaderBytes } from './write-packets.ts';
 import { type Field, WriteCursor, WriteRecorder, writeKinds } from './write-records.ts';

@@ -7,12 +7,17 @@ import { openAcl } from '#engine/store/acl.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import { createStore } from '#engine/store/store.ts';
 import { encodeConnectResponse } from '#engine/store/wire/connect.ts';
-import { type ClientRole, encodeConnectRequest, newSessionFor } from '#engine/store/wire/connect-client.ts';
+import {
+  type ClientRole,
+  encodeConnectRequest,
+  newSessionFor,
+  renewalTimeoutMs,
+} from '#engine/store/wire/connect-client.ts';
 import { encodeReply, type ResponseBody } from '#engine/store/wire/reply.ts';
 import { appendRequest } from '#engine/store/wire/request-client.ts';
 import { encodeWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { TrafficObserver } from './traffic-observer.ts';
-import { renewalTimeoutMs, type TrafficReport } from './traffic-report.ts';
+import type { TrafficReport } from './traffic-report.ts';
 import { watchBits } from './watched-paths.ts';
 import { WriteCursor, writeKinds } from './write-records.ts';
 

@@ -12,9 +12,6 @@ export interface WaitStart {
   readonly isUpperBound: boolean;
 }
 
-/** A connect request with this timeout is Muster's, which renews a session for a test. It is not reported. */
-export const renewalTimeoutMs = 0x7fff_4d55;
-
 /** The state of a connection that has changed. The client's address identifies the connection on its member. */
 export interface ConnectionReport {
   /** The decimal session id. */

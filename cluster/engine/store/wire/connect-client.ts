@@ -43,6 +43,9 @@ export function roleOf(password: Uint8Array): ClientRole {
   return ownRoles.find((role) => sameBytes(newSessionFor(role).password, password)) ?? 'application';
 }
 
+/** A connect request with this timeout is Muster's, which renews a session for a test. It is no connection of the client. */
+export const renewalTimeoutMs = 0x7fff_4d55;
+
 export interface ClientHello {
   readonly lastZxidSeen: Zxid;
   readonly timeoutMs: number;
