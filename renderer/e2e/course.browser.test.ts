@@ -24,7 +24,7 @@ describe.skipIf(!hasChromium)('the course', () => {
   afterAll(() => live.close());
 
   it.each([
-    ['election', 'It is committed'],
+    ['election', 'The leader crashes'],
     ['quorum-loss', 'is not committed'],
     ['partition', 'The links return'],
     ['proposals', 'replaces that entry'],

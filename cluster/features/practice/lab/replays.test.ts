@@ -16,7 +16,7 @@ const statesOf = (name: ReplayName) =>
   );
 
 it.each<[ReplayName, string[]]>([
-  ['election', ['f/ f/ f/', 'c/ f/ f/', 'l1/ f1/ f1/', 'l1/1 f1/ f1/', 'l11/ f11/ f11/']],
+  ['election', ['f/ f/ f/', 'c/ f/ f/', 'l/1 f/ f/', 'l1/1 f1/ f1/', 'l11/ f11/ f1/', 'x11 f11/ f1/']],
   ['quorum', ['l1/ f1/ f1/ f1/ f1/', 'l11/ f11/ f11/ x1 x1', 'l11/1 f11/1 x11 x1 x1']],
   ['partition', ['l1/ f1/ f1/', 'l1/1 f1/ f1/', 'l1/1 l122/ f122/', 'f122/ l122/ f122/']],
   ['uncommitted', ['l11/ f11/ f11/', 'x111 f11/ f11/', 'x111 l1122/ f1122/', 'f1122/ l1122/ f1122/']],

@@ -4,14 +4,19 @@ import { type LessonStep, Script } from './script.ts';
 
 export type ReplayName = 'election' | 'quorum' | 'partition' | 'uncommitted';
 
-export interface ReplayStep extends LessonStep {
+export interface ReplayStep extends LessonStep, Scene {}
+
+interface Scene {
   /** The members whose links to all others are down. */
-  readonly isolated: readonly number[];
+  readonly isolated?: readonly number[];
+  readonly showsVotes?: true;
+  /** A client has sent a write to the leader. */
+  readonly client?: 'waiting' | 'answered';
 }
 
-type Explain = (text: LessonStep['text'], isolated?: readonly number[]) => void;
+type Explain = (text: LessonStep['text'], scene?: Scene) => void;
 
-/** No run shows the case about which its lesson asks. */
+/** No run shows the outcome about which its lesson asks. */
 const replays: Readonly<
   Record<ReplayName, { readonly size: 3 | 5; play(script: Script, explain: Explain): void }>
 > = {
@@ -21,12 +26,14 @@ const replays: Readonly<
       explain(text.replayNoLeader);
       script.timeout(1);
       explain(text.replayCandidate);
-      script.deliverAll();
-      explain(text.replayElected);
-      script.propose(1);
-      explain(text.replayProposed);
-      script.deliverAll();
-      explain(text.replayCommitted);
+      script.drop(3).exchange(1, 2);
+      explain(text.replayElected, { showsVotes: true });
+      script.deliverAll().act({ kind: 'heartbeatTimeout', member: 1 }).deliverAll().propose(1);
+      explain(text.replayProposed, { client: 'waiting' });
+      script.deliverAll([3]);
+      explain(text.replayCommitted, { client: 'answered' });
+      script.crash(1);
+      explain(text.replayLeaderCrashed);
     },
   },
   quorum: {
@@ -46,9 +53,9 @@ const replays: Readonly<
       script.timeout(1).deliverAll();
       explain(text.replayBeforePartition);
       script.propose(1).drop();
-      explain(text.replayCutOff, [1]);
+      explain(text.replayCutOff, { isolated: [1] });
       script.timeout(2).deliverAll([1]).propose(2).deliverAll([1]);
-      explain(text.replayOtherSide, [1]);
+      explain(text.replayOtherSide, { isolated: [1] });
       script.act({ kind: 'heartbeatTimeout', member: 2 }).deliverAll();
       explain(text.replayHealed);
     },
@@ -72,6 +79,6 @@ export function replaySteps(name: ReplayName): readonly ReplayStep[] {
   const { size, play } = replays[name];
   const script = new Script({ algorithm: 'raft', size });
   const steps: ReplayStep[] = [];
-  play(script, (message, isolated = []) => steps.push({ ...script.explain(message), isolated }));
+  play(script, (message, scene) => steps.push({ ...script.explain(message), ...scene }));
   return steps;
 }

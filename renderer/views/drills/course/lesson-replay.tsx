@@ -1,15 +1,17 @@
 /** Steps through a run of the Lab, drawn with the ring and the log strips of the Overview. */
 import { type CSSProperties, useMemo, useState } from 'react';
+import { lessonText } from '#features/practice/lab/messages/lessons.en.ts';
 import type { MemberState } from '#features/practice/lab/model.ts';
-import { type ReplayName, replaySteps } from '#features/practice/lab/replays.ts';
+import { type ReplayName, type ReplayStep, replaySteps } from '#features/practice/lab/replays.ts';
 import { World } from '#features/practice/lab/world.ts';
 import { useEngineTranslate } from '#renderer/i18n/language-context.tsx';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { Button } from '#renderer/ui/button.tsx';
+import { classNames } from '#renderer/ui/class-names.ts';
 import { useLabText } from '../../lab/use-lab-text.ts';
 import { Cell } from '../../log-strips/log-strips.tsx';
 import { divergenceOf, type StripLog } from '../../log-strips/strip-layout.ts';
-import { LinkLine } from '../../overview/link-lines.tsx';
+import { LinkLine, VoteArrow } from '../../overview/link-lines.tsx';
 import { MemberDisc, Patterns } from '../../overview/member-disc.tsx';
 import { computeRingLayout, ringPosition } from '../../overview/ring-geometry.ts';
 
@@ -26,7 +28,7 @@ export function LessonReplay({ name }: { readonly name: ReplayName }) {
   return (
     <figure className="rounded-lg border border-line bg-surface px-4 py-3">
       <div className="flex flex-wrap items-center justify-center gap-x-4">
-        <Ring members={members} leader={leader} isolated={step.isolated} />
+        <Ring members={members} leader={leader} step={step} />
         <Logs members={members} leader={leader} />
       </div>
       <figcaption aria-live="polite" className="min-h-12">
@@ -57,7 +59,8 @@ interface Props {
   readonly leader: MemberState | undefined;
 }
 
-function Ring({ members, leader, isolated }: Props & { readonly isolated: readonly number[] }) {
+function Ring({ members, leader, step }: Props & { readonly step: ReplayStep }) {
+  const { isolated = [], showsVotes, client } = step;
   const layout = computeRingLayout({ ...ringSize, members: members.length });
   const at = ({ id }: MemberState) => ringPosition(layout, id - 1, members.length);
   const linkBetween = (a: MemberState, b: MemberState) => {
@@ -94,6 +97,16 @@ function Ring({ members, leader, isolated }: Props & { readonly isolated: readon
             />
           )),
       )}
+      {showsVotes &&
+        leader !== undefined &&
+        members
+          .filter((voter) => voter !== leader && voter.votedFor === leader.id)
+          .map((voter) => (
+            <VoteArrow key={voter.id} layout={layout} ends={{ from: at(voter), to: at(leader) }} />
+          ))}
+      {client !== undefined && leader !== undefined && (
+        <Client state={client} x={at(leader).x - layout.radius} y={at(leader).y} />
+      )}
       {members.map((member) => (
         <MemberDisc
           key={member.id}
@@ -109,6 +122,29 @@ function Ring({ members, leader, isolated }: Props & { readonly isolated: readon
         />
       ))}
     </svg>
+  );
+}
+
+/** `x` and `y` are the edge of the leader's disc. */
+function Client({
+  state,
+  x,
+  y,
+}: {
+  readonly state: ReplayStep['client'];
+  readonly x: number;
+  readonly y: number;
+}) {
+  const text = useLabText();
+  const color = state === 'answered' ? 'var(--ok)' : 'var(--warn)';
+  return (
+    <g>
+      <line x1={x - 6} y1={y} x2={x - 22} y2={y} stroke={color} strokeWidth="2" />
+      <rect x={x - 34} y={y - 6} width="12" height="12" rx="2" fill={color} />
+      <text x={x - 40} y={y + 4} textAnchor="end" fill={color} className="text-xs font-semibold">
+        {text(state === 'answered' ? lessonText.replayClientAnswered : lessonText.replayClientWaits)}
+      </text>
+    </g>
   );
 }
 
@@ -146,7 +182,11 @@ function Logs({ members, leader }: Props) {
           </div>
         );
       })}
-      <p className="mt-1 text-ink-3">{t('strips.key')}</p>
+      <p
+        className={classNames('mt-1 text-ink-3', members.every(({ log }) => log.length === 0) && 'invisible')}
+      >
+        {t('strips.key')}
+      </p>
     </div>
   );
 }

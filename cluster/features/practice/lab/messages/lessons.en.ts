@@ -98,10 +98,16 @@ export const lessonText = defineMessages('lessons', {
     'A survives under both algorithms. Raft restricts who can be elected, which keeps vote messages small. Paxos lets a stale member lead, and transfers the missing values in phase 1.',
 
   replayNoLeader: 'Three members have started. None is the leader yet, and their logs are empty.',
-  replayCandidate: 'Member 1 has waited longest. It becomes a candidate and asks the others for their votes.',
-  replayElected: 'A majority has voted for member 1, so it is the leader. Its first entry is in every log.',
+  replayCandidate:
+    'Member 1 has waited longest. It becomes a candidate and asks the others for their votes. Each election begins a term, which is the numbered period of one leader.',
+  replayElected:
+    'Member 2 votes for member 1. With its own vote, member 1 has two of three, which is a majority. It is the leader of term 1, and begins its log with an entry.',
   replayProposed: 'A client sends a write. Only the leader has it, so the client must wait.',
-  replayCommitted: 'A majority has stored the write. It is committed, and the client gets its reply.',
+  replayCommitted:
+    'Member 2 has stored the write too. Two of three logs are a majority, so it is committed without member 3, and the client gets its reply.',
+  replayLeaderCrashed: 'The leader crashes. The committed write is still in the log of member 2.',
+  replayClientWaits: 'Client: waiting',
+  replayClientAnswered: 'Client: answered',
   replayFiveMembers: 'Five members are running, and member 1 is the leader.',
   replayTwoCrashed: 'Two members crash. The other three are a majority, so the next write is committed.',
   replayThreeCrashed:

@@ -95,10 +95,16 @@ export const lessons: Translation<typeof lessonText> = {
     '两种算法都保住了 A。Raft 限制谁能当选，因此投票消息很小。Paxos 允许落后的成员担任领导者，并在阶段 1 传输缺少的值。',
 
   replayNoLeader: '三个成员已启动。此时还没有领导者，日志都是空的。',
-  replayCandidate: '成员 1 等待得最久。它成为候选者，向其他成员请求投票。',
-  replayElected: '多数成员投票给成员 1，它成为领导者。它的第一个条目已写入每份日志。',
+  replayCandidate:
+    '成员 1 等待得最久。它成为候选者，向其他成员请求投票。每次选举都开始一个任期，也就是一位领导者的带编号的任职时段。',
+  replayElected:
+    '成员 2 投票给成员 1。加上自己的一票，成员 1 得到三票中的两票，即多数。它成为任期 1 的领导者，并在日志中写下第一个条目。',
   replayProposed: '客户端发来一次写入。目前只有领导者有它，所以客户端必须等待。',
-  replayCommitted: '多数成员已保存这次写入。它已提交，客户端收到应答。',
+  replayCommitted:
+    '成员 2 也保存了这次写入。三份日志中的两份就是多数，所以无需成员 3 它就已提交，客户端收到应答。',
+  replayLeaderCrashed: '领导者崩溃。已提交的写入仍在成员 2 的日志中。',
+  replayClientWaits: '客户端：等待中',
+  replayClientAnswered: '客户端：已应答',
   replayFiveMembers: '五个成员都在运行，成员 1 是领导者。',
   replayTwoCrashed: '两个成员崩溃。其余三个仍是多数，所以下一次写入得以提交。',
   replayThreeCrashed: '第三个成员崩溃。下一次写入只进入两份日志，未能提交。领导者很快就会退位。',
