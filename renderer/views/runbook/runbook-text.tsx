@@ -21,15 +21,11 @@ export function RunbookText(props: { readonly text: string; readonly onOpen?: (p
       <button
         key={key}
         type="button"
+        data-command={part.text}
         onClick={() => (page === 'pages' ? openPanel('index') : open(page))}
         className="text-left text-accent underline underline-offset-2"
       >
         {page === 'pages' ? t('runbook.allPages') : <PageTitle page={page} />}
-        {/* Paper has no links. */}
-        <span aria-hidden className="hidden print:inline">
-          {' '}
-          ({part.text})
-        </span>
       </button>
     ) : (
       // An option such as `-Dname=value` must not be broken after its hyphen.
