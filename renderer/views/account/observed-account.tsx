@@ -10,8 +10,15 @@ import { type Figure, Figures } from './figures.tsx';
 import { Opening, OtherLosses } from './opening.tsx';
 import { Story } from './story.tsx';
 
+export function useObservedHeadline(lanes: FailureLanes['lanes']): string {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const observed = lanes?.observed;
+  return observed === undefined ? t('outcome.unobserved') : localize((observed.opening ?? observed).headline);
+}
+
 export function ObservedAccount(props: {
-  readonly fitted: FailureLanes;
+  readonly fitted: Pick<FailureLanes, 'lanes'>;
   /** What this account cannot know or must not reveal. */
   readonly note: string;
   readonly action?: ReactNode;
@@ -20,8 +27,8 @@ export function ObservedAccount(props: {
   readonly children?: ReactNode;
 }) {
   const t = useTranslate();
-  const localize = useLocalize();
   const { lanes } = props.fitted;
+  const headline = useObservedHeadline(lanes);
   const observed = lanes?.observed;
   const opening = observed?.opening;
   const working = useSelect(({ ensemble, remote }) => (ensemble.view ?? remote)?.health.working);
@@ -46,7 +53,7 @@ export function ObservedAccount(props: {
   ];
   return (
     <AccountFrame
-      headline={observed === undefined ? t('outcome.unobserved') : localize((opening ?? observed).headline)}
+      headline={headline}
       severity={opening?.severity}
       aside={props.aside}
       footer={

@@ -1,19 +1,27 @@
 /** Shows the timeline and the account below a screen that injects or repairs, as soon as something has failed. */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsPractice, selectNow } from '#renderer/store/selectors.ts';
 import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Panel } from '#renderer/ui/panel.tsx';
+import { useObservedHeadline } from '../account/observed-account.tsx';
 import { useShownFailure } from '../experiments/use-shown-failure.ts';
 import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
 import { useLanes } from '../lanes/use-lanes.ts';
 import { useZoom } from '../lanes/use-zoom.ts';
 import { LocalAccount } from './local-account.tsx';
 
-export function WithEffect({ children }: { readonly children: ReactNode }) {
+/** With `needsRoom`, they are a strip with the headline until the user unfolds them. */
+export function WithEffect({
+  children,
+  needsRoom = false,
+}: {
+  readonly children: ReactNode;
+  readonly needsRoom?: boolean;
+}) {
   // A terminal takes the same room.
   const hasAccount = useSelect(
     (state) =>
@@ -24,26 +32,35 @@ export function WithEffect({ children }: { readonly children: ReactNode }) {
       <div className="relative flex min-h-0 grow flex-col overflow-y-auto [container-type:size] *:shrink-0">
         {children}
       </div>
-      {hasAccount && <Effect />}
+      {hasAccount && <Effect needsRoom={needsRoom} />}
     </div>
   );
 }
 
-function Effect() {
+function Effect({ needsRoom }: { readonly needsRoom: boolean }) {
   const t = useTranslate();
   const store = useStore();
   const [openedAtMs] = useState(() => selectNow(store.getState()));
-  const [isFolded, setFolded] = useState(false);
+  const [choice, setFolded] = useState<boolean | null>(null);
+  const isFolded = choice ?? needsRoom;
   const account = useShownFailure();
   const fitted = useLanes(account.shown);
   const handle = useZoom(fitted, null);
+  const localize = useLocalize();
+  const observed = useObservedHeadline(fitted.lanes);
+  const opening = account.shown?.account?.summary?.opening;
   // Null means that the failure lasts. One that had ended before the screen was opened is not its effect.
   const endedAtMs =
     account.shown === undefined ? fitted.lanes?.observed?.toMs : account.shown.account?.endedAtMs;
   if (endedAtMs === undefined || (endedAtMs !== null && endedAtMs < openedAtMs)) return null;
   const Chevron = isFolded ? ChevronUp : ChevronDown;
   const tools = (
-    <div className="-mr-1.5 flex items-center">
+    <div className="-mr-1.5 flex min-w-0 grow items-center justify-end">
+      {isFolded && (
+        <p className="grow truncate text-ink-2">
+          {opening === undefined ? observed : localize(opening.headline)}
+        </p>
+      )}
       {!isFolded && <ZoomButtons handle={handle} cursorMs={null} />}
       <IconButton label={t(isFolded ? 'lanes.unfold' : 'lanes.fold')} onClick={() => setFolded(!isFolded)}>
         <Chevron size="1rem" aria-hidden />
@@ -54,7 +71,7 @@ function Effect() {
     <div
       className={classNames(
         'grid shrink-0 grid-rows-1 gap-2 border-t border-line p-2',
-        !isFolded && 'h-[min(19.5rem,48%)] grid-cols-[minmax(0,1fr)_clamp(15rem,40%,36rem)]',
+        isFolded ? 'grid-cols-1' : 'h-[min(19.5rem,48%)] grid-cols-[minmax(0,1fr)_clamp(15rem,40%,36rem)]',
       )}
     >
       <Panel title={t('lanes.title')} aside={tools}>

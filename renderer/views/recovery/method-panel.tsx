@@ -1,6 +1,6 @@
 /** Shared layout of a recovery method: purpose, progress and checklist. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checklist } from '#renderer/ui/checklist.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
@@ -16,6 +16,12 @@ export function MethodPanel(props: {
   const t = useTranslate();
   const steps = markLaterSteps(props.steps);
   const done = steps.filter(({ state }) => state === 'done' || state === 'itself').length;
+  const list = useRef<HTMLDivElement>(null);
+  const current = steps.findIndex(({ state }) => state === 'now' || state === 'running');
+  useEffect(() => {
+    if (current !== -1)
+      list.current?.querySelector('[aria-current=step]')?.scrollIntoView({ block: 'nearest' });
+  }, [current]);
   return (
     <Panel
       title={props.title}
@@ -25,9 +31,11 @@ export function MethodPanel(props: {
         </span>
       }
     >
-      <p className="max-w-prose px-3 pb-3 text-ink-2">{props.purpose}</p>
+      <p className="px-3 pb-3 text-ink-2">{props.purpose}</p>
       {props.children !== undefined && <div className="px-3 pb-3">{props.children}</div>}
-      <Checklist label={props.title} steps={toChecklist(t, steps)} />
+      <div ref={list}>
+        <Checklist label={props.title} steps={toChecklist(t, steps)} />
+      </div>
     </Panel>
   );
 }

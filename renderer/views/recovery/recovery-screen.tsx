@@ -45,9 +45,11 @@ export function RecoveryScreen() {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   const hasServerFiles = useUnavailableReason('serverFiles') === null;
+  const step = useNextStep();
+  const isChosen = useSelect(({ route }) => route.screen === 'recovery' && route.way != null);
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
   return (
-    <WithEffect>
+    <WithEffect needsRoom={!hasServerFiles && (isChosen || methodOf(step, ensemble) !== null)}>
       <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
         {hasServerFiles ? <ServerRecovery ensemble={ensemble} /> : <Recovery ensemble={ensemble} />}
       </Suspense>
