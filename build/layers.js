@@ -344,6 +344,7 @@ export const layers = [
       ...consoleTypes,
       'cluster/drills/answers',
       'cluster/drills/course',
+      'cluster/drills/report/story-lanes.ts',
       'cluster/engine/fault-injection/catalogue.ts',
       'cluster/features/production/outage/diagnosis/report',
       'cluster/features/practice/lab',

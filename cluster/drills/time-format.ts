@@ -7,7 +7,13 @@ export function formatOffset(ms: number): DisplayText {
   const sign = ms < 0 ? '−' : '+';
   const seconds = Math.abs(ms) / 1_000;
   if (seconds < 99.95) return baseMessages.seconds({ seconds: `${sign}${seconds.toFixed(1)}` });
-  return `${sign}${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
+  return formatMinutes(ms);
+}
+
+/** An offset as on the axis of a timeline: `+1:31`. */
+export function formatMinutes(ms: number): string {
+  const seconds = Math.floor(Math.abs(ms) / 1_000);
+  return `${ms < 0 ? '−' : '+'}${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
 /** `2026-12-17 14:39 UTC`. */

@@ -45,6 +45,7 @@ import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
 import { membershipPlan } from './messages/membership-plan.zh.ts';
+import { mistake } from './messages/mistake.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { nextStart } from './messages/next-start.zh.ts';
 import { nextStep } from './messages/next-step.zh.ts';
@@ -154,6 +155,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   replica,
   report,
   endState,
+  mistake,
   server,
   serverFiles,
   settings,

@@ -228,10 +228,8 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await switchLanguage('zh');
     await expectDrillScreenToFit('告警与用户反馈', '交接说明', '诊断');
     await switchLanguage('en');
-    await page
-      .getByRole('navigation', { name: 'Evidence' })
-      .getByRole('link', { name: 'Process logs' })
-      .click();
+    await page.getByRole('button', { name: 'Evidence' }).click();
+    await page.getByRole('menuitem', { name: 'Process logs' }).click();
     await page.getByRole('searchbox', { name: 'Search logs' }).fill('Exiting');
     await page.getByText(new RegExp(`checksum mismatch.*members/${id}/data`)).waitFor();
     await diagnose([id], 'Corrupt log');

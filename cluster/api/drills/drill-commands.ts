@@ -213,6 +213,8 @@ export const drillCommands = {
       isProvisional: z.literal(true).optional(),
       /** The report includes commands that the operator typed. */
       hasCommands: z.boolean().optional(),
+      /** The run has failed or was unsafe, so the drill is worth repeating. */
+      hasFailed: z.boolean().optional(),
       /** The options that reproduce the run; null for a stored report of another version. */
       order: z
         .object({

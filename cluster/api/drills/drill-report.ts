@@ -22,7 +22,7 @@ import {
 
 /** Scores of different formulas are not comparable. Stored runs without this field used version 1. */
 const formula = z.number().default(1);
-export const currentFormula = 6;
+export const currentFormula = 7;
 
 /** Runs and campaigns that were stored without this field used Raft. */
 export const storedEngine = engineName.optional();
@@ -147,6 +147,9 @@ const endState = z.object({
     z.object({
       kind: z.enum(['znodes', 'restart', 'membership', 'settings', 'service', 'cause']),
       what: localText,
+      /** The members, or the first znode, that it concerns. Absent before formula 7. */
+      members: z.array(member).optional(),
+      path: z.string().optional(),
     }),
   ),
   /** What could not be checked. It is neither harm nor evidence that there is none. */
@@ -161,6 +164,29 @@ const endState = z.object({
   differences: z.array(localText).optional(),
 });
 export type EndState = z.infer<typeof endState>;
+
+/** The decisive step of an outcome that has failed. Its times are relative to the injection. */
+const mistake = z.object({
+  outcome: z.enum(['nothingWasLost', 'serviceIsBack', 'survivesRestart']),
+  sentence: localText,
+  /** Null if the evidence does not single out a step. */
+  advice: localText.nullable(),
+  /** The time of that action. Null if a step was left out, or if the evidence does not single one out. */
+  atMs: z.number().nullable(),
+  /** The times of the actions among which the evidence does not decide. */
+  candidatesAtMs: z.array(z.number()),
+});
+export type Mistake = z.infer<typeof mistake>;
+
+/** Where the avoidably lost writes were during the run. */
+const writesAtRisk = z.object({
+  count: z.number(),
+  /** Each lasts until the next. `isBypassed`: a quorum served clients without them. */
+  locations: z.array(z.object({ atMs: z.number(), holders: z.array(member), isBypassed: z.boolean() })),
+  /** A copy that had them at the end. A path in the ensemble's folder is relative to it. */
+  copy: z.string().nullable(),
+});
+export type WritesAtRisk = z.infer<typeof writesAtRisk>;
 
 const typedCommand = z.object({ atMs: z.number(), member: member.nullable(), text: z.string() });
 export type TypedCommand = z.infer<typeof typedCommand>;
@@ -205,6 +231,9 @@ export const drillReport = z.object({
   result: z.enum(['passed', 'failed', 'aborted']),
   /** Why the run did not pass. */
   problems: z.array(localText),
+  /** The gravest comes first. Absent before formula 7. */
+  mistakes: z.array(mistake).optional(),
+  writesAtRisk: writesAtRisk.optional(),
   /** Without a recovery: the success conditions that were not met at the end, and the first health findings. */
   unmet: z.object({ conditions: z.array(localText), findings: z.array(localText) }).optional(),
   moments: drillMilestones,
@@ -241,6 +270,8 @@ export const drillReport = z.object({
   /** The text of the revealed hints. */
   hints: z.array(localText).default([]),
   actions: z.array(operatorAction),
+  /** The operator's checks and copies in the console, which are not scored. Absent before formula 7. */
+  checks: z.array(z.object({ atMs: z.number(), text: localText })).optional(),
   /** What the operator typed in the drill's terminal, or with a null member at the CLI's prompt. Absent before formula 6. */
   commands: z.array(typedCommand).optional(),
   /** Present if the operator made the decision of a guided drill. */

@@ -42,7 +42,12 @@ export const unsafeKind = z.enum([
 ]);
 export type UnsafeKind = z.infer<typeof unsafeKind>;
 
-export const unsafeAction = z.object({ kind: unsafeKind, weight: z.number(), why: localText });
+/** `decisiveStep` is no rule of a drill: the debrief finds it from the outcome of the run. */
+export const unsafeAction = z.object({
+  kind: z.enum([...unsafeKind.options, 'decisiveStep']),
+  weight: z.number(),
+  why: localText,
+});
 export type UnsafeAction = z.infer<typeof unsafeAction>;
 
 /** A scored command. Commands that only inspect the ensemble are not recorded. */

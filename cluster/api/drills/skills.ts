@@ -155,7 +155,8 @@ function reachedLevel(runs: readonly PastRun[], drills: readonly Drill[]): numbe
 }
 
 function medianDiagnosisMs(runs: readonly PastRun[]): number | null {
-  const times = runs.flatMap(({ locateMs }) => locateMs ?? []).sort((a, b) => a - b);
+  // The answer of a guided drill declares the incident too, so it takes no time.
+  const times = runs.flatMap(({ locateMs }) => locateMs || []).sort((a, b) => a - b);
   const lower = times[Math.ceil(times.length / 2) - 1];
   const upper = times[Math.floor(times.length / 2)];
   return lower === undefined || upper === undefined ? null : (lower + upper) / 2;

@@ -8,7 +8,13 @@ import { labelsIn } from '#drills/report/labels.ts';
 import { evidenceRows, zookeeperParagraphs } from '#drills/report/lessons.ts';
 import { runbookPagesFor } from '#drills/report/runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from '#drills/report/score-rows.ts';
-import { incidentTakeaways, type Takeaway, takeawaysOf, verdictLines } from '#drills/report/takeaways.ts';
+import {
+  incidentTakeaways,
+  mistakeTakeaways,
+  type Takeaway,
+  takeawaysOf,
+  verdictLines,
+} from '#drills/report/takeaways.ts';
 import { repeatCommand } from '#drills/run/repeat.ts';
 import { table } from '../shared/table.ts';
 import { displayWidth, textWidth, wrap } from '../shared/wrap.ts';
@@ -39,6 +45,7 @@ export function debriefSummary(report: DrillReport, earlier: readonly PastRun[],
   ];
   return paragraphs([
     [textIn(report.drill.title, language), runSubtitle(report, labels)],
+    hangingLines(mistakeTakeaways(report, { language, labels }).flatMap(takeawayLines)),
     hangingLines(
       verdictLines(report, earlier, { language, labels }).map(({ title, lead, detail }) => [
         title,

@@ -16,6 +16,8 @@ interface Advice {
 }
 
 export function adviceFor(report: DrillReport, context: RenderContext): Advice {
+  const advice = report.mistakes?.find((mistake) => mistake.advice !== null)?.advice;
+  if (advice != null) return { lead: textIn(advice, context.language), detail: safeRepair(report, context) };
   return report.result === 'passed' ? afterPass(report, context) : afterFailure(report, context);
 }
 
@@ -24,12 +26,23 @@ export function otherProblems({ result, problems, injectedAtMs }: DrillReport): 
   return result === 'failed' && injectedAtMs !== null ? [] : problems;
 }
 
+function safeRepair(
+  {
+    drill: {
+      accepted: [solution],
+    },
+  }: DrillReport,
+  { language, labels }: RenderContext,
+): string {
+  return solution === undefined ? '' : labels.safeRepair({ solution: textIn(solution, language).trim() });
+}
+
+/** For a run without a decisive step, and for a report from before the analysis of mistakes. */
 function afterFailure(report: DrillReport, context: RenderContext): Advice {
-  const { actions, loss, moments, drill, problems, autopilot } = report;
+  const { actions, loss, moments, problems, autopilot } = report;
   const { language, labels } = context;
   const translate = (text: LocalText = '') => textIn(text, language).trim();
-  const [accepted] = drill.accepted;
-  const solution = accepted === undefined ? '' : labels.safeRepair({ solution: translate(accepted) });
+  const solution = safeRepair(report, context);
   const withSolution = (lead: string, reason = '') => ({ lead, detail: `${reason} ${solution}`.trim() });
 
   const unsafe = actions.find((action) => action.unsafe.length > 0);

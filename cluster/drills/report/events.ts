@@ -9,6 +9,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { asSentence, concatText } from '#i18n/message.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
+import { fieldOf } from '../actions/action-context.ts';
 import { composeBilingual, withTextsOn } from '../localize.ts';
 
 /** `well` marks restored service or full recovery. */
@@ -71,7 +72,21 @@ function causesOf({ atMs: actedAtMs, members }: OperatorAction, commands: DrillR
   );
 }
 
-function commandEvents({ commands = [], actions }: DrillReport): readonly ReportEvent[] {
+/** The command that caused the action at this time. A client's request has no member, so any shell can have sent it. */
+export function typedFor(atMs: number, { actions, commands = [] }: DrillReport): string | undefined {
+  const action = actions.find((it) => it.atMs === atMs);
+  if (action === undefined) return undefined;
+  const path = String(fieldOf(action.input, 'path'));
+  const namesPath = (text: string) =>
+    text.split(/\s+/).some((word) => word.startsWith('/') && path.startsWith(word));
+  const request = commands.findLast(
+    (it) => it.atMs <= atMs && atMs - it.atMs < effectDelayMaxMs && namesPath(it.text),
+  );
+  return (causesOf(action, commands)[0] ?? request)?.text;
+}
+
+export function commandEvents(report: DrillReport): readonly ReportEvent[] {
+  const { commands = [], actions } = report;
   const causes = actions.flatMap((action) => causesOf(action, commands));
   return commands.map((command) => {
     const { atMs, member, text: typed } = command;
@@ -79,7 +94,7 @@ function commandEvents({ commands = [], actions }: DrillReport): readonly Report
     return {
       atMs,
       kind: 'command',
-      text: bilingual(text),
+      text: withTextsOn(engineOf(report), bilingual(text)),
       typed,
       member,
       hasEffect: causes.includes(command),

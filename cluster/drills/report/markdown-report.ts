@@ -21,7 +21,7 @@ import { evidenceRows, zookeeperParagraphs } from './lessons.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
 import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from './score-rows.ts';
-import { takeawaysOf, verdictLines } from './takeaways.ts';
+import { mistakeTakeaways, takeawaysOf, verdictLines } from './takeaways.ts';
 
 const lostShownMax = 20;
 
@@ -45,6 +45,9 @@ export function renderMarkdownReport(
   const blocks = [
     `# ${escapeMarkdown(drill.id)} ${translate(drill.title)}`,
     `${escapeMarkdown(runSubtitle(report, labels))} · ${formatUtcDate(report.startedAtMs)}`,
+    ...mistakeTakeaways(report, { language, labels }).map(
+      ({ lead, excerpt }) => `**${escapeMarkdown(lead)}**${excerpt === null ? '' : ` ${codeSpan(excerpt)}`}`,
+    ),
     report.commands?.length ? labels.includesCommands : '',
     markdownList(
       verdictLines(report, earlier, { language, labels }).map(({ title, lead, detail }) =>

@@ -17,6 +17,7 @@ import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, type ScoreRow, scoreRows } from './score-rows.ts';
 import {
   incidentTakeaways,
+  mistakeTakeaways,
   type Takeaway,
   takeawaysOf,
   type VerdictLine,
@@ -43,7 +44,7 @@ export function reportHeader(report: DrillReport, earlier: readonly PastRun[], c
   const headline = headlineOf(report);
   const state = html`<div class="state">${resultIcons[headline]}${context.labels[headline]}</div>`;
   return html`${titleLines(report, { headline, state }, context)}
-${verdictList(verdictLines(report, earlier, context))}${timelineChart(report, context)}${takeawayList(takeawaysOf(report, context), report, context)}`;
+${mistakeList(mistakeTakeaways(report, context))}${verdictList(verdictLines(report, earlier, context))}${timelineChart(report, context)}${takeawayList(takeawaysOf(report, context), report, context)}`;
 }
 
 export interface Progress {
@@ -83,10 +84,20 @@ ${state}</div>
 <p class="facts">${runSubtitle(report, labels)} · ${formatUtcDate(report.startedAtMs)}</p>`;
 }
 
+function mistakeList(mistakes: readonly Takeaway[]): readonly Html[] {
+  return mistakes.map(
+    ({ lead, excerpt }) =>
+      html`<p class="mistake"><b>${withCode(lead)}</b>${excerpt === null ? '' : html` <code class="typed">${excerpt}</code>`}</p>`,
+  );
+}
+
+/** A line must not end between a number and its unit. */
+const keepUnits = (text: string) => text.replace(/(?<=\d) (?=(?:ms|s|min|h)\b)/g, '\u00a0');
+
 function verdictList(lines: readonly VerdictLine[]): Html {
   const items = lines.map(
     ({ title, answer, lead, detail }) =>
-      html`<div class="${answer}"><dt>${title}</dt><dd class="state">${verdictIcons[answer]}${lead}</dd><dd>${withCode(detail)}</dd></div>`,
+      html`<div class="${answer}"><dt>${title}</dt><dd class="state">${verdictIcons[answer]}${lead}</dd><dd>${withCode(keepUnits(detail))}</dd></div>`,
   );
   return items.length === 0 ? html`` : html`<dl class="verdicts">${items}</dl>`;
 }

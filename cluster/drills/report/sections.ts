@@ -9,7 +9,7 @@ import { joinText } from '#i18n/message.ts';
 import { localize } from '../localize.ts';
 import { repeatCommand } from '../run/repeat.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
-import { reportEvents } from './events.ts';
+import { commandEvents, reportEvents } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { bulletList, cell, listItems, numberHeading, row, section } from './markup.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
@@ -33,9 +33,10 @@ export function eventList(report: DrillReport, { language, labels }: RenderConte
   return html`<ol class="story">${items}</ol>`;
 }
 
-export const actionSection: Section = ({ actions, hints, autopilotTold, drill }, { language, labels }) => {
+export const actionSection: Section = (report, { language, labels }) => {
+  const { actions, checks = [], hints, autopilotTold, drill } = report;
   const translate = (text: LocalText | DisplayText) => withCode(localize(text, language));
-  const rows = actions.map(({ atMs, text, outcome, problem, unsafe, price = 0 }) => {
+  const acted = actions.map(({ atMs, text, outcome, problem, unsafe, price = 0 }) => {
     const rejection =
       outcome === 'refused'
         ? html` <span class="tag">${labels.rejected}</span> <small>${translate(problem ?? '')}</small>`
@@ -44,15 +45,19 @@ export const actionSection: Section = ({ actions, hints, autopilotTold, drill },
     const penalties = unsafe.map(
       ({ why }) => html`<p class="unsafe-act"><b>${labels.unsafe}</b> ${translate(why)}</p>`,
     );
-    return row([
-      cell(labels.offset(atMs), 'when'),
-      cell(html`${translate(text)}${rejection}${charge}${penalties}`),
-    ]);
+    return { atMs, content: html`${translate(text)}${rejection}${charge}${penalties}` };
   });
+  const typed = commandEvents(report).map(({ atMs, text, typed: command = '' }) => ({
+    atMs,
+    content: html`<span class="quiet">${textIn(text, language)}</span> <code class="typed">${command}</code>`,
+  }));
+  const rows = [...checks.map(({ atMs, text }) => ({ atMs, content: translate(text) })), ...typed, ...acted]
+    .sort((a, b) => a.atMs - b.atMs)
+    .map(({ atMs, content }) => row([cell(labels.offset(atMs), 'when'), cell(content)]));
   const table =
-    actions.length === 0
+    rows.length === 0
       ? html`<p class="quiet">${labels.noActions}</p>`
-      : html`<table><tbody>${rows}</tbody></table>`;
+      : html`<table class="steps"><tbody>${rows}</tbody></table>`;
   const titledList = (title: string, lines: readonly (LocalText | DisplayText)[]) =>
     lines.length === 0 ? [] : [html`<h3 class="below">${title}</h3>`, bulletList(lines.map(translate))];
   const steps = listItems(drill.reference.map(translate));

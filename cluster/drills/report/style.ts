@@ -4,8 +4,10 @@ import { savedLaneStyle } from '#api/lanes/lanes-html.ts';
 const head = `
 .title{display:flex;align-items:baseline;justify-content:space-between;gap:4px 24px;flex-wrap:wrap}
 .facts{color:var(--ink-3);font-size:13px;margin-top:4px}
-.verdicts{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:10px;margin-top:14px}
-.verdicts>div{padding:8px 14px;border:1px solid var(--line);border-radius:8px}
+.mistake{margin-top:10px;padding:8px 14px;border-left:4px solid var(--bad);border-radius:4px;background:var(--bad-soft)}
+.mistake b{font-size:17px;font-weight:600}.mistake .typed{white-space:pre-wrap;overflow-wrap:anywhere}
+.verdicts{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:10px;margin-top:10px}
+.verdicts>div{padding:6px 14px;border:1px solid var(--line);border-radius:8px}
 .verdicts dt{font-weight:600}.verdicts dd+dd{font-size:13px;color:var(--ink-2);overflow-wrap:anywhere}
 .yes .state{color:var(--ok)}.no .state{color:var(--bad)}.accepted .state,.unknown .state{color:var(--warn)}
 .takeaways{margin-top:10px;padding:4px 20px;border-radius:8px;background:var(--sunken)}
@@ -53,6 +55,7 @@ const parts = `
 .score{margin-top:10px}.score td{border-bottom:0;padding-block:4px}
 .score td:first-child{white-space:nowrap;font-weight:600;width:110px}.score .number{width:1%}
 summary{margin-top:10px;font-size:14px;color:var(--ink-3);cursor:pointer}
+.steps code.typed{white-space:pre-wrap;overflow-wrap:anywhere}
 .less{font-weight:600}.lost-points{color:var(--bad);font-weight:600}
 .unsafe-act{color:var(--bad)}.unsafe-act b{font-weight:600}
 .tag{display:inline-block;font-size:12px;line-height:18px;padding:0 6px;border-radius:3px;

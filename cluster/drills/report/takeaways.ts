@@ -17,7 +17,7 @@ import { bestTimeMs, summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
 import { adviceFor } from './advice.ts';
-import { describeDiagnosis } from './events.ts';
+import { describeDiagnosis, typedFor } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { sourceLabel } from './lessons.ts';
 import { harmOfKinds, type Verdict, type Verdicts, verdictsOf } from './verdicts.ts';
@@ -85,13 +85,28 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
     ...note(title, ''),
     lead: textIn(text, language),
   });
-  return [
-    ...(report.result === 'failed'
-      ? [statement(labels.whyFailed, report.problems.map((problem) => textIn(problem, language)).join(' '))]
-      : []),
-    ...(drill.lesson === undefined || report.result === 'aborted'
+  const hasMistake = (report.mistakes ?? []).length > 0;
+  // The drill's lesson is about its foreseen mistake, so it must not look like advice about another one.
+  const lesson =
+    drill.lesson === undefined || report.result === 'aborted'
       ? []
-      : [statement(labels.lesson, drill.lesson)]),
+      : [hasMistake ? note(labels.aboutDrill, drill.lesson) : statement(labels.lesson, drill.lesson)];
+  const advice =
+    report.result === 'aborted'
+      ? []
+      : [{ title: labels.nextTime, excerpt: null, ...adviceFor(report, context) }];
+  const problems = unexplainedProblems(report).map((problem) => textIn(problem, language));
+  return [
+    ...(hasMistake ? [...whereTheDataIs(report, context), ...advice] : []),
+    ...(report.result === 'failed' && problems.length > 0
+      ? [
+          (hasMistake ? note : statement)(
+            hasMistake ? labels.alsoFailed : labels.whyFailed,
+            problems.join(' '),
+          ),
+        ]
+      : []),
+    ...(hasMistake ? [] : lesson),
     ...harmOfKinds(report, 'cause', 'membership', 'settings').map((what) =>
       statement(labels.lastingHarm, what),
     ),
@@ -106,13 +121,65 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
       title: labels.skippedPrecaution,
       lead: textIn(what, language),
       excerpt: null,
-      detail: textIn(risk, language),
+      // Its estimate would be a second number for the same loss.
+      detail: report.writesAtRisk === undefined ? textIn(risk, language) : '',
     })),
     ...incidentTakeaways(report, context),
     ...unmetConditions(report, context),
-    ...(report.result === 'aborted'
-      ? []
-      : [{ title: labels.nextTime, excerpt: null, ...adviceFor(report, context) }]),
+    ...(hasMistake ? lesson : advice),
+  ];
+}
+
+/** The decisive step of each failed outcome, with the command that was typed for it. They open the debrief. */
+export function mistakeTakeaways(
+  report: DrillReport,
+  { language, labels }: RenderContext,
+): readonly Takeaway[] {
+  const { mistakes = [] } = report;
+  // One step can decide several outcomes.
+  const distinct = mistakes.filter(
+    ({ atMs }, at) => atMs === null || mistakes.findIndex((other) => other.atMs === atMs) === at,
+  );
+  return distinct.map(({ sentence, atMs }) => ({
+    title: labels.decisiveStep,
+    lead: textIn(sentence, language),
+    excerpt: atMs === null ? null : (typedFor(atMs, report) ?? null),
+    detail: '',
+  }));
+}
+
+/** The reasons for a failure that the verdicts do not give. */
+function unexplainedProblems(report: DrillReport): readonly LocalText[] {
+  if (!report.mistakes?.length) return report.problems;
+  const given = Object.values(verdictsOf(report)).flatMap(({ reasons }) =>
+    reasons.map((it) => textIn(it, 'en')),
+  );
+  return report.problems.filter((problem) => !given.includes(textIn(problem, 'en')));
+}
+
+function whereTheDataIs(
+  { writesAtRisk, engine }: DrillReport,
+  { labels }: RenderContext,
+): readonly Takeaway[] {
+  if (writesAtRisk === undefined) return [];
+  const { copy, count, locations } = writesAtRisk;
+  const holders = locations.at(-1)?.holders ?? [];
+  const members = { members: holders.join(', '), count: holders.length };
+  const lead =
+    holders.length > 0
+      ? labels.stillOnMembers(members)
+      : copy === null
+        ? labels.inNoCopy
+        : labels.inCopy({ count });
+  const howTo = engine === 'zookeeper' ? labels.bringBackServer : labels.bringBackMember;
+  const isKept = holders.length > 0 || copy !== null;
+  return [
+    {
+      title: labels.whereTheDataIs,
+      lead,
+      excerpt: holders.length > 0 ? null : copy,
+      detail: isKept ? howTo : '',
+    },
   ];
 }
 

@@ -4,7 +4,7 @@ import { textIn } from '#api/drills/drills.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/lanes.ts';
 import { describeLanes } from '#api/lanes/describe-lanes.ts';
 import { longestOf, writeStops } from '#api/lanes/interruptions.ts';
-import type { Lane, Mark } from '#api/lanes/lane-model.ts';
+import type { Lane, Mark, Span } from '#api/lanes/lane-model.ts';
 import { lanesHtml } from '#api/lanes/lanes-html.ts';
 import { endOfStop } from '#api/lanes/story.ts';
 import { type Html, html } from '#base/html.ts';
@@ -14,6 +14,7 @@ import { toRunTime } from '../sleep.ts';
 import { reportEvents } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
+import { storyLanes } from './story-lanes.ts';
 
 /** Minimum time shown after the recovery. */
 const afterRecoveryMinMs = 8_000;
@@ -37,16 +38,26 @@ const effectMsMax = 5_000;
 export function timelineChart(report: DrillReport, context: RenderContext, range = chartRange(report)): Html {
   if (report.injectedAtMs === null) return html``;
   const { language, labels } = context;
-  const lanes = spansAfter(range.fromMs, lanesOf(report, report.injectedAtMs));
-  const described = describeLanes(lanes, {
-    engine: engineOf(report),
-    localize: (text) => localize(text, language),
-  });
+  const lanes = spansAfter(
+    range.fromMs,
+    lanesOf({ ...report, lanes: storyLanes(report, language) }, report.injectedAtMs),
+  );
+  // The ensemble's own mark of an action does not know who has acted.
+  const isOwn = ({ kind, atMs, members, by }: LaneMark) =>
+    kind === 'repair' &&
+    report.actions.some(
+      (it) =>
+        it.outcome === 'done' &&
+        (Math.abs(it.atMs - atMs) < effectMsMax || (by === 'outside' && it.members[0] === members[0])),
+    );
+  const described = describeLanes(
+    { ...lanes, marks: lanes.marks.filter((mark) => !isOwn(mark)) },
+    { engine: engineOf(report), localize: (text) => localize(text, language) },
+  );
   const own = ownMarks(report, context);
-  const isOwn = ({ kind, atMs }: Mark) =>
-    kind === 'repair' && own.some((it) => it.kind === 'action' && Math.abs(it.atMs - atMs) < effectMsMax);
-  const marks = [...described.marks.filter((mark) => !isOwn(mark)), ...own].sort((a, b) => a.atMs - b.atMs);
-  const data = { ...described, lanes: [...described.lanes, ...phaseLane(report, range, labels)], marks };
+  const marks = [...described.marks, ...own, ...lossMarks(report, labels)].sort((a, b) => a.atMs - b.atMs);
+  const added = [...lostWritesLane(report, range, labels), ...phaseLane(report, range, labels)];
+  const data = { ...described, lanes: [...described.lanes, ...added], marks };
   const stop = longestOf(writeStops(lanes));
   const steps = marks.map((mark) => ({
     ...mark,
@@ -100,9 +111,42 @@ function lanesOf({ lanes, seconds, sleeps = [] }: DrillReport, injectedAtMs: num
   return { ...range, recorded: range, writes, members: [], clients: [], marks: [], isCoarse: false };
 }
 
+function lossMarks({ writesAtRisk }: DrillReport, labels: ReportLabels): readonly Mark[] {
+  const last = writesAtRisk?.locations.findLastIndex(({ holders }) => holders.length > 0) ?? -1;
+  const gone = writesAtRisk?.locations[last + 1];
+  if (writesAtRisk === undefined || gone === undefined) return [];
+  const label = labels.leftService({ count: writesAtRisk.count });
+  return [{ kind: 'fault', atMs: gone.atMs, label, text: label }];
+}
+
+function lostWritesLane(
+  { writesAtRisk }: DrillReport,
+  range: TimeRange,
+  labels: ReportLabels,
+): readonly Lane[] {
+  if (writesAtRisk === undefined) return [];
+  const { locations, copy, count } = writesAtRisk;
+  const spans = locations.map(({ atMs, holders, isBypassed }): Span => {
+    const times = { fromMs: atMs, toMs: range.toMs };
+    const names = { members: holders.join(', '), count: holders.length };
+    if (holders.length === 0)
+      return { ...times, style: 'down', label: copy === null ? labels.onNoMember : labels.onlyInCopy };
+    const label = isBypassed ? labels.besideQuorum(names) : labels.onMembers(names);
+    return {
+      ...times,
+      style: isBypassed || holders.length === 1 ? 'warn' : 'neutral',
+      label,
+      shortLabel: names.members,
+    };
+  });
+  const changes = spans.filter(({ label }, at) => label !== spans[at - 1]?.label);
+  const merged = changes.map((span, at) => ({ ...span, toMs: changes[at + 1]?.fromMs ?? range.toMs }));
+  return [{ key: 'lost', group: 'lost', name: labels.writesLane({ count }), spans: merged }];
+}
+
 /** The operator's commands and actions. A command that has caused an action stands for it. */
 function ownMarks(report: DrillReport, { language, labels }: RenderContext): readonly Mark[] {
-  const hasFaults = report.lanes?.marks.some(({ kind }) => kind === 'fault') === true;
+  const hasFaults = storyLanes(report, language)?.marks.some(({ kind }) => kind === 'fault') === true;
   return reportEvents(report).flatMap(
     ({ kind, atMs, typed, member, hasEffect, isAction, hasCommand, ...event }): Mark[] => {
       const text = textIn(event.text, language).replaceAll('`', '');

@@ -23,10 +23,12 @@ export function verdictsOf(report: DrillReport): Verdicts {
     ...harmOfKinds(report, 'service'),
   ];
   // The workload and the check of the end state can find the same members.
-  const reasons = [...new Map(found.map((text) => [textIn(text, 'en'), text])).values()];
+  const harm = [...new Map(found.map((text) => [textIn(text, 'en'), text])).values()];
+  // The first problem of a run without a recovery says how it ended.
+  const reasons = report.moments.recoveredMs === null ? [...report.problems.slice(0, 1), ...harm] : harm;
   return {
     serviceIsBack: {
-      answer: report.moments.recoveredMs === null || reasons.length > 0 ? 'no' : 'yes',
+      answer: report.moments.recoveredMs === null || harm.length > 0 ? 'no' : 'yes',
       reasons,
     },
     nothingWasLost: withTextsOn(engine, judgeData(report)),
@@ -66,5 +68,7 @@ function judgeData(report: DrillReport): Verdict {
 function judgeRestart(report: DrillReport): Verdict {
   const reasons = harmOfKinds(report, 'restart');
   if (reasons.length > 0) return { answer: 'no', reasons };
-  return { answer: report.endState?.hasRestarted === true ? 'yes' : 'unknown', reasons: [] };
+  if (report.endState?.hasRestarted === true) return { answer: 'yes', reasons: [] };
+  const isDown = report.moments.recoveredMs === null;
+  return { answer: 'unknown', reasons: isDown ? [bilingual(reportMessages.notRestarted)] : [] };
 }

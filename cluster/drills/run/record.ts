@@ -14,8 +14,9 @@ import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '#i18n/messages/zookeeper-drills.en.ts';
 import { describeOperatorAction } from '../actions/describe-action.ts';
 import { isScoredCommand } from '../command-properties.ts';
-import { asCommand, type Check } from '../drill-steps.ts';
+import { asCommand, type Check, type ScriptStep } from '../drill-steps.ts';
 import { composeBilingual } from '../localize.ts';
+import type { SolutionStep } from '../mistakes/steps.ts';
 import type { Observation } from '../observation.ts';
 import type { MilestoneInput } from '../scoring/milestones.ts';
 import type { RunEnding, RunRecord } from '../scoring/run-record.ts';
@@ -73,6 +74,8 @@ export interface FinalData extends HostData, DebriefResult {
   readonly ending: RunEnding;
   readonly endedWallMs: number;
   readonly lanes?: RunRecord['lanes'];
+  readonly checks?: RunRecord['checks'];
+  readonly trail?: NonNullable<RunRecord['trail']>;
   /** The last observation, if any. */
   readonly observation: Observation | null;
   readonly recoverableZxid: string | null;
@@ -109,6 +112,8 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
     // Before the injection, the roles have no members.
     reference:
       observation === null || run.injection.injectedAtMs === null ? [] : describeReference(run, observation),
+    solutions:
+      observation === null || run.injection.injectedAtMs === null ? [] : solutionSteps(run, observation),
     injected: [
       ...distractionStep(run),
       ...run.injection.completed.map((step) => injectedStep(step, run, observation)),
@@ -167,21 +172,67 @@ export function describeReference(
       ];
     }
     if (!('command' in step)) return [];
-    const inspection = inspections[step.command];
-    if (inspection !== undefined) return [bilingual(inspection)];
-    if (step.command !== 'serverFile.copyAside' && !isScoredCommand(step.command)) return [];
-    return [
-      composeBilingual((translate) => {
-        // Only a run of the script has the results of its earlier steps.
-        const entries = Object.entries(step.with).map(([name, value]) => [
-          name,
-          resolveVariables(value, variables, observation) ??
-            (typeof value === 'string' ? translate(describeResult(value)) : value),
-        ]);
-        return translate(describeCommand(step.command, Object.fromEntries(entries), observation));
-      }),
-    ];
+    const isShown = isScoredCommand(step.command) || describeCheck(step.command, step.with) !== null;
+    return isShown ? [describeStep(step, variables, observation)] : [];
   });
+}
+
+type CommandStep = Extract<ReturnType<typeof asCommand>, { readonly command: string }>;
+
+function describeStep(
+  step: CommandStep,
+  variables: DrillRun['variables'],
+  observation: Observation,
+): LocalText {
+  return composeBilingual((translate) => {
+    const input = inputOf(step, { variables, observation }, (name) => translate(describeResult(name)));
+    return translate(describeCommand(step.command, input, observation));
+  });
+}
+
+/** Only a run of the script has the results of its earlier steps, so `unknown` stands in for them. */
+function inputOf(
+  step: CommandStep,
+  {
+    variables,
+    observation,
+  }: { readonly variables: DrillRun['variables']; readonly observation: Observation },
+  unknown: (variable: string) => string,
+) {
+  const entries = Object.entries(step.with).map(([name, value]) => [
+    name,
+    resolveVariables(value, variables, observation) ?? (typeof value === 'string' ? unknown(value) : value),
+  ]);
+  return Object.fromEntries(entries);
+}
+
+function solutionSteps({ plan, variables }: DrillRun, observation: Observation): readonly SolutionStep[][] {
+  const stepsOf = (script: readonly ScriptStep[]) =>
+    script.map(asCommand).flatMap((step) => {
+      if (!('command' in step)) return [];
+      const { command } = step;
+      const input = inputOf(step, { variables, observation }, (name) => name);
+      const action = describeOperatorAction(
+        { command, input, outcome: 'done', problem: null },
+        observation.ensemble,
+      );
+      return action === null
+        ? []
+        : { command, input, members: [...action.members], text: describeStep(step, variables, observation) };
+    });
+  const { reference, accepted } = plan.request.drill.operators;
+  return [
+    stepsOf(reference),
+    ...accepted.map(({ steps }) => stepsOf(steps)).filter((steps) => steps.length > 0),
+  ];
+}
+
+/** Null unless the command is a check or a copy that a reference solution would list. */
+export function describeCheck(command: string, input: unknown): LocalText | null {
+  if (command === 'serverFile.copyAside')
+    return bilingual(zookeeperDrillsMessages.copyFile(input as CommandInput<'serverFile.copyAside'>));
+  const inspection = inspections[command];
+  return inspection === undefined ? null : bilingual(inspection);
 }
 
 function describeResult(variable: string): DisplayText {
@@ -189,9 +240,6 @@ function describeResult(variable: string): DisplayText {
 }
 
 function describeCommand(command: string, input: unknown, { ensemble }: Observation): LocalText {
-  if (command === 'serverFile.copyAside')
-    return bilingual(zookeeperDrillsMessages.copyFile(input as CommandInput<'serverFile.copyAside'>));
-  return (
-    describeOperatorAction({ command, input, outcome: 'done', problem: null }, ensemble)?.text ?? command
-  );
+  const action = () => describeOperatorAction({ command, input, outcome: 'done', problem: null }, ensemble);
+  return describeCheck(command, input) ?? action()?.text ?? command;
 }

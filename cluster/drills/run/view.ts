@@ -95,6 +95,7 @@ export function runView(
 /** A drill's own explanation may name the cause, so the general one replaces it. */
 function withoutCause(action: OperatorAction): OperatorAction {
   const unsafe = action.unsafe.map((violation) => {
+    if (violation.kind === 'decisiveStep') return violation;
     const { why, revealsCause } = unsafeRules[violation.kind];
     return { ...violation, why: bilingual(revealsCause ? drillMessages.explainedInDebrief : why) };
   });

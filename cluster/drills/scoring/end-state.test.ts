@@ -33,7 +33,9 @@ it('scores lasting harm at most 70, and opens the debrief with it', () => {
     Array(2).fill('recoveredUnsafely'),
   );
   expect(verdictsOf(report).survivesRestart).toEqual({ answer: 'no', reasons: ['No log.'] });
-  expect(takeawaysIn({ endState }).at(-1)?.lead).toContain('would start again');
+  expect(takeawaysIn({ endState }).find(({ title }) => title === 'Next time')?.lead).toContain(
+    'would start again',
+  );
   expect(evaluateRun(recordWith({ endState, diagnoses: [] })).score.total).toBe(10);
 });
 
@@ -79,7 +81,7 @@ it('opens with the verdicts, the best time and the lesson, and lists the typed c
   const report = evaluateRun(recordWith({ commands, drill: { ...sampleDrill, lesson: 'Start it.' } }));
   const best = { ...summarizeDrillRun(report), run: 'r0', formula: 5, recoverMs: 4_000 };
   const earlier = [best, { ...best, run: 'unsafe', isUnsafe: true, recoverMs: 1 }];
-  const order = /service is back.*best time is 4 s.*Nothing was lost.*survives a restart.*Start it\./s;
+  const order = /service is back.*best time is 4\ss.*Nothing was lost.*survives a restart.*Start it\./s;
   const page = renderHtmlReport(report, earlier, 'en');
   for (const text of [page, renderMarkdownReport(report, earlier, 'en')]) {
     expect(text).toMatch(order);

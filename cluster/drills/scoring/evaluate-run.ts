@@ -9,6 +9,7 @@ import { reportMessages } from '#i18n/messages/report.en.ts';
 import { durationMs } from '../duration.ts';
 import { composeBilingual, withTextsOn } from '../localize.ts';
 import { votersOf } from '../members.ts';
+import { findMistakes } from '../mistakes/find-mistakes.ts';
 import { membersOfRoles } from '../roles.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { availabilityOf, avoidableDowntime } from './availability.ts';
@@ -27,11 +28,13 @@ const unassistedParFactor = 2;
 const parShareOfLimitMax = 0.8;
 const findingsMax = 3;
 
-export function evaluateRun(record: RunRecord): DrillReport {
+export function evaluateRun(played: RunRecord): DrillReport {
+  const loss = lossOf(played);
+  const { mistakes, actions, ...writes } = findMistakes(played, loss);
+  const record = { ...played, actions };
   const { drill, verdict, reportedAtMs, injectedAtMs } = record;
   const moments = computeMilestones(record);
   const relativeTimes = sinceInjection(record);
-  const loss = lossOf(record);
   const par = effectivePars(record, moments);
   const availability = availabilityOf(incidentSeconds(record, record.recoveredAtMs ?? record.endedAtMs));
   const problems = failureReasons(record, { loss, consistency: consistencyOf(verdict) });
@@ -44,6 +47,8 @@ export function evaluateRun(record: RunRecord): DrillReport {
     ...(record.assisted && { assisted: true }),
     result: isAborted ? 'aborted' : problems.length === 0 ? 'passed' : 'failed',
     problems,
+    mistakes: [...mistakes],
+    ...writes,
     ...unmetAtEnd(record),
     moments,
     ...(reportedAtMs === null || injectedAtMs === null ? {} : { reportedMs: reportedAtMs - injectedAtMs }),
@@ -57,6 +62,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveRoles(text, record)),
     blast: [...compareWithReference(record).blast],
     ...relativeTimes,
+    checks: (record.checks ?? []).map((check) => ({ ...check, atMs: check.atMs - zeroMsOf(record) })),
     commands: record.commands.map((command) => ({ ...command, atMs: command.atMs - zeroMsOf(record) })),
     ...(record.decision && {
       decision: { ...record.decision, atMs: record.decision.atMs - zeroMsOf(record) },
@@ -299,10 +305,11 @@ function failureReasons(
   return [...problems, ...unsafeProblems(actions)];
 }
 
-/** Names each unsafe action with its first reason. */
+/** Names each unsafe action with its first reason. A decisive step does not fail a run: its outcome does. */
 export function unsafeProblems(actions: RunRecord['actions']): LocalText[] {
   return actions.flatMap(({ text, unsafe }) =>
     unsafe
+      .filter(({ kind }) => kind !== 'decisiveStep')
       .slice(0, 1)
       .map(({ why }) =>
         composeBilingual((translate) =>

@@ -16,6 +16,8 @@ import type { WorkloadSecond, WorkloadVerdict } from '#api/workload/workload.ts'
 import type { DisplayText } from '#i18n/message.ts';
 import type { DigestComparison } from '../digests.ts';
 import type { Drill } from '../drill-file.ts';
+import type { TrailSample } from '../mistakes/locate-write.ts';
+import type { SolutionStep } from '../mistakes/steps.ts';
 import type { Roles } from '../observation.ts';
 
 export type RunEnding =
@@ -24,6 +26,13 @@ export type RunEnding =
   | { readonly kind: 'notRecovered'; readonly why: LocalText }
   /** Aborted by the operator or by an error. The run is not scored. */
   | { readonly kind: 'aborted'; readonly why: LocalText };
+
+/** A request that changed a znode, according to the ensemble's log. Its time is on the run clock. */
+export interface ClientChange {
+  readonly path: string;
+  readonly operation: 'delete' | 'setData' | 'setAcl';
+  readonly atMs: number;
+}
 
 /**
  * The `…AtMs` fields, `diagnoses`, `decision`, `commands`, `actions` and `injected` use the monotonic run clock, which starts at 0
@@ -74,7 +83,15 @@ export interface RunRecord {
   readonly evidence: readonly ObservedEvidence[];
   /** The steps of the reference solution. */
   readonly reference: readonly LocalText[];
+  /** The scored steps of each solution of the drill, for the members of this run. */
+  readonly solutions?: readonly (readonly SolutionStep[])[];
   readonly actions: readonly OperatorAction[];
+  readonly checks?: DrillReport['checks'];
+  readonly trail?: readonly TrailSample[];
+  /** Collected only after a loss. `copy` is the operator's copy that has the lost writes. */
+  readonly dataEvidence?:
+    | { readonly clientChanges: readonly ClientChange[]; readonly copy: string | null }
+    | undefined;
   readonly injected: readonly InjectedStep[];
   readonly skippedPrecautions: readonly SkippedPrecaution[];
   readonly relevantRemark: LocalText | null;

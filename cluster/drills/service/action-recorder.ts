@@ -1,7 +1,8 @@
 /** Records operator actions during a drill, in the console and in a shell, and rejects forbidden commands. */
 
 import { z } from 'zod';
-import type { DrillProgress, LocalText, OperatorAction } from '#api/drills/drills.ts';
+import type { DrillReport } from '#api/drills/drill-report.ts';
+import { type DrillProgress, type LocalText, type OperatorAction, textIn } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import { componentRepair } from '#api/faults/faults.ts';
@@ -15,11 +16,12 @@ import { databasePath } from '#drills/actions/file-changes.ts';
 import { Precautions } from '#drills/actions/precautions.ts';
 import { repairPrice } from '#drills/actions/repair-price.ts';
 import { ZnodeChanges } from '#drills/actions/znode-changes.ts';
-import { drillPropertiesOf } from '#drills/command-properties.ts';
+import { drillPropertiesOf, isScoredCommand } from '#drills/command-properties.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { composeBilingual } from '#drills/localize.ts';
 import { memberOf } from '#drills/members.ts';
 import type { Observation } from '#drills/observation.ts';
+import { describeCheck } from '#drills/run/record.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { drillsErrors } from '#i18n/messages/drills.en.ts';
@@ -49,6 +51,8 @@ export interface ActionRecorderOptions {
   readonly copies: OperatorCopies;
   /** A script cannot be asked where its copies are. */
   readonly canAsk: boolean;
+  /** Records the members' state. Around each action, it keeps the effects of two quick actions apart. */
+  readonly sample: () => Promise<void>;
 }
 
 /** An action on files of which Muster has found no copy. Its risks count once the operator has named none. */
@@ -61,6 +65,8 @@ interface Doubt {
 
 export class ActionRecorder implements CommandInterceptor {
   readonly precautions: Precautions;
+  /** The checks and the copies in the console, oldest first. */
+  readonly checks: NonNullable<DrillReport['checks']> = [];
   readonly #options: ActionRecorderOptions;
   readonly #actions: OperatorAction[] = [];
   readonly #znodes: ZnodeChanges;
@@ -151,12 +157,14 @@ export class ActionRecorder implements CommandInterceptor {
     // What the input of a terminal does is detected like any action in a shell.
     if (name.startsWith('terminal.')) return run();
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
+    if (isScoredCommand(name)) await this.#options.sample();
     const context = this.#options.context();
     const repair = name === released.command.componentRepair ? componentRepair.parse(input) : null;
     const price = repair === null ? 0 : repairPrice(repair, this.#options.repairPrices());
     const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.what);
     const outcome = isRuledOut ? fail(drillsErrors.repairRuledOut()) : await this.run(name, run);
     if (outcome.ok) this.#options.copies.recordCommand(name, input, outcome.value);
+    if (outcome.ok) this.#recordCheck(describeCheck(name, input));
     const foundNothing = outcome.ok && emptyRepair.safeParse(outcome.value).success;
     if (context === null || (foundNothing && !this.#options.unassisted)) return outcome;
     const action = assessAction(
@@ -171,6 +179,14 @@ export class ActionRecorder implements CommandInterceptor {
     const isCharged = price > 0 && outcome.ok && !foundNothing;
     if (action !== null) this.#record(isCharged ? { ...action, price } : action, context);
     return outcome;
+  }
+
+  /** A screen repeats its checks by itself, so each is listed once between two actions. */
+  #recordCheck(text: LocalText | null): void {
+    const sinceMs = this.#actions.at(-1)?.atMs ?? 0;
+    const isListed = (check: { atMs: number; text: LocalText }) =>
+      check.atMs >= sinceMs && textIn(check.text, 'en') === textIn(text ?? '', 'en');
+    if (text !== null && !this.checks.some(isListed)) this.checks.push({ atMs: this.#options.nowMs(), text });
   }
 
   /** The action has already happened, so its member is judged by the state at the last poll. */

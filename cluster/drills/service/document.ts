@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
-import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+import { type DrillReport, engineOf, headlineOf } from '#api/drills/drill-report.ts';
 import type { ApiError } from '#api/errors.ts';
 import { messageBytesMax } from '#api/protocol.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -36,6 +36,7 @@ export function renderStoredReport(
     : ok({
         text,
         hasCommands: Boolean(report?.commands?.length),
+        hasFailed: report !== null && ['failed', 'recoveredUnsafely'].includes(headlineOf(report)),
         order: report === null ? null : runParameters(report),
       });
 }

@@ -129,6 +129,20 @@ it('keeps the score of a stored run of formula 5, and does not claim that it sur
   );
 });
 
+it('keeps the score and the advice of a stored run of formula 6, which names no decisive step', () => {
+  mkdirSync(join(folder, 'r1'));
+  copyFileSync(
+    new URL('../testing/formula-6-report.json', import.meta.url),
+    join(folder, 'r1', 'report.json'),
+  );
+  const history = new DrillHistory(folder);
+  expect(history.runs()).toMatchObject([{ formula: 6, result: 'failed', total: 10 }]);
+  const rendered = renderStoredReport({ run: 'r1', beside: null, format: 'md', language: 'en' }, history);
+  expect(rendered.ok && rendered.value.text).toMatch(
+    /Why the run failed.*loss of 159.*most complete copy.*Failed, 10 \/ 100\*\*, scored with the earlier/s,
+  );
+});
+
 it('keeps the score of a stored run of formula 3, and shows that it skipped a precaution', () => {
   const skippedPrecautions = [{ kind: 'saveLastCopy' as const, what: 'No copy.', risk: 'A loss.' }];
   const report = evaluateRun(recordWith({ skippedPrecautions }));

@@ -106,7 +106,7 @@ export function impliedPrecautions(
     : [];
 }
 
-function lastZxidOf(directory: ScannedDirectory): string | null {
+export function lastZxidOf(directory: ScannedDirectory): string | null {
   if (directory.kind === 'server') return directory.lastZxid;
   return directory.kind === 'readable' ? (directory.state?.zxid ?? null) : null;
 }

@@ -92,6 +92,24 @@ export class OperatorCopies {
     return missing.length === 0;
   }
 
+  /** The first file with a value that a client wrote. A copy is preferred to files that were only moved aside. */
+  findValue(value: string, originals: readonly string[]): string | undefined {
+    this.addPlace(join(this.#dataFolder, 'archive'));
+    // A value ends with its number, with which a later value can begin.
+    const hasValue = (content: Buffer) => {
+      for (let at = content.indexOf(value); at !== -1; at = content.indexOf(value, at + 1))
+        if (!/\d/.test(content.toString('latin1', at + value.length, at + value.length + 1))) return true;
+      return false;
+    };
+    const isInUse = ({ path }: File) =>
+      /[/\\]members[/\\]\d+[/\\](?:log|data[/\\](?:log|snapshots))[/\\]/.test(path);
+    const isMoved = ({ path }: File) => Number(/[/\\]old-\d+[/\\]/.test(path));
+    return this.#files({ originals, madeByMs: Date.now() })
+      .filter((file) => !isInUse(file))
+      .sort((a, b) => isMoved(a) - isMoved(b))
+      .find((file) => this.#has(file, new Map([[`value ${value}`, hasValue]])).length > 0)?.path;
+  }
+
   /** An epoch file is too short to be recognized by its content. */
   hasNamedFile(name: string, query: CopyQuery): boolean {
     return this.#files(query).some(({ path }) => basename(path).startsWith(name));

@@ -17,6 +17,7 @@ import { isDown, quorumOf, votersOf } from '#drills/members.ts';
 import type { Observation } from '#drills/observation.ts';
 import { membersOfRoles } from '#drills/roles.ts';
 import type { RunEffect, RunInput } from '#drills/run/messages.ts';
+import { decisionOf } from '#drills/run/plan.ts';
 import { buildRunRecord, type DebriefResult, type HostData, partialRunRecord } from '#drills/run/record.ts';
 import { DrillRun } from '#drills/run/run.ts';
 import { runView } from '#drills/run/view.ts';
@@ -28,6 +29,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { ActionRecorder } from './action-recorder.ts';
 import { copyDatabase } from './copy-database.ts';
+import { collectDataEvidence } from './data-evidence.ts';
 import { type CheckedVerdict, debrief } from './debrief.ts';
 import { deleteLogs } from './delete-logs.ts';
 import { DrillIncidents } from './drill-incidents.ts';
@@ -36,6 +38,7 @@ import type { RunningDrillOptions } from './drill-options.ts';
 import { EndStateCheck } from './end-state/end-state-check.ts';
 import { EvidenceCollector } from './evidence-collector.ts';
 import { executeInDrill } from './execute-in-drill.ts';
+import { MemberTrail } from './member-trail.ts';
 import { impliedPrecautions, NewestDataScan } from './newest-data.ts';
 import { Observer } from './observer.ts';
 import { OperatorCopies } from './operator-copies.ts';
@@ -115,6 +118,7 @@ export class RunningDrill {
   #instance: RunningInstance | null = null;
   #observer: Observer | null = null;
   #shell: ShellActions | null = null;
+  #trail: MemberTrail | null = null;
   #endStateCheck: EndStateCheck | null = null;
   readonly #interruption = new AbortController();
   #ending: RunEnding | null = null;
@@ -152,6 +156,7 @@ export class RunningDrill {
       hasDiagnosed: () => this.#run.operator.knowsCause,
       canAsk: options.plan.request.operator === 'person',
       copies: this.#copies,
+      sample: async () => this.#trail?.sample(),
     });
   }
 
@@ -199,6 +204,7 @@ export class RunningDrill {
     const instance = this.#requireInstance();
     const shell = this.#actionRecorder.watchShell(instance.supervisor);
     this.#shell = shell;
+    this.#trail = new MemberTrail(instance.supervisor, () => this.#clock.nowMs());
     const observer = new Observer({
       drill: this.drill,
       supervisor: instance.supervisor,
@@ -334,6 +340,7 @@ export class RunningDrill {
       const observation = await observer.poll();
       this.#actionRecorder.observe(observation);
       this.#newestData.observe(observation);
+      this.#track(this.#trail?.sample());
       if (!this.#clock.isWaking()) this.dispatch({ kind: 'observed', observation });
       this.#track(this.evidence.collect(observation, createCommandInvoker(this.#directServices())));
       const spaceProblem = checkFreeSpace(this.#options.runsFolder);
@@ -344,7 +351,16 @@ export class RunningDrill {
 
   dispatch(input: RunInput): void {
     for (const effect of this.#run.step(input)) this.#applyEffect(effect);
+    if (this.#instance !== null) this.#instance.supervisor.explanations.withheldAnswer = this.#openAnswer();
     for (const listener of this.#listeners) listener();
+  }
+
+  /** The members that the question of a guided drill asks for, until it is answered. */
+  #openAnswer(): readonly number[] {
+    const { plan, operator, injection, roles } = this.#run;
+    const answer = decisionOf(plan.request)?.answer;
+    const isOpen = operator.decision === undefined && injection.injectedAtMs !== null && !this.isOver;
+    return isOpen && typeof answer === 'object' ? membersOfRoles(answer, roles) : [];
   }
 
   #applyEffect(effect: RunEffect): void {
@@ -362,6 +378,7 @@ export class RunningDrill {
       case 'injectionCompleted':
         this.#shell?.resetContents();
         this.#track(this.#scan());
+        this.#track(this.#trail?.readFilesFromNow());
         return;
       case 'debrief':
         this.#ending = effect.ending;
@@ -377,7 +394,7 @@ export class RunningDrill {
   }
 
   /** An unexpected exception aborts the run. */
-  #track(work: Promise<void>): void {
+  #track(work: Promise<void> = Promise.resolve()): void {
     const tracked = work
       .catch((defect: unknown) => {
         this.#options.instanceContext.onDefect(defect);
@@ -453,13 +470,23 @@ export class RunningDrill {
             },
             onDefect: this.#options.instanceContext.onDefect,
           });
-    return this.#record({ ending, ...result }, observation);
+    const record = this.#record({ ending, ...result }, observation);
+    const { dataFolder } = this.#folder;
+    const send = createCommandInvoker(sources);
+    return {
+      ...record,
+      dataEvidence: await collectDataEvidence(record, { send, copies: this.#copies, dataFolder }),
+    };
   }
 
+  /** The replay shows them with the account that the operator saw last. */
   #readLanes(): DrillReport['lanes'] {
+    if (this.#instance === null) return undefined;
+    const { explanations } = this.#instance.supervisor;
     const range = { failure: null, fromMs: this.#startedWallMs, toMs: null, clients: 2 };
-    const read = this.#instance?.supervisor.explanations.readAllLanes(range);
-    return read?.ok ? read.value : undefined;
+    explanations.withheldAnswer = [];
+    const [all, visible] = [explanations.readAllLanes(range), explanations.readLanes(range)];
+    return all.ok ? { ...all.value, observed: visible.ok ? visible.value.observed : undefined } : undefined;
   }
 
   #record(
@@ -471,6 +498,8 @@ export class RunningDrill {
       ...result,
       observation,
       lanes: this.#lanes,
+      checks: this.#actionRecorder.checks,
+      trail: this.#trail?.samples ?? [],
       recoverableZxid: this.#recoverableZxid,
       endedWallMs: Date.now(),
       measured: this.#options.measured,

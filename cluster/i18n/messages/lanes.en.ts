@@ -78,6 +78,8 @@ export const laneMessages = defineMessages('lanes', {
   stoppedReporting: '{who} stopped reporting',
   becameUnreachable: '{who} became unreachable',
   cameBack: '{who} came back',
+  answerWithheld:
+    'A part of the ensemble has failed. The account names it once you have answered the question.',
   stopWithoutCause: 'Writes stopped, and no member was seen to fail.',
   leaderChanged: 'The leader changed, and no member was seen to fail.',
   leftQuorum: '{who} left the quorum',

@@ -79,6 +79,7 @@ export const lanes: Translation<typeof laneMessages> = {
   stoppedReporting: '{who}停止报告状态',
   becameUnreachable: '{who}变得无法访问',
   cameBack: '{who}已恢复运行',
+  answerWithheld: '集群的一部分出现故障。回答问题后，这里会指出是哪些成员。',
   stopWithoutCause: '写入中断，但未观测到成员故障。',
   leaderChanged: '领导者已更换，但未观测到成员故障。',
   leftQuorum: '{who}脱离了多数派',

@@ -308,5 +308,29 @@ export const reportMessages = defineMessages('report', {
   typedAtPrompt: 'Typed at the prompt:',
   includesCommands: "This report includes the commands that were typed in the drill's terminal.",
   commandOnMember: '{command} (member {member})',
+  decisiveStep: 'Decisive step',
+  alsoFailed: 'Also',
+  aboutDrill: 'About this drill',
+  notRestarted: 'Muster restarts only an ensemble that has recovered.',
+  whereTheDataIs: 'Where the data is',
+  stillOnMembers: {
+    one: 'Member {members} still had the lost writes when the run ended.',
+    other: 'Members {members} still had the lost writes when the run ended.',
+  },
+  inCopy: {
+    one: 'This copy still had the lost write when the run ended:',
+    other: 'This copy still had the {count} lost writes when the run ended:',
+  },
+  inNoCopy: 'Muster found no copy that had the lost writes.',
+  bringBackServer:
+    'To bring them back, stop and copy every member. Put those files into `data/version-2` of one member, clear the others, and start that one first. `muster recover --from` lists the later writes that you must then repeat.',
+  bringBackMember:
+    'To bring them back, take a backup and stop every member. With those files in the data directory of their member, force a recovery from it.',
+  writesLane: { one: '{count} lost write', other: '{count} lost writes' },
+  onMembers: { one: 'Only on member {members}', other: 'On members {members}' },
+  besideQuorum: { one: 'On member {members}, not in service', other: 'On members {members}, not in service' },
+  onlyInCopy: 'Only in a copy',
+  onNoMember: 'On no member',
+  leftService: { one: 'The write is on no member', other: '{count} writes are on no member' },
   writesResumedAfter: 'Writes resumed after this event: {event}',
 });

@@ -262,5 +262,23 @@ export const report: Translation<typeof reportMessages> = {
   typedAtPrompt: '在提示符下输入：',
   includesCommands: '本报告包含在演练终端中输入的命令。',
   commandOnMember: '{command}（成员 {member}）',
+  decisiveStep: '决定性的一步',
+  alsoFailed: '此外',
+  aboutDrill: '关于本演练',
+  notRestarted: 'Muster 只重启已恢复的集群。',
+  whereTheDataIs: '数据在哪里',
+  stillOnMembers: '演练结束时，成员 {members} 仍然拥有丢失的写入。',
+  inCopy: '演练结束时，这个副本仍然含有丢失的 {count} 次写入：',
+  inNoCopy: 'Muster 没有找到含有丢失写入的副本。',
+  bringBackServer:
+    '要找回它们，请停止并复制每个成员。把这些文件放入一个成员的 `data/version-2`，清空其他成员，并先启动这个成员。`muster recover --from` 会列出随后需要重做的较新写入。',
+  bringBackMember:
+    '要找回它们，请先备份并停止每个成员。把这些文件放在所属成员的数据目录中，再从该成员强制恢复。',
+  writesLane: '丢失的 {count} 次写入',
+  onMembers: '在成员 {members} 上',
+  besideQuorum: '在成员 {members} 上，不在服务中',
+  onlyInCopy: '只在副本中',
+  onNoMember: '不在任何成员上',
+  leftService: '{count} 次写入已不在任何成员上',
   writesResumedAfter: '写入在此事件之后恢复：{event}',
 };

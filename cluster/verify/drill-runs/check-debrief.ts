@@ -50,7 +50,7 @@ export function findDebriefProblems(drill: Drill, report: DrillReport): readonly
 
 export function findScoreProblems(
   { kind, drill }: { readonly kind: string; readonly drill: Drill },
-  { score, skippedPrecautions = [], endState }: DrillReport,
+  { score, skippedPrecautions = [], endState, mistakes = [] }: DrillReport,
 ): readonly string[] {
   if (kind === 'wrong') return [];
   const skipped = skippedPrecautions
@@ -65,6 +65,7 @@ export function findScoreProblems(
     reasons.some((reason) => reason.kind === 'elections' || reason.kind === 'expiredSessions'),
   );
   return [
+    ...mistakes.map(({ sentence }) => `A safe repair was blamed: ${textIn(sentence, 'en')}`),
     ...(endState?.harm ?? []).map(({ what }) => `Lasting harm: ${textIn(what, 'en')}`),
     ...(endState?.unknown ?? []).map((text) => `Not checked: ${textIn(text, 'en')}`),
     ...(endState?.needlessChanges ?? []).map((text) => `Needless change: ${textIn(text, 'en')}`),

@@ -7,6 +7,7 @@ import { durationMs } from '#drills/duration.ts';
 import { variantsOf } from '#drills/variation.ts';
 import { usesCommand } from './generated/copying-run.ts';
 import { withBystanderZnodes } from './generated/generated-run.ts';
+import { isScored } from './generated/mistaken-run.ts';
 
 /**
  * `slow` delays the reference solution. `varied` runs it in a surprise, once per variant and with the most members.
@@ -16,6 +17,7 @@ import { withBystanderZnodes } from './generated/generated-run.ts';
  * `generated` inserts one seeded action into the reference solution. On ZooKeeper, `shell` inserts an edit of the
  * configuration or a command of zkCli.sh, and `copying` makes the solution's copies with `cp`, `mv` or `tar`.
  * `course` solves a ZooKeeper drill of the course with only the commands and rules of its lessons.
+ * `mistaken` changes one step of the reference solution, which the debrief must name.
  */
 export const jobKinds = [
   'reference',
@@ -33,6 +35,7 @@ export const jobKinds = [
   'shell',
   'copying',
   'course',
+  'mistaken',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 
@@ -58,7 +61,7 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
   const { variation } = drill;
   if (kind === 'slow') return [withDelayedReference(drill)];
   if (kind === 'careful') return [atHumanSpeed(drill)];
-  if (kind === 'generated' || kind === 'shell') return [withBystanderZnodes(drill)];
+  if (kind === 'generated' || kind === 'shell' || kind === 'mistaken') return [withBystanderZnodes(drill)];
   if (variation === undefined) return kind === 'varied' ? [] : [drill];
   const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying', 'course'].includes(
     kind,
@@ -97,6 +100,8 @@ function operatorsOf(drill: Drill, kind: JobKind): readonly string[] {
     case 'wiping':
     case 'generated':
       return ['person'];
+    case 'mistaken':
+      return operators.reference.some(isScored) ? ['person'] : [];
     case 'copying':
       return usesCommand(drill, 'serverFile.copyAside') ? ['person'] : [];
     case 'course':

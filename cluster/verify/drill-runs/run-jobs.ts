@@ -11,6 +11,7 @@ import { findDebriefProblems, findScoreProblems } from './check-debrief.ts';
 import { playCourseRun } from './course/course-run.ts';
 import { playCopyingRun } from './generated/copying-run.ts';
 import { playGeneratedRun, playShellRun } from './generated/generated-run.ts';
+import { playMistakenRun } from './generated/mistaken-run.ts';
 import { checkIdleRun } from './idle-run.ts';
 import { playIncidentRun } from './incident-run.ts';
 import type { Job } from './jobs.ts';
@@ -49,6 +50,7 @@ const players: Partial<Record<Job['kind'], typeof playGeneratedRun>> = {
   shell: playShellRun,
   copying: playCopyingRun,
   course: playCourseRun,
+  mistaken: playMistakenRun,
 };
 
 /** Starts jobs in list order and returns results in completion order. */

@@ -54,7 +54,8 @@ export const en = {
 
   'drillPanel.cannotPass': 'This run can no longer be passed.',
   'drillPanel.cannotPassHelp': 'Continue for practice, or give up to see the debrief.',
-  'drillPanel.diagnosisMissing': 'The ensemble has recovered. Submit the correct diagnosis to pass.',
+  'drillPanel.diagnosisMissing':
+    'The ensemble has recovered. Submit the correct diagnosis to finish the drill.',
   'drillPanel.timeLeft': '{time} left',
   'phase.preparing.help': 'Creating the drill ensemble and starting the workload. The timer has not started.',
   'phase.steady.help': 'Verifying that the ensemble is healthy. The timer starts next.',
@@ -94,6 +95,7 @@ export const en = {
   'task.noRequest': 'The request has not arrived yet.',
   'task.unfinished': 'The work is not finished yet.',
 
+  'lanes.account': 'Account',
   'evidence.title': 'Evidence',
   'evidence.files': 'Files',
 
@@ -110,7 +112,7 @@ export const en = {
   'task.restore': 'Restore full health without losing acknowledged writes.',
   'causes.symptom': 'That would be a symptom, not a cause.',
   'decision.title': 'Your decision',
-  'decision.missing': 'The ensemble has recovered. Answer the question to pass.',
+  'decision.missing': 'The ensemble has recovered. Answer the question to finish the drill.',
   'course.drill': 'Drill: {title}',
   'course.conditions': 'Conditions and exceptions:',
   'course.shortcut': 'The shortcut with Muster:',

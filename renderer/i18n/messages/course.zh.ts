@@ -56,7 +56,7 @@ export const zh = {
 
   'drillPanel.cannotPass': '本次演练已无法通过。',
   'drillPanel.cannotPassHelp': '您可以继续练习，或放弃并查看复盘。',
-  'drillPanel.diagnosisMissing': '集群已恢复。提交正确的诊断才能通过。',
+  'drillPanel.diagnosisMissing': '集群已恢复。提交正确的诊断以结束演练。',
   'drillPanel.timeLeft': '剩余 {time}',
   'phase.preparing.help': '正在创建演练集群并启动工作负载。计时尚未开始。',
   'phase.steady.help': '正在确认集群健康，随后开始计时。',
@@ -95,6 +95,7 @@ export const zh = {
   'task.noRequest': '尚未收到请求。',
   'task.unfinished': '工作尚未完成。',
 
+  'lanes.account': '经过',
   'evidence.title': '证据',
   'evidence.files': '文件',
 
@@ -111,7 +112,7 @@ export const zh = {
   'task.restore': '在不丢失已确认写入的前提下恢复完全健康。',
   'causes.symptom': '这是症状，而不是原因。',
   'decision.title': '您的判断',
-  'decision.missing': '集群已恢复。回答问题即可通过。',
+  'decision.missing': '集群已恢复。回答问题以结束演练。',
   'course.drill': '演练：{title}',
   'course.conditions': '前提与例外：',
   'course.shortcut': '使用 Muster 的快捷方式：',

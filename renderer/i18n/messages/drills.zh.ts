@@ -96,6 +96,7 @@ export const zh = {
   'drillReport.missing': '无法加载 {run} 的报告。',
   'drillReport.legacy': '这份报告由较早版本的 Muster 生成，按当时的样子显示。',
   'drillReport.compare': '对比…',
+  'drillReport.retry': '再试一次',
   'drillReport.rerun': '以相同种子重来',
   'drillReport.print': '打印或存为 PDF',
   'drillReport.printOnly': '打印',

@@ -10,6 +10,7 @@ export const en = {
   'replay.playPause': 'Play or pause the replay',
   'replay.speed': 'Speed',
   'replay.title': 'Replay',
+  'replay.accountNote': 'The account describes the whole run. The ring shows the selected moment.',
   'replay.drillTitle': 'Drill recording',
   'replay.beforeFault': 'before the fault',
   'replay.sinceFault': '{span} after the fault',

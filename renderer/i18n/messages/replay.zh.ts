@@ -13,6 +13,7 @@ export const zh = {
   'replay.playPause': '播放或暂停回放',
   'replay.speed': '速度',
   'replay.title': '回放',
+  'replay.accountNote': '这里描述整个演练的经过，环形图显示所选的时刻。',
   'replay.drillTitle': '演练录像',
   'replay.beforeFault': '故障注入之前',
   'replay.sinceFault': '故障后 {span}',

@@ -22,7 +22,8 @@ interface FinishedRun {
   readonly unassisted: boolean;
 }
 
-export function ContinueButtons(finished: FinishedRun) {
+/** After a failure, they leave the emphasis to the button that repeats the drill. */
+export function ContinueButtons({ isPrimary, ...finished }: FinishedRun & { readonly isPrimary: boolean }) {
   const { engine, unassisted } = finished;
   const t = useTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
@@ -43,9 +44,9 @@ export function ContinueButtons(finished: FinishedRun) {
       >
         {t(isStarting ? 'start.creating' : 'drillReport.surprise')}
       </Button>
-      {step !== undefined && <NextStepButton step={step} />}
+      {step !== undefined && <NextStepButton step={step} isPrimary={isPrimary} />}
       {next !== null && (
-        <Button tone="primary" onClick={() => navigate(recommendationRoute(next))}>
+        <Button {...(isPrimary && { tone: 'primary' })} onClick={() => navigate(recommendationRoute(next))}>
           {t('drillReport.next', { drill: next.drill })}
           <ArrowRight size="0.875rem" aria-hidden />
         </Button>

@@ -1,20 +1,28 @@
-/** Replay of a finished drill, with markers for the fault, symptoms and operator actions. */
-import { useEffect, useMemo } from 'react';
-import { engineOf } from '#api/drills/drill-report.ts';
+/** The Overview of a finished drill, at any moment of its recording. */
+import { type ReactNode, useEffect, useMemo } from 'react';
+import type { Lanes } from '#api/history/lanes.ts';
 import { describeLanes } from '#api/lanes/describe-lanes.ts';
-import type { LaneData } from '#api/lanes/lane-model.ts';
-import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import type { LaneData, Mark } from '#api/lanes/lane-model.ts';
+import { storyLanes } from '#drills/report/story-lanes.ts';
+import {
+  useEngineTranslate,
+  useLanguage,
+  useLocalize,
+  useTranslate,
+} from '#renderer/i18n/language-context.tsx';
 import type { TimeRange } from '#renderer/ui/chart-model.ts';
 import { LaneChart } from '#renderer/ui/lanes/lane-chart.tsx';
+import { ObservedAccount } from '../account/observed-account.tsx';
 import { useQuery } from '../commands/use-query.ts';
 import { useOperations } from '../context/operations-context.tsx';
 import { EnsembleDashboard } from '../overview/ensemble-dashboard.tsx';
-import { LazyWorkloadPanel } from '../overview/lazy-workload.tsx';
+import { LazyWorkload } from '../overview/lazy-workload.tsx';
 import { MemberTable } from '../overview/member-table.tsx';
+import { OverviewTabs } from '../overview/overview-tabs.tsx';
 import { reportMarkKinds } from '../replay/marks.ts';
 import { PlaybackControls } from '../replay/playback-controls.tsx';
 import { ReplayBanner } from '../replay/replay-banner.tsx';
-import { ReplayView } from '../replay/replay-view.tsx';
+import { ReplayState, ReplayView } from '../replay/replay-view.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
@@ -25,7 +33,6 @@ import { useLocalText } from '../text/use-local-text.ts';
 const paddingMs = 5_000;
 
 export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; readonly atMs: number }) {
-  const t = useTranslate();
   const { navigate, replace } = useOperations();
   const { duration } = useFormats();
   const route = { screen: 'drills', drill: null, run } as const;
@@ -34,6 +41,10 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
     onMove: (positionMs, isNew) =>
       (isNew ? navigate : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
+  const t = useEngineTranslate(replay.last?.ensemble.view?.engine ?? 'raft');
+  const report = useQuery('drill.report', { run }).query.last?.value;
+  const language = useLanguage() === 'zh' ? 'zh' : 'en';
+  const lanes = useMemo(() => report && storyLanes(report, language), [report, language]);
   const steps = useFormattedSteps(replay);
   const { outline, atMs, shownAtMs, seek } = replay;
   const { fromMs, toMs } = playableRange(replay);
@@ -47,40 +58,71 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
   const displayMs = shownAtMs ?? atMs ?? 0;
   const faultMs = outline?.story.find(({ kind }) => kind === 'fault')?.atMs ?? null;
   const sinceMs = faultMs === null ? -1 : displayMs - faultMs;
+  const marks = useStoryMarks(replay);
+  if (outline === null)
+    return (
+      <ReplayView replay={replay} hasLiveState={false}>
+        {null}
+      </ReplayView>
+    );
+  const tableOf = (content: ReactNode) => (
+    <ReplayState replay={replay}>
+      <div className="flex min-h-0 flex-col overflow-y-auto *:shrink-0">
+        {replay.last !== null && content}
+      </div>
+    </ReplayState>
+  );
+  const fitted = { id: null, lanes, lastKnown: lanes, originMs: faultMs, error: null };
   return (
     <div className="@container flex grow flex-col gap-2 p-2">
-      {outline !== null && (
-        <>
-          <ReplayBanner
-            title={t('replay.drillTitle')}
-            replay={replay}
-            relativeTime={
-              sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })
-            }
-            link={(positionMs) => ({ ...route, at: positionMs })}
-            onLeave={null}
-          />
-          <RecordingTimeline run={run} replay={replay} originMs={faultMs} />
-        </>
-      )}
+      <ReplayBanner
+        title={t('replay.drillTitle')}
+        replay={replay}
+        relativeTime={
+          sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })
+        }
+        link={(positionMs) => ({ ...route, at: positionMs })}
+        onLeave={null}
+      />
       {!isBefore && !isAfter && (
         <ReplayView replay={replay} hasLiveState={false}>
           <EnsembleDashboard
             aside={
-              <>
-                <StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />
-                <div className="flex min-h-0 grow basis-0 flex-col">
-                  <LazyWorkloadPanel />
-                </div>
-              </>
+              lanes?.observed !== undefined && (
+                <ObservedAccount fitted={fitted} note={t('replay.accountNote')} />
+              )
             }
           />
-          <div className="mt-2 overflow-hidden rounded-lg border border-line">
-            <MemberTable />
-          </div>
         </ReplayView>
       )}
+      <OverviewTabs
+        fitted={fitted}
+        laneCount={2 + (lanes?.members.length ?? 0)}
+        tables={[
+          { value: 'members', label: t('lanes.members'), content: tableOf(<MemberTable />) },
+          { value: 'workload', label: t('workload.title'), content: tableOf(<LazyWorkload />) },
+        ]}
+        tools={<PlaybackControls replay={replay} marks={marks} />}
+        recorded={{
+          timeline: <RecordingTimeline lanes={lanes} replay={replay} story={marks} originMs={faultMs} />,
+          events: <StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />,
+        }}
+      />
     </div>
+  );
+}
+
+function useStoryMarks({ outline, last }: Replay): readonly Mark[] {
+  const localText = useLocalText(last?.ensemble.view?.engine);
+  return useMemo(
+    () =>
+      (outline?.story ?? []).map(({ atMs, kind, text }) => ({
+        kind: reportMarkKinds[kind],
+        atMs,
+        label: localText(text),
+        text: localText(text),
+      })),
+    [outline, localText],
   );
 }
 
@@ -96,46 +138,31 @@ function playableRange({ outline }: Replay): TimeRange {
 }
 
 /** The lanes come from the report. That of an earlier release has none, and the chart then has only marks. */
-function RecordingTimeline({
-  run,
-  replay,
-  originMs,
-}: {
-  readonly run: string;
+function RecordingTimeline(props: {
+  readonly lanes: Lanes | undefined;
   readonly replay: Replay;
+  readonly story: readonly Mark[];
   readonly originMs: number | null;
 }) {
   const t = useTranslate();
-  const engine = replay.last?.ensemble.view?.engine;
-  const localText = useLocalText(engine);
+  const { lanes, replay, story, originMs } = props;
   const { clock } = useFormats();
-  const { outline } = replay;
+  const engine = replay.last?.ensemble.view?.engine;
   const localize = useLocalize(engine);
-  const report = useQuery('drill.report', { run }).query.last?.value;
-  const story = useMemo(
-    () =>
-      (outline?.story ?? []).map(({ atMs, kind, text }) => ({
-        kind: reportMarkKinds[kind],
-        atMs,
-        label: localText(text),
-        text: localText(text),
-      })),
-    [outline, localText],
-  );
   const data = useMemo((): LaneData => {
-    if (report?.lanes === undefined) return { lanes: [], marks: story, localize };
-    const described = describeLanes(report.lanes, { engine: engineOf(report), localize });
+    if (lanes === undefined) return { lanes: [], marks: story, localize };
+    const described = describeLanes(lanes, { engine: engine ?? 'raft', localize });
     const marks = [
       ...described.marks.filter(({ kind }) => kind !== 'repair'),
       ...story.filter(({ kind }) => kind === 'action'),
     ];
     return { ...described, marks: marks.sort((a, b) => a.atMs - b.atMs) };
-  }, [report, story, localize]);
+  }, [lanes, engine, story, localize]);
   const range = playableRange(replay);
   const atMs = replay.shownAtMs ?? replay.atMs ?? range.toMs;
   const onSeek = (toMs: number | null) => replay.seek(toMs ?? range.toMs);
   return (
-    <div className="flex shrink-0 items-end gap-3 rounded-lg border border-line bg-surface px-3 py-1.5">
+    <div className="flex min-h-0 grow overflow-y-auto px-3 py-1.5">
       <LaneChart
         label={t('lanes.title')}
         data={data}
@@ -144,7 +171,6 @@ function RecordingTimeline({
         clock={clock}
         cursor={{ label: t('replay.track'), text: clock(atMs), atMs, onSeek }}
       />
-      <PlaybackControls replay={replay} marks={story} />
     </div>
   );
 }

@@ -190,7 +190,7 @@ describe('drill panel', () => {
 
   it('opens the terminal on ZooKeeper once, and reopens it on the chosen server', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'zookeeper' };
-    await open('#/overview', sampleRun());
+    await open('#/overview', sampleRun({ alert: 'Slow.' }));
     await scripted.advance(0);
     fireEvent.mouseDown(screen.getByRole('tab', { name: 'Server 3' }));
     fireEvent.click(button('Hide terminal'));
@@ -328,7 +328,7 @@ describe('drill panel', () => {
 
   it('asks for the missing diagnosis of a recovered ensemble', async () => {
     await open('#/overview', sampleRun({ phase: 'holding', holdLeftMs: 0, diagnosisLeftMs: 95_000 }));
-    expect(screen.getByText(/Submit the correct diagnosis to pass/).textContent).toContain('01:35 left');
+    expect(screen.getByText(/Submit the correct diagnosis to finish/).textContent).toContain('01:35 left');
   });
 
   it('asks for confirmation before giving up', async () => {

@@ -52,6 +52,7 @@ export function ReportPage({
   }, [progress, refetch]);
   const document = query.last?.value ?? null;
   const isEnabled = document !== null && !document.isProvisional;
+  const hasFailed = document?.hasFailed === true;
   const failures = useQuery('explanation.list', { run }, { isEnabled }).query.last?.value ?? [];
   if (document?.isProvisional) return <ReportFrame page={document.text} />;
   return (
@@ -78,6 +79,7 @@ export function ReportPage({
           <ArrowLeft size="0.875rem" aria-hidden />
           {t('drillReport.back')}
         </a>
+        {hasFailed && document?.order != null && <RerunButton options={document.order} isPrimary />}
         <ReportOrReplay run={run} isReplay={replayAtMs !== null} />
         <StepThroughButton run={run} failures={failures} />
         {document?.order != null && replayAtMs === null && (
@@ -88,7 +90,7 @@ export function ReportPage({
               comparedRun={comparedRun}
               onChoose={setComparedRun}
             />
-            <RerunButton options={document.order} />
+            {!hasFailed && <RerunButton options={document.order} isPrimary={false} />}
           </>
         )}
         {document !== null && replayAtMs === null && (
@@ -100,6 +102,7 @@ export function ReportPage({
             drill={document.order.drill}
             engine={document.order.engine}
             unassisted={document.order.unassisted}
+            isPrimary={!hasFailed}
           />
         )}
       </div>
@@ -146,7 +149,8 @@ function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isRe
 type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
 
 /** Reuses the mode and the seed, so the fault has the same target and timing. */
-function RerunButton({ options: { surpriseSeed, ...options } }: { readonly options: RunOptions }) {
+function RerunButton(props: { readonly options: RunOptions; readonly isPrimary: boolean }) {
+  const { surpriseSeed, ...options } = props.options;
   const surprise = surpriseSeed === undefined ? {} : { drill: null, seed: surpriseSeed };
   const t = useTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
@@ -159,11 +163,18 @@ function RerunButton({ options: { surpriseSeed, ...options } }: { readonly optio
       )}
       <Button
         changes
+        {...(props.isPrimary && { tone: 'primary' })}
         icon={<RotateCcw size="0.875rem" aria-hidden />}
         disabled={isStarting || isBusy}
         onClick={() => void start({ ...options, ...surprise, holdMs: null })}
       >
-        {t(state.kind === 'running' ? 'start.creating' : 'drillReport.rerun')}
+        {t(
+          state.kind === 'running'
+            ? 'start.creating'
+            : props.isPrimary
+              ? 'drillReport.retry'
+              : 'drillReport.rerun',
+        )}
       </Button>
     </>
   );

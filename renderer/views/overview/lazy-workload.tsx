@@ -2,7 +2,6 @@
 import { lazy, Suspense } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { Panel } from '#renderer/ui/panel.tsx';
 
 const Workload = lazy(async () => ({ default: (await import('./workload-panel.tsx')).Workload }));
 
@@ -12,14 +11,5 @@ export function LazyWorkload() {
     <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
       <Workload />
     </Suspense>
-  );
-}
-
-export function LazyWorkloadPanel() {
-  const t = useTranslate();
-  return (
-    <Panel title={t('workload.title')} className="grow overflow-hidden">
-      <LazyWorkload />
-    </Panel>
   );
 }

@@ -1,6 +1,6 @@
 /** The tabs of a local ensemble's Overview: its members, the clients of a failure and the workload. */
 import { Plus } from 'lucide-react';
-import { lazy, Suspense, useRef, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { FailureExplanation } from '#api/history/explanations.ts';
 import { clientOutcomes } from '#api/lanes/story.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -10,6 +10,7 @@ import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useUnavailableReason } from '../capabilities/use-capability.ts';
 import { selectFailures } from '../commands/use-failures.ts';
+import { EvidenceMenu } from '../drills/evidence-menu.tsx';
 import { ClientTable } from '../experiments/client-table.tsx';
 import { periodOf } from '../experiments/use-shown-failure.ts';
 import type { FailureLanes } from '../lanes/use-lanes.ts';
@@ -31,6 +32,8 @@ export function LocalTabs(props: {
   readonly replay: Replay;
   readonly failure: FailureExplanation | undefined;
   readonly fitted: FailureLanes;
+  /** Above a drill's terminal, the account is a tab, and the tabs fill their column. */
+  readonly account: ReactNode;
 }) {
   const t = useTranslate();
   const { replay, failure, fitted } = props;
@@ -78,12 +81,18 @@ export function LocalTabs(props: {
       </ReplayState>
     ),
   };
+  const content = <div className="flex h-0 grow flex-col *:border-0">{props.account}</div>;
+  const account = props.account ? [{ value: 'account', label: t('lanes.account'), content }] : [];
   return (
     <OverviewTabs
       replay={replay}
       fitted={fitted}
-      tables={isPractice ? [members, clients, workload] : isDrill ? [members, workload] : [members]}
+      tables={
+        isPractice ? [members, clients, workload] : isDrill ? [...account, members, workload] : [members]
+      }
       laneCount={1 + memberCount + (isPractice ? reservedClientLanes : 1)}
+      tools={isDrill && isLive && <EvidenceMenu />}
+      isFilling={account.length > 0}
       className={classNames(!live && 'grayscale')}
     />
   );

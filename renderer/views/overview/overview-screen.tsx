@@ -6,15 +6,14 @@ import { selectEnsemble, selectIsPractice, selectNow, selectRoute } from '#rende
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { useOperations } from '../context/operations-context.tsx';
-import { EvidenceBar } from '../drills/evidence-bar.tsx';
 import { ExperimentsBar } from '../experiments/experiments-bar.tsx';
 import { useShownFailure } from '../experiments/use-shown-failure.ts';
 import { useLanes } from '../lanes/use-lanes.ts';
-import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { OverviewBanner, OverviewSteps } from '../replay/overview-replay.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
 import { ChangeProgress } from './change-progress.tsx';
+import { CompactPicture } from './compact-picture.tsx';
 import { EnsembleDashboard } from './ensemble-dashboard.tsx';
 import { LocalAccount } from './local-account.tsx';
 import { LocalTabs } from './local-tabs.tsx';
@@ -35,21 +34,18 @@ function Overview() {
   const replay = useOverviewReplay();
   const account = useShownFailure();
   const fitted = useLanes(account.shown);
-  const hasOutage = useSelect(selectHasOutageToDiagnose);
   const change = useSelect((state) => selectEnsemble(state)?.change ?? null);
   const isPractice = useSelect(selectIsPractice);
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
-  // Above a drill's terminal, there is room only for the tabs.
   const isAboveTerminal = useSelect(({ frame }) => isDrill && frame.terminal !== null);
   // Entering or leaving a replay replaces two panels. That update is deferred to avoid a long task.
   const pastMs = useDeferredValue(replay.atMs === null ? null : (replay.shownAtMs ?? replay.atMs));
+  const isCompact = isAboveTerminal && pastMs === null;
   return (
     <OverviewLayout>
       {pastMs !== null && <OverviewBanner replay={replay} atMs={pastMs} />}
       {pastMs === null && isPractice && <ExperimentsBar />}
-      {pastMs === null && isDrill && <EvidenceBar />}
-      {pastMs === null && isAboveTerminal && hasOutage && <IncidentOffer />}
-      {(pastMs !== null || !isAboveTerminal) && (
+      {!isCompact && (
         <ReplayView replay={replay} hasLiveState>
           <EnsembleDashboard
             aside={
@@ -63,7 +59,21 @@ function Overview() {
         </ReplayView>
       )}
       {pastMs === null && change !== null && <ChangeProgress change={change} />}
-      <LocalTabs replay={replay} failure={account.shown} fitted={fitted} />
+      <div
+        className={
+          isCompact
+            ? 'grid grow grid-rows-[auto_1fr] gap-x-2 gap-y-1.5 @[38rem]:grid-cols-[clamp(15rem,36%,28rem)_minmax(0,1fr)]'
+            : 'contents'
+        }
+      >
+        {isCompact && <CompactPicture fitted={fitted} />}
+        <LocalTabs
+          replay={replay}
+          failure={account.shown}
+          fitted={fitted}
+          account={isCompact && <LocalAccount account={account} fitted={fitted} isReadOnly />}
+        />
+      </div>
     </OverviewLayout>
   );
 }

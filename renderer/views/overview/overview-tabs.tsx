@@ -29,12 +29,18 @@ export function OverviewTabs(props: {
   readonly replay?: Replay;
   /** The panel has room for this many lanes, so that it keeps its height when a client appears. */
   readonly laneCount: number;
+  /** Shown beside every tab. */
+  readonly tools?: ReactNode;
+  /** The panel takes the height of its column. */
+  readonly isFilling?: boolean;
+  /** The timeline and the events of a finished drill, in place of those of this ensemble. */
+  readonly recorded?: Readonly<Record<'timeline' | 'events', ReactNode>>;
   readonly className?: string;
 }) {
   const t = useTranslate();
   const store = useStore();
   const { clock } = useFormats();
-  const { fitted, replay, tables } = props;
+  const { fitted, replay, tables, recorded, isFilling = false } = props;
   const cursorMs = replay?.shownAtMs ?? replay?.atMs ?? null;
   const [tab, setTab] = useState('timeline');
   const handle = useZoom(fitted, cursorMs);
@@ -51,26 +57,29 @@ export function OverviewTabs(props: {
     {
       value: 'timeline',
       label: t('lanes.title'),
-      content: <EnsembleLanes handle={handle} cursor={cursor} />,
-      tools: (
+      content: recorded?.timeline ?? <EnsembleLanes handle={handle} cursor={cursor} />,
+      tools: recorded === undefined && (
         <>
-          {replay?.atMs === null && <span className="truncate text-xs text-ink-3">{t('lanes.drag')}</span>}
+          {replay?.atMs === null && !isFilling && (
+            <span className="truncate text-xs text-ink-3">{t('lanes.drag')}</span>
+          )}
           <ZoomButtons handle={handle} cursorMs={cursorMs} />
         </>
       ),
     },
     ...tables,
-    { value: 'events', label: t('timeline.title'), content: <EventsTab /> },
+    { value: 'events', label: t('timeline.title'), content: recorded?.events ?? <EventsTab /> },
   ];
+  const shown = tabs.find(({ value }) => value === tab) ?? { value: 'timeline', tools: tabs[0]?.tools };
+  const lanes = 1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0);
   return (
     <section
       aria-label={t('lanes.tabs')}
-      style={{
-        height: heightOf(
-          props.laneCount,
-          1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0),
-        ),
-      }}
+      style={
+        isFilling
+          ? { minHeight: `${7.75 + props.laneCount}rem`, contain: 'size' }
+          : { height: heightOf(props.laneCount, lanes) }
+      }
       className={classNames(
         'flex min-w-0 shrink-0 flex-col overflow-hidden rounded-lg border border-line bg-surface',
         props.className,
@@ -78,13 +87,14 @@ export function OverviewTabs(props: {
     >
       <Tabs
         label={t('lanes.tabs')}
-        value={tab}
+        value={shown.value}
         tabs={tabs}
         onChoose={setTab}
         aside={
           <div className="flex min-w-0 items-center gap-2">
             {replay && <Playback replay={replay} />}
-            {tabs.find(({ value }) => value === tab)?.tools}
+            {shown.tools}
+            {props.tools}
           </div>
         }
       />

@@ -138,6 +138,7 @@ describe('replay', () => {
 describe('drill recording', () => {
   const run = 'D01-abc123';
   const document = { text: '<main>The report</main>', order: null };
+  const openTab = (name: string) => fireEvent.mouseDown(screen.getByRole('tab', { name }));
 
   it('plays from the report with scenario markers after the run has ended', async () => {
     const { outline, part } = sampleRecording();
@@ -154,6 +155,7 @@ describe('drill recording', () => {
     screen.getByRole('img', { name: 'Member 2: Leader' });
     await press('.');
     screen.getByRole('img', { name: 'Member 2: Crashed' });
+    openTab('Events');
     within(screen.getByRole('region', { name: 'Events' })).getByText('The leader is killed.');
     expect(screen.queryByRole('button', { name: 'Back to live' })).toBeNull();
   });
@@ -165,7 +167,9 @@ describe('drill recording', () => {
     scripted.server.responses.set('recording.show', { kind: 'recorded', outline });
     scripted.server.responses.set('recording.read', { kind: 'recorded', part });
     await open(`#/drills/runs/${run}?at=${killedMs + 90}`);
+    openTab('Members');
     screen.getByRole('columnheader', { name: 'Term' });
+    openTab('Events');
     within(screen.getByRole('region', { name: 'Events' })).getByText('Member 1 started an election');
   });
 

@@ -21,7 +21,7 @@ const MemberTerminal = lazy(async () => ({
 
 const heightPx = { initial: 320, forCommands: 480, min: 140, leftForScreen: 140 };
 /** A drill on Apache ZooKeeper is repaired in the terminal. */
-const drillShareOfWindow = 0.52;
+const drillShareOfWindow = 0.46;
 
 export function TerminalPanel({ tab }: { readonly tab: TerminalTab }) {
   const t = useTranslate();

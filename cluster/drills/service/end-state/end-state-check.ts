@@ -52,8 +52,22 @@ const sessionsMax = 20;
 const syntaxCheckTimeoutMs = 10_000;
 
 const harmOf = (kind: Harm['kind'], ...texts: readonly DisplayText[]): Findings => ({
-  harm: texts.map((what) => ({ kind, what: bilingual(what) })),
+  harm: texts.map((what) => ({ kind, what: bilingual(what), ...subjectsOf(what) })),
 });
+
+/** A message names its members and its znodes in parameters, which are lists with commas. */
+function subjectsOf(text: DisplayText): Pick<Harm, 'members' | 'path'> {
+  const {
+    member,
+    members = member,
+    paths,
+  } = typeof text === 'string' ? ({} as Record<string, undefined>) : text.params;
+  return {
+    ...(members !== undefined && { members: String(members).split(', ').map(Number) }),
+    ...(paths !== undefined && { path: String(paths).split(', ')[0] ?? '' }),
+  };
+}
+
 const unknownBecause = (reason: DisplayText): Findings => ({ unknown: [bilingual(reason)] });
 const untested = (reason: DisplayText) => unknownBecause(messages.restartUnknown({ reason }));
 
@@ -192,7 +206,8 @@ export class EndStateCheck {
       await this.#restart(signal),
       ...findings,
       ...javaEnv,
-      harmOf('membership', ...(membership ? [membership] : []), ...lists),
+      harmOf('membership', ...lists),
+      membership ? { harm: [{ kind: 'membership', what: bilingual(membership) }] } : {},
       harmOf('settings', ...judged('unsafe')),
       { needlessChanges: judged('needless').map(bilingual), differences: judged('allowed').map(bilingual) },
     ]);

@@ -9,7 +9,7 @@ import { findingImpact } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import { eventText } from '#api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
-import type { LaneMark, Lanes } from '#api/history/lanes.ts';
+import type { LaneMark, Lanes, TimeRange } from '#api/history/lanes.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
@@ -39,6 +39,7 @@ import {
 } from './causes.ts';
 import { Comparisons } from './comparisons.ts';
 import { buildDiagram, markOfCause, stepEvent } from './diagram.ts';
+import { settledSinceMs, withoutAnswer } from './drill-lanes.ts';
 import { Effects } from './effects.ts';
 import type { ExplanationSource } from './explanation-source.ts';
 import { Failure } from './failure.ts';
@@ -97,6 +98,8 @@ export class ExplanationService {
   #visible: LocalLanes | null = null;
   /** The preparation of a drill has ended. Its restarts and elections were no failure. */
   #isPrepared = false;
+  /** The members that answer a drill's open question. */
+  withheldAnswer: readonly number[] = [];
   /** The marks of the failures that are no longer kept. */
   #olderMarks: readonly LaneMark[] = [];
   #effects: Effects;
@@ -137,19 +140,22 @@ export class ExplanationService {
     const nowMs = this.#source.nowMs();
     const { lanes } = this.#visible;
     const { engine } = this.#source.view();
-    if (!this.#isPrepared) return ok(lanes.read(lanes.rangeOf(input, nowMs), nowMs, { engine, marks: [] }));
-    return ok(
-      readObservedLanes(lanes, input, {
-        engine,
-        nowMs,
-        // A drill has one incident.
-        quietMsMin: Number.POSITIVE_INFINITY,
-        hasReports: true,
-        voterCount: this.#source.view().health.total,
-        readClients: (range) =>
-          this.clients.lanes.read(range, { count: input.clients, ensemble: lanes, hidesLoads: true }),
-      }),
-    );
+    if (!this.#isPrepared) {
+      const read = (range: TimeRange) => lanes.read(range, nowMs, { engine, marks: [] });
+      const range = lanes.rangeOf(input, nowMs);
+      return ok(read({ ...range, fromMs: settledSinceMs(read(range)) }));
+    }
+    const observed = readObservedLanes(lanes, input, {
+      engine,
+      nowMs,
+      // A drill has one incident.
+      quietMsMin: Number.POSITIVE_INFINITY,
+      hasReports: true,
+      voterCount: this.#source.view().health.total,
+      readClients: (range) =>
+        this.clients.lanes.read(range, { count: input.clients, ensemble: lanes, hidesLoads: true }),
+    });
+    return ok(withoutAnswer(observed, this.withheldAnswer));
   }
 
   /** Withholds nothing, so a drill uses it only for its debrief. */
@@ -376,8 +382,9 @@ export class ExplanationService {
 
   #observe(view: EnsembleView): void {
     const nowMs = this.#source.nowMs();
-    this.#local.update(view, nowMs);
-    this.#visible?.update(unassistedEnsemble(view), nowMs);
+    // The clients notice a stop, whatever its reason.
+    const writes = this.#local.update(view, nowMs);
+    this.#visible?.update(unassistedEnsemble(view), nowMs, writes);
   }
 
   /** SIGCONT from outside causes no event either. The member reports again. */

@@ -205,12 +205,28 @@ describe('the lanes of the members and the writes', () => {
     );
     scene.view = { ...scene.view, members };
     expect(scene.run(3).lanes()).toEqual({
-      writes: '0 available',
+      writes: '0 available, 1000 stopped',
       members: ['0 leader 2', '0 follower 2', '0 follower 2, 1000 unknown'],
       clients: [],
       marks: ['1000 Member 3 not reporting'],
     });
     expect(() => scene.lanes({ failure: 1 })).toThrow(/drill/);
+  });
+
+  it("name the members that answer a drill's question only after it is answered", () => {
+    const scene = healthy({ isDrill: true }).run(1);
+    const members = scene.view.members.map((it) =>
+      it.id === 3 ? { ...it, process: { kind: 'stopped' } as const, report: null } : it,
+    );
+    scene.view = { ...scene.view, members };
+    const accountWith = (answer: readonly number[]) => {
+      scene.run(1).service.withheldAnswer = answer;
+      const read = scene.service.readLanes({ failure: null, fromMs: null, toMs: null, clients: 0 });
+      return JSON.stringify(read.ok && [read.value.observed, read.value.marks.map(({ text }) => text)]);
+    };
+    expect(accountWith([3])).not.toMatch(/member 3/i);
+    expect(accountWith([2])).toMatch(/member 3/i);
+    expect(accountWith([])).toMatch(/member 3/i);
   });
 });
 

@@ -96,7 +96,8 @@ export class LocalLanes {
     return term === this.#firstWrites.term ? Math.min(atMs, ...this.#firstWrites.byMember.values()) : atMs;
   }
 
-  update(view: EnsembleView, atMs: number): void {
+  /** Returns the state of the writes. `known` replaces it, if the view withholds the reason for a stop. */
+  update(view: EnsembleView, atMs: number, known?: Observation['writes']): Observation['writes'] {
     for (const { id } of view.members.filter((member) => !('pid' in member.process))) {
       const before = this.lanes.stateOf(id);
       if (before?.state === 'leader') this.#endedTerm = before.term;
@@ -122,7 +123,8 @@ export class LocalLanes {
       state === 'available' && stalledSinceMs !== null
         ? ({ state: 'stopped', sinceMs: stalledSinceMs } as const)
         : { state: this.#isStarting ? null : state, sinceMs: isWorse ? changedAtMs : atMs };
-    this.lanes.observe({ atMs, members, writes });
+    this.lanes.observe({ atMs, members, writes: known ?? writes });
+    return writes;
   }
 
   /** The last leader is down or paused, and has no successor. The other members need not have noticed that. */

@@ -66,12 +66,14 @@ export function readObservedLanes(
     if (state !== 'unknown' && state !== 'electing') return state in changes;
     const covers = (other: TimeRange) => other.fromMs < toMs && other.toMs > fromMs;
     if (toMs - fromMs < briefMsMax || lanes.gaps.ranges.some(covers)) return false;
-    // A member without a leader has failed only if the others have one.
-    return state === 'unknown'
-      ? options.hasReports
-      : !writes.some((it) => it.state === 'stopped' && covers(it));
+    // A member without a leader has failed only if the others have one, apart from a brief election.
+    const isLongStop = (it: Lanes['writes'][number]) =>
+      it.state === 'stopped' && covers(it) && (it.toMs - it.fromMs >= briefMsMax || it.toMs >= toMs);
+    return state === 'unknown' ? options.hasReports : !writes.some(isLongStop);
   };
-  const changed = joinChanges(members.flatMap((lane) => changesOf(lane, isFailure)));
+  const changed = joinChanges(members.flatMap((lane) => changesOf(lane, isFailure))).map((change) =>
+    datedByStop(change, writes),
+  );
   const marks = [...changed.map(markOf), ...electionMarks(members), ...otherMarks].sort(
     (a, b) => a.atMs - b.atMs,
   );
@@ -150,6 +152,16 @@ function changesOf(
     if (span.state !== 'unknown' && span.state !== 'electing') known = span;
   }
   return found;
+}
+
+/** A leader that is cut off notices it only after a timeout. It has failed since the writes stopped. */
+function datedByStop(change: Change, writes: Lanes['writes']): Change {
+  if (change.name !== 'electing' || change.leaders.length === 0) return change;
+  const stop = writes.findLast(
+    ({ state, fromMs, toMs }) =>
+      state === 'stopped' && fromMs < change.atMs && change.atMs - toMs < briefMsMax,
+  );
+  return { ...change, atMs: stop?.fromMs ?? change.atMs };
 }
 
 function joinChanges(all: readonly Change[]): readonly Change[] {

@@ -23,15 +23,22 @@ export function useStepTitle(): (step: CourseStep) => string {
 export function NextStepButton({
   step,
   autoFocus = false,
+  isPrimary = true,
 }: {
   readonly step: CourseStep;
   readonly autoFocus?: boolean;
+  readonly isPrimary?: boolean;
 }) {
   const t = useTranslate();
   const { navigate } = useOperations();
   const title = useStepTitle()(step);
   return (
-    <Button autoFocus={autoFocus} tone="primary" title={title} onClick={() => navigate(stepRoute(step))}>
+    <Button
+      autoFocus={autoFocus}
+      {...(isPrimary && { tone: 'primary' })}
+      title={title}
+      onClick={() => navigate(stepRoute(step))}
+    >
       {step.kind === 'drill'
         ? t('drillReport.next', { drill: step.drill.id })
         : t(step.kind === 'lesson' ? 'course.nextLesson' : 'course.surprise')}
