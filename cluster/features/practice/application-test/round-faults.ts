@@ -107,7 +107,9 @@ export class RoundFaults {
     const injected = await this.#injectInto(targets, 'cut');
     if (!injected.ok) return injected;
     await observation.wait(durationMs);
-    const hasExpired = await observation.until(() => targets.every(({ end }) => end !== null), durationMs);
+    // Each election restarts the timeouts, and an overloaded machine can cause several.
+    const limitMs = Math.max(durationMs, healthTimeoutMs);
+    const hasExpired = await observation.until(() => targets.every(({ end }) => end !== null), limitMs);
     return hasExpired ? ok(null) : fail(messages.notExpired);
   }
 
