@@ -117,6 +117,14 @@ describe('a loss', () => {
     );
   });
 
+  it('names the action on a harmed znode whose request the log no longer has', () => {
+    const deletion = { ...action(40, 'znode.delete', 0, '/mail'), members: [] };
+    const endState = { harm: [{ kind: 'znodes' as const, what: 'Missing.', path: '/mail/a' }], unknown: [] };
+    expect(sentencesOf({ endState, actions: [start(5, 1), deletion] })?.[0]).toMatch(
+      /^At \+0:40 .*\/mail\/a/,
+    );
+  });
+
   it('names candidates if the evidence has no step', () => {
     expect(sentencesOf({ verdict, actions: [start(5, 1)], trail: [] })?.[0]).toMatch(
       /does not single out one step.*\+0:05 start 1/,

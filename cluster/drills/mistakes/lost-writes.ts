@@ -37,7 +37,10 @@ export interface LossFinding extends Finding {
 export function explainLoss(record: RunRecord, count: number): LossFinding | null {
   const write = count > 0 ? typicalLostWrite(record.verdict, record.recoverableZxid) : undefined;
   const changes = record.dataEvidence?.clientChanges ?? [];
-  const change = write === undefined ? changes[0] : changes.find(({ path }) => path === write.path);
+  const change =
+    write === undefined
+      ? (changes[0] ?? changeByAction(record))
+      : changes.find(({ path }) => path === write.path);
   if (change !== undefined) return explainRequest(change, record, count);
   if (write === undefined) return null;
   const atMs = write.acknowledgedAtMs - record.startedWallMs;
@@ -45,6 +48,18 @@ export function explainLoss(record: RunRecord, count: number): LossFinding | nul
   const lost = messages.writes({ count });
   const finding = explainLocations(locations, record, lost);
   return locations.length === 0 ? finding : { ...finding, writes: describeWrites(locations, record, count) };
+}
+
+function covers({ input, outcome }: OperatorAction, path: string): boolean {
+  const roots = ['path', 'paths', 'from'].flatMap((name) => fieldOf(input, name) ?? []);
+  return outcome === 'done' && roots.some((root) => typeof root === 'string' && isWithin(path, root));
+}
+
+/** If the log no longer has the request, the last action on the harmed znode stands for it. */
+function changeByAction({ endState, actions }: RunRecord): ClientChange | undefined {
+  const path = endState?.harm.find((harm) => harm.kind === 'znodes')?.path;
+  const action = path === undefined ? undefined : actions.findLast((it) => covers(it, path));
+  return action && path !== undefined ? { path, operation: 'delete', atMs: action.atMs } : undefined;
 }
 
 const isOutOfReach = ({ holders, servingWithout }: WriteLocation) =>
@@ -113,20 +128,9 @@ function explainLocations(
 
 /** The log of the ensemble has the request. A client other than the console leaves no action, so it gets one. */
 function explainRequest({ path, operation, atMs }: ClientChange, record: RunRecord, count: number): Finding {
-  const covers = ({ input }: OperatorAction) => {
-    const roots = [
-      fieldOf(input, 'path') ?? [],
-      fieldOf(input, 'paths') ?? [],
-      fieldOf(input, 'from') ?? [],
-    ].flat();
-    return roots.some((root) => typeof root === 'string' && isWithin(path, root));
-  };
   const recorded = record.actions.findLast(
     (action) =>
-      action.outcome === 'done' &&
-      action.atMs <= atMs + noticeDelayMsMax &&
-      action.atMs > atMs - commandMsMax &&
-      covers(action),
+      action.atMs <= atMs + noticeDelayMsMax && action.atMs > atMs - commandMsMax && covers(action, path),
   );
   const [command, text] = {
     delete: ['shell.deleteZnode', drillMessages.deleteZnode] as const,

@@ -4,6 +4,7 @@ import type { InvokeCommand } from '#app/execute.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { typicalLostWrite } from '#drills/mistakes/lost-writes.ts';
 import type { ClientChange, RunRecord } from '#drills/scoring/run-record.ts';
+import { type Sleeps, toRunTime } from '#drills/sleep.ts';
 import { databaseFiles } from './database-files.ts';
 import type { OperatorCopies } from './operator-copies.ts';
 
@@ -15,11 +16,13 @@ interface Sources {
   readonly send: InvokeCommand;
   readonly copies: OperatorCopies;
   readonly dataFolder: string;
+  /** The log has wall times, from which the record's times exclude these periods. */
+  readonly sleeps: Sleeps;
 }
 
 export async function collectDataEvidence(
   record: RunRecord,
-  { send, copies, dataFolder }: Sources,
+  { send, copies, dataFolder, sleeps }: Sources,
 ): Promise<RunRecord['dataEvidence']> {
   const { verdict, recoverableZxid, endState, startedWallMs, injectedAtMs, endedAtMs, before } = record;
   const write = typicalLostWrite(verdict, recoverableZxid);
@@ -34,7 +37,9 @@ export async function collectDataEvidence(
   ];
   const clientChanges: ClientChange[] = [];
   for (const { path, sinceMs } of wanted) {
-    const change = await findChange(send, path, { sinceMs, untilMs: startedWallMs + endedAtMs });
+    // The workload deletes its own znodes after the run.
+    const untilMs = path === write?.path ? startedWallMs + endedAtMs : record.endedWallMs;
+    const change = await findChange({ send, sleeps }, path, { sinceMs, untilMs });
     if (change !== null) clientChanges.push({ ...change, atMs: change.atMs - startedWallMs });
   }
   const originals = (before?.members ?? []).flatMap(({ id }) => [
@@ -51,7 +56,7 @@ export async function collectDataEvidence(
 
 /** The last request that changed a znode in a period of wall time. */
 async function findChange(
-  send: InvokeCommand,
+  { send, sleeps }: Pick<Sources, 'send' | 'sleeps'>,
   path: string,
   { sinceMs, untilMs }: { readonly sinceMs: number; readonly untilMs: number },
 ): Promise<ClientChange | null> {
@@ -80,8 +85,8 @@ async function findChange(
     for (const { timeMs, operation: own, parts, result: applied } of result.value.entries) {
       const part = parts?.first.find((it) => it.path === path)?.operation;
       const operation = operations.find((it) => it === (part ?? own)) ?? 'delete';
-      if (timeMs !== null && timeMs > sinceMs && timeMs <= untilMs && applied?.kind !== 'refused')
-        return { path, operation, atMs: timeMs };
+      const atMs = toRunTime(timeMs ?? 0, sleeps);
+      if (atMs > sinceMs && atMs <= untilMs && applied?.kind !== 'refused') return { path, operation, atMs };
     }
     from = result.value.next;
     if (from === null) break;

@@ -475,7 +475,12 @@ export class RunningDrill {
     const send = createCommandInvoker(sources);
     return {
       ...record,
-      dataEvidence: await collectDataEvidence(record, { send, copies: this.#copies, dataFolder }),
+      dataEvidence: await collectDataEvidence(record, {
+        send,
+        copies: this.#copies,
+        dataFolder,
+        sleeps: this.#clock.sleeps(),
+      }),
     };
   }
 
