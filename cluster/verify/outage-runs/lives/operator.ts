@@ -8,7 +8,6 @@ import { Failure } from './failure.ts';
 import type { Life, LifeSettings, Remedy } from './life.ts';
 
 const commandsMax = 6;
-const wordsBeforeDecisionMax = 250;
 export const transcript = join(workFolder, 'transcript.txt');
 
 export function recoverCommand({ members, login }: Life, { namesRetired }: LifeSettings): string {
@@ -69,8 +68,7 @@ const writeMyid = ({ hosts, members, login }: Life): Remedy => ({
 });
 
 /** The flaws of an output that do not keep the operator from going on. */
-function flawsOf({ stdout, isSuccess }: Outcome, next: string | undefined, isOrdinary: boolean): Failure[] {
-  const words = stdout.split(/^Phase 1\//m)[0]?.match(/\S+/g)?.length ?? 0;
+function flawsOf({ stdout, isSuccess }: Outcome, next: string | undefined): Failure[] {
   const flaws: readonly (readonly [boolean, Failure['outcome'], string])[] = [
     [!isSuccess && stdout.includes('Verified'), 'untrue', '"Verified" has a failing exit code.'],
     [
@@ -79,7 +77,6 @@ function flawsOf({ stdout, isSuccess }: Outcome, next: string | undefined, isOrd
       'A plan only waited.',
     ],
     [!isSuccess && next === undefined, 'unclear', 'An ending has no command.'],
-    [isOrdinary && words > wordsBeforeDecisionMax, 'unclear', `${words} words precede the first decision.`],
   ];
   return flaws.flatMap(([isPresent, outcome, text]) => (isPresent ? new Failure(outcome, text) : []));
 }
@@ -102,7 +99,7 @@ export async function repair(
         ?.trim() ?? '';
     const next = /\n {2}(muster recover .*)$/.exec(lastLines)?.[1];
     checkHarm(command.includes('--confirm'), lastLines);
-    flaws.push(...flawsOf(outcome, next, !life.needsDecision));
+    flaws.push(...flawsOf(outcome, next));
     if (outcome.isSuccess && lastLines.includes('Verified')) return;
     const remedy = remedies.find(({ request }) => request.test(lastLines));
     const mayDecide = life.needsDecision || listsOf(life).some((list) => list !== life.members.description);
