@@ -464,7 +464,7 @@ forRelease('d1587baa', () => {
     expect(page).toContain('title="The process of member 3 was ended by SIGKILL." data-mark=');
   });
 
-  it.skipIf(process.platform === 'win32')('keeps the functions and the settings of the routine', async () => {
+  it('keeps the functions and the settings of the routine', { tags: ['posix'] }, async () => {
     const functions = pages().flatMap((line) => /^ {4}(zk_\w+)\(\)/.exec(line)?.[1] ?? []);
     expect(functions).toHaveLength(15);
     const folder = join(home.folder, 'server');
