@@ -5,9 +5,9 @@
 import { z } from 'zod';
 import { drillRunView } from './drills/drills.ts';
 import { ensembleView } from './ensemble/ensemble.ts';
+import { ensembleEvent } from './history/ensemble-event.ts';
 import { logPage } from './history/log.ts';
 import { metricUpdate } from './history/metrics.ts';
-import { timelineEvent } from './history/timeline.ts';
 import { member } from './member-id.ts';
 import { copiesMax, copiesView } from './outage/data-copies.ts';
 import { remoteEnsembleView } from './remote/connections.ts';
@@ -50,7 +50,7 @@ export const viewSnapshot = z.discriminatedUnion('view', [
   z.object({ view: z.literal('ensemble'), ensemble: ensembleView }),
   z.object({
     view: z.literal('timeline'),
-    events: z.array(timelineEvent),
+    events: z.array(ensembleEvent),
     /** The number of requested events that are no longer retained. */
     missed: z.number(),
   }),
@@ -71,7 +71,7 @@ export type ViewSnapshot = z.infer<typeof viewSnapshot>;
 export const viewDelta = z.discriminatedUnion('view', [
   /** The complete value. It is only a few kilobytes for seven members, so a diff is not worthwhile. */
   z.object({ view: z.literal('ensemble'), ensemble: ensembleView }),
-  z.object({ view: z.literal('timeline'), events: z.array(timelineEvent) }),
+  z.object({ view: z.literal('timeline'), events: z.array(ensembleEvent) }),
   /**
    * The entries replace the client's entries from their first index on, because an uncommitted tail can be
    * overwritten. An empty page updates only the indexes. A gap means that entries were skipped.

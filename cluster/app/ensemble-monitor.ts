@@ -2,9 +2,9 @@
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { redactSettings } from '#api/ensemble/settings.ts';
 import type { EnsembleStore } from '#control/supervisor/ensemble-store.ts';
+import type { EventHistory } from '#control/supervisor/event-history.ts';
 import { connectString } from '#control/supervisor/member-configuration.ts';
 import type { MemberProcesses } from '#control/supervisor/member-processes.ts';
-import type { Timeline } from '#control/supervisor/timeline.ts';
 import type { Autopilot } from '#features/practice/autopilot/autopilot.ts';
 import { currentLeader, type ObservedState } from '#features/practice/health/context.ts';
 import { HealthMonitor } from '#features/practice/health/health-monitor.ts';
@@ -21,7 +21,7 @@ interface MonitorServices {
   readonly ensembleStore: EnsembleStore;
   readonly changes: MembershipService;
   readonly autopilot: Autopilot;
-  readonly timeline: Timeline;
+  readonly eventHistory: EventHistory;
   /** Null on an embedded engine, whose members report their terms themselves. */
   readonly logTerms: ServerLogTerms | null;
 }
@@ -89,11 +89,11 @@ export class EnsembleMonitor {
 
   /** Emits health events, saves committed membership changes to the ensemble record and returns the view. */
   check(): EnsembleView {
-    const { ensembleStore, timeline } = this.#services;
+    const { ensembleStore, eventHistory } = this.#services;
     const sample = this.#sample();
     const { members, nowMs, state } = sample;
     const events = this.#watch.update(state, nowMs);
-    for (const event of events) timeline.add(event);
+    for (const event of events) eventHistory.add(event);
     const committed = leaderViewOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
     const update =
       committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);

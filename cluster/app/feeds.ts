@@ -16,7 +16,7 @@ import type { Feed, FeedSink } from '#control/console-server/subscription.ts';
 import { errorFeed, throttledFeed } from '#control/console-server/subscription.ts';
 import { openLogFeed } from '#features/practice/inspect/log-feed.ts';
 import type { EnsembleRecorder } from '#features/practice/recording/recorder.ts';
-import { openTimelineFeed } from '#features/shared/inspect/timeline-feed.ts';
+import { openEventFeed } from '#features/shared/inspect/event-feed.ts';
 import { openMetricsFeed } from '#features/shared/metrics/feed.ts';
 import type { MetricRecorder } from '#features/shared/metrics/recorder.ts';
 import { openWorkloadFeed } from '#features/shared/workload/feed.ts';
@@ -49,7 +49,7 @@ export function openFeed(
         ensemble: services.supervisor.view(),
       }));
     case 'timeline':
-      return openTimelineFeed(view.after, { supervisor: services.supervisor, sink });
+      return openEventFeed(view.after, { supervisor: services.supervisor, sink });
     case 'log':
       return openLogFeed(view.members, { supervisor: services.supervisor, sink, count: view.count });
     case 'znode':

@@ -16,7 +16,7 @@ import { recoveryHandlers } from '#features/practice/recovery/handlers.ts';
 import { rehearsalHandlers } from '#features/practice/recovery/rehearsal.ts';
 import { treeHandlers } from '#features/practice/tree/handlers.ts';
 import { sessionOperations } from '#features/production/remote/tree/session-operations.ts';
-import { recentEvents } from '#features/shared/inspect/timeline-feed.ts';
+import { recentEvents } from '#features/shared/inspect/event-feed.ts';
 import { workloadHandlers } from '#features/shared/workload/handlers.ts';
 import { ApplicationFinder } from '#features/shared/znodes/applications/application-finder.ts';
 import { sessionSource } from '#features/shared/znodes/applications/metadata-reader.ts';

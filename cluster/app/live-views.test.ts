@@ -41,7 +41,7 @@ afterEach(async () => {
 
 const subscribe = (id: number, view: View): void => client.send({ kind: 'subscribe', id, view });
 
-/** Returns the sorted sequence numbers of the timeline events in these messages. */
+/** Returns the sorted sequence numbers of the events in these messages. */
 function sequencesIn(messages: readonly ServerMessage[]): readonly number[] {
   return messages
     .flatMap((message) =>

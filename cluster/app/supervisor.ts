@@ -6,9 +6,9 @@
 import type { ActionOutcome, ActionPlan, ActionRequest } from '#api/ensemble/changes.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogPage } from '#api/history/log.ts';
 import type { ProcessLogPage, ProcessLogQuery } from '#api/history/process-logs.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -20,6 +20,7 @@ import { Bootstrap } from '#control/supervisor/bootstrap.ts';
 import type { ChangeKind } from '#control/supervisor/change-kind.ts';
 import type { EnsembleStore } from '#control/supervisor/ensemble-store.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '#control/supervisor/environment.ts';
+import { EventHistory, type NewEvent } from '#control/supervisor/event-history.ts';
 import { recordSaveFailed, type StartError } from '#control/supervisor/failures.ts';
 import type { FolderLock } from '#control/supervisor/folder-lock.ts';
 import { connectString } from '#control/supervisor/member-configuration.ts';
@@ -28,7 +29,6 @@ import { MemberProcesses } from '#control/supervisor/member-processes.ts';
 import { isStoppedBySignal } from '#control/supervisor/process-identity.ts';
 import { queryMember } from '#control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '#control/supervisor/supervisor-options.ts';
-import { type NewEvent, Timeline } from '#control/supervisor/timeline.ts';
 import { machineMonotonicMs } from '#engine/member/protocol/member-messages.ts';
 import { ClientTestService } from '#features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '#features/practice/autopilot/autopilot.ts';
@@ -127,8 +127,8 @@ export class Supervisor {
   /** Background jobs, which run in separate processes. */
   readonly jobs: JobRunner;
   readonly #context: ChangeEnvironment;
-  readonly #timeline = new Timeline({ nowMs: Date.now });
-  readonly backgroundTasks = new BackgroundTasks((event) => this.#timeline.add(event));
+  readonly #eventHistory = new EventHistory({ nowMs: Date.now });
+  readonly backgroundTasks = new BackgroundTasks((event) => this.#eventHistory.add(event));
   readonly #monitor: EnsembleMonitor;
   readonly #viewListeners = new ViewListeners();
   readonly #trafficListeners = new Set<(report: Traffic) => void>();
@@ -155,10 +155,10 @@ export class Supervisor {
     this.#ensembleStore = folder.ensembleStore;
     const { spawn, memberModule, drill } = options;
     const { ensembleStore } = folder;
-    this.#timeline.subscribe((event) => logProcessExit(ensembleStore.path, event));
+    this.#eventHistory.subscribe((event) => logProcessExit(ensembleStore.path, event));
     const notifications = {
       changed: (kind: ChangeKind = 'state') => this.#checks.changed(kind),
-      event: (event: NewEvent) => this.#timeline.add(event),
+      event: (event: NewEvent) => this.#eventHistory.add(event),
     };
     this.#memberProcesses = new MemberProcesses({
       driver: folder.driver,
@@ -221,7 +221,7 @@ export class Supervisor {
       ...context,
       changes,
       autopilot: this.autopilot,
-      timeline: this.#timeline,
+      eventHistory: this.#eventHistory,
       logTerms: this.#serverLogTerms(),
       stateCollector: new StateCollector({ ...this.#context, changes, workload, checks: this.#checks }),
     });
@@ -265,7 +265,7 @@ export class Supervisor {
       readLogs: (query) => this.readProcessLogs(query),
       query: this.query,
       storage: this.inspection.storage,
-      event: (event) => this.#timeline.add(event),
+      event: (event) => this.#eventHistory.add(event),
       run: (task) => void this.backgroundTasks.run(task),
       hasEarlierData: () => this.#wasReopened,
       backups: async () => {
@@ -296,7 +296,7 @@ export class Supervisor {
       this.onEvent((event) => follower.addEvent(event));
       this.onChange(() => follower.update());
     }
-    this.#timeline.add({
+    this.#eventHistory.add({
       kind: 'ensembleStarted',
       level: this.#lock.takenOverFrom === null ? 'info' : 'warn',
       member: null,
@@ -339,24 +339,24 @@ export class Supervisor {
     return this.#viewListeners.add(listener);
   }
 
-  /** Drills only: marks the end of the preparation in the timeline, and drops its outages from the statistics. */
+  /** Drills only: marks the end of the preparation with an event, and drops its outages from the statistics. */
   endPreparation(): void {
     this.workload.discardOutages();
     this.explanations.clear();
-    this.#timeline.add({ kind: 'drillStarted', level: 'info', member: null, facts: {} });
+    this.#eventHistory.add({ kind: 'drillStarted', level: 'info', member: null, facts: {} });
   }
 
   /** Returns the retained events with a sequence number above `after`, oldest first. */
-  events(after: number): readonly TimelineEvent[] {
-    return this.#timeline.after(after);
+  events(after: number): readonly EnsembleEvent[] {
+    return this.#eventHistory.after(after);
   }
 
   addEvent(event: NewEvent): void {
-    this.#timeline.add(event);
+    this.#eventHistory.add(event);
   }
 
-  onEvent(listener: (event: TimelineEvent) => void): Stop {
-    return this.#timeline.subscribe(listener);
+  onEvent(listener: (event: EnsembleEvent) => void): Stop {
+    return this.#eventHistory.subscribe(listener);
   }
 
   /** Resolves with the current view once the ensemble is healthy or `timeoutMs` has elapsed. */
@@ -434,7 +434,7 @@ export class Supervisor {
     this.changes.forget();
     this.explanations.reset();
     this.#monitor.clear();
-    this.#timeline.add({ kind: 'ensembleReset', level: 'warn', member: null, facts: { archive } });
+    this.#eventHistory.add({ kind: 'ensembleReset', level: 'warn', member: null, facts: { archive } });
     this.#bootstrap = new Bootstrap(processes, store);
     const prepared = processes.driver.createDirectories?.() ?? ok(null);
     const started = prepared.ok ? await this.#startMembers() : prepared;
@@ -467,7 +467,7 @@ export class Supervisor {
     await this.faults.close();
     this.#checks.close();
     await this.backgroundTasks.run(() => this.#check());
-    this.#timeline.add({ kind: 'ensembleStopped', level: 'info', member: null, facts: {} });
+    this.#eventHistory.add({ kind: 'ensembleStopped', level: 'info', member: null, facts: {} });
     this.#viewListeners.clear();
     this.#lock.release();
   }

@@ -1,30 +1,30 @@
 /** Withholds causes and recommendations from every client of an unassisted drill. */
 
 import { unassistedEnsemble, unassistedEvent, unassistedScan } from '#api/drills/unassisted.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import type { Scope } from '#base/scope.ts';
 import type { AllHandlers } from '#control/console-server/handlers.ts';
 import type { ConsoleSupervisor } from '#control/console-server/ports.ts';
-import { Timeline } from '#control/supervisor/timeline.ts';
+import { EventHistory } from '#control/supervisor/event-history.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 
 /** The source of all views, metrics and recordings that the operator can read. */
 export function unassistedSupervisor(supervisor: ConsoleSupervisor, scope: Scope): ConsoleSupervisor {
-  // A separate timeline has no gaps in its sequence numbers.
-  const timeline = new Timeline({ nowMs: Date.now });
-  const forward = (event: TimelineEvent) => {
+  // A separate history has no gaps in its sequence numbers.
+  const eventHistory = new EventHistory({ nowMs: Date.now });
+  const forward = (event: EnsembleEvent) => {
     const visible = unassistedEvent(event);
-    if (visible !== null) timeline.add(visible, event.atMs);
+    if (visible !== null) eventHistory.add(visible, event.atMs);
   };
   supervisor.events(0).forEach(forward);
   scope.add(supervisor.onEvent(forward));
   return {
     view: () => unassistedEnsemble(supervisor.view()),
     onChange: (listener) => supervisor.onChange(listener),
-    events: (after) => timeline.after(after),
-    onEvent: (listener) => timeline.subscribe(listener),
+    events: (after) => eventHistory.after(after),
+    onEvent: (listener) => eventHistory.subscribe(listener),
     async operate(member, operation) {
       const outcome = await supervisor.operate(member, operation);
       const isStart = operation === 'start' || operation === 'restart';

@@ -84,7 +84,7 @@ export const consoleUnsentBytesMax = 16 * 1024 * 1024;
 
 /** Minimum intervals between subscription updates. */
 export const consoleEnsemblePeriodMs = 100;
-export const consoleTimelinePeriodMs = 50;
+export const consoleEventsPeriodMs = 50;
 export const consoleLogPeriodMs = 250;
 
 /** The console fails over from an unresponsive member after two thirds of this timeout. */
@@ -174,8 +174,8 @@ export const logKeptBytesMax = 64 * 1024 * 1024;
 
 export const childrenPageMax = 1_000;
 export const logPageEntriesMax = 1_000;
-/** A timeline response contains at most this many of the newest events. */
-export const timelineEventsMax = 1_000;
+/** A response contains at most this many of the newest events. */
+export const eventsPerResponseMax = 1_000;
 
 /**
  * Margin added to the term after a recovery, because lost members may have reached higher terms and their clients higher

@@ -102,7 +102,7 @@ export const released = {
     automatic: 'active',
     manual: 'passive',
   },
-  /** The events of the timeline. */
+  /** The kinds of events. */
   event: {
     healFailed: 'faultStuck',
     logTruncated: 'tailCut',

@@ -3,7 +3,7 @@
 import type { OperatorAction } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { BackupView } from '#api/recovery/backups.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
 import type { DigestComparison } from './digests.ts';
@@ -19,7 +19,7 @@ export interface Observation {
   readonly comparison: DigestComparison | null;
   readonly workload: WorkloadView;
   /** All events of the run, including those hidden from the operator. */
-  readonly events: readonly TimelineEvent[];
+  readonly events: readonly EnsembleEvent[];
   /** On the run clock; null before the injection. */
   readonly injectedAtMs: number | null;
   /** The ensemble just before the injection. */

@@ -1,6 +1,6 @@
 /** Converts between wall time and a run's time, which is wall time without the periods of system sleep. */
 import type { DrillReport } from '#api/drills/drill-report.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { WorkloadSecond } from '#api/workload/workload.ts';
 
 export type Sleeps = Readonly<NonNullable<DrillReport['sleeps']>>;
@@ -29,7 +29,7 @@ export function secondsInRunTime(seconds: readonly WorkloadSecond[], sleeps: Sle
     }));
 }
 
-export function eventsInRunTime(events: readonly TimelineEvent[], sleeps: Sleeps): readonly TimelineEvent[] {
+export function eventsInRunTime(events: readonly EnsembleEvent[], sleeps: Sleeps): readonly EnsembleEvent[] {
   return sleeps.length === 0
     ? events
     : events.map((event) => ({ ...event, atMs: toRunTime(event.atMs, sleeps) }));

@@ -29,6 +29,7 @@ import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
 import { endState } from './messages/end-state.zh.ts';
+import { events } from './messages/events.zh.ts';
 import { explanation } from './messages/explanation.zh.ts';
 import { faults } from './messages/faults.zh.ts';
 import { fix } from './messages/fix.zh.ts';
@@ -72,7 +73,6 @@ import { subtreeWarning } from './messages/subtree-warning.zh.ts';
 import { supervisor } from './messages/supervisor.zh.ts';
 import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
-import { timeline } from './messages/timeline.zh.ts';
 import { treeFile } from './messages/tree-file.zh.ts';
 import { verdict } from './messages/verdict.zh.ts';
 import { wal } from './messages/wal.zh.ts';
@@ -86,6 +86,7 @@ import type { Template } from './template.ts';
 
 type ErrorTexts = Partial<Record<keyof typeof keySuffixes, Template>>;
 
+/** By the prefix of their keys. A released prefix stays when its catalogue gets another name. */
 const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   access,
   advice,
@@ -166,7 +167,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   supervisor,
   terms,
   terminal,
-  timeline,
+  timeline: events,
   wal,
   workload,
   znodes,

@@ -34,7 +34,7 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
             ['workload', { kind: 'workload' }],
           ],
   );
-  if (!selectShowsFiles(state)) required.set('timeline', { kind: 'timeline', after: state.timeline.last });
+  if (!selectShowsFiles(state)) required.set('timeline', { kind: 'timeline', after: state.eventList.last });
   if (route.screen === 'metrics') required.set('metrics', { kind: 'metrics' });
   if (route.screen === 'log') {
     const members = selectLogColumns(state).map(({ id }) => id);
@@ -72,7 +72,7 @@ export function syncSubscriptions(options: {
     }
     for (const [key, view] of required) {
       if (active.has(key)) continue;
-      // Re-evaluated on reconnect, so that the timeline resumes after the last received event.
+      // Re-evaluated on reconnect, so that the feed resumes after the last received event.
       const current = () => requiredViews(store.getState()).get(key) ?? view;
       active.set(
         key,

@@ -32,7 +32,7 @@ export function memberOperations(options: {
       case 'snapshot':
         return channel.command('action.run', { action: { kind: 'snapshot', member } });
       case 'replace':
-        // Runs in the background. Progress appears in the timeline and in cluster health.
+        // Runs in the background. Progress appears in the events and in cluster health.
         return channel.command(released.command.changeStart, { change: { kind: 'replace', member } });
       case 'campaign':
         return channel.command('action.run', { action: { kind: 'campaign', member } });

@@ -9,6 +9,7 @@ import { en as diagnose } from './messages/diagnose.en.ts';
 import { en as drillPanel } from './messages/drill-panel.en.ts';
 import { en as drills } from './messages/drills.en.ts';
 import { en as ensembles } from './messages/ensembles.en.ts';
+import { en as events } from './messages/events.en.ts';
 import { en as experiments } from './messages/experiments.en.ts';
 import { en as faults } from './messages/faults.en.ts';
 import { en as frame } from './messages/frame.en.ts';
@@ -29,7 +30,6 @@ import { en as restore } from './messages/restore.en.ts';
 import { en as runbook } from './messages/runbook.en.ts';
 import { en as sessions } from './messages/sessions.en.ts';
 import { en as settings } from './messages/settings.en.ts';
-import { en as timeline } from './messages/timeline.en.ts';
 import { en as znodeAccess } from './messages/znode-access.en.ts';
 import { en as znodeHistory } from './messages/znode-history.en.ts';
 import { en as znodeTree } from './messages/znode-tree.en.ts';
@@ -68,7 +68,7 @@ export const en = {
   ...restore,
   ...sessions,
   ...settings,
-  ...timeline,
+  ...events,
   ...znodeAccess,
   ...znodeHistory,
   ...znodeValue,

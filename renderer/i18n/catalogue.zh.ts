@@ -9,6 +9,7 @@ import { zh as diagnose } from './messages/diagnose.zh.ts';
 import { zh as drillPanel } from './messages/drill-panel.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
 import { zh as ensembles } from './messages/ensembles.zh.ts';
+import { zh as events } from './messages/events.zh.ts';
 import { zh as experiments } from './messages/experiments.zh.ts';
 import { zh as faults } from './messages/faults.zh.ts';
 import { zh as frame } from './messages/frame.zh.ts';
@@ -29,7 +30,6 @@ import { zh as restore } from './messages/restore.zh.ts';
 import { zh as runbook } from './messages/runbook.zh.ts';
 import { zh as sessions } from './messages/sessions.zh.ts';
 import { zh as settings } from './messages/settings.zh.ts';
-import { zh as timeline } from './messages/timeline.zh.ts';
 import { zh as znodeAccess } from './messages/znode-access.zh.ts';
 import { zh as znodeHistory } from './messages/znode-history.zh.ts';
 import { zh as znodeTree } from './messages/znode-tree.zh.ts';
@@ -68,7 +68,7 @@ export const zh = {
   ...restore,
   ...sessions,
   ...settings,
-  ...timeline,
+  ...events,
   ...znodeAccess,
   ...znodeHistory,
   ...znodeValue,

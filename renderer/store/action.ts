@@ -3,9 +3,9 @@
 import type { CommandName } from '#api/commands.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogPage } from '#api/history/log.ts';
 import type { MetricUpdate } from '#api/history/metrics.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { ConsolePurpose } from '#api/messages.ts';
 import type { CopiesView } from '#api/outage/data-copies.ts';
 import type { RemoteEnsembleView } from '#api/remote/connections.ts';
@@ -20,12 +20,12 @@ import type { Content } from '#renderer/format/value-content.ts';
 import type { DecodedValue } from './decoded-value.ts';
 import type { DiagnosisState } from './diagnosis.ts';
 import type { Drafts, ValueView } from './draft.ts';
+import type { EventFilter } from './event-filter.ts';
 import type { Failure } from './failure.ts';
 import type { FrameState } from './frame.ts';
 import type { Operation } from './operation.ts';
 import type { PreferenceChange } from './preference-values.ts';
 import type { Route } from './route.ts';
-import type { TimelineFilter } from './timeline-filter.ts';
 
 /** Times are wall-clock milliseconds on the server's clock. */
 export type Action =
@@ -61,9 +61,9 @@ export type Action =
   | { readonly kind: 'remote.updated'; readonly foreign: RemoteEnsembleView }
   | { readonly kind: 'write.queued'; readonly write: PendingWrite }
   | { readonly kind: 'writes.resolved' }
-  | { readonly kind: 'timeline.replaced'; readonly events: readonly TimelineEvent[] }
-  | { readonly kind: 'timeline.continued'; readonly events: readonly TimelineEvent[] }
-  | { readonly kind: 'timeline.filtered'; readonly filter: TimelineFilter }
+  | { readonly kind: 'timeline.replaced'; readonly events: readonly EnsembleEvent[] }
+  | { readonly kind: 'timeline.continued'; readonly events: readonly EnsembleEvent[] }
+  | { readonly kind: 'timeline.filtered'; readonly filter: EventFilter }
   | { readonly kind: 'workload.replaced'; readonly workload: WorkloadView; readonly atMs: number }
   /** `workload.seconds` contains only new samples. */
   | { readonly kind: 'workload.continued'; readonly workload: WorkloadView; readonly atMs: number }

@@ -1,4 +1,4 @@
-/** Which global overlays are open: the palette, dialogs, the runbook, the timeline and the tour. */
+/** Which global overlays are open: the palette, dialogs, the runbook, the events and the tour. */
 import type { PageName } from '#api/runbook/runbook.ts';
 import type { WorkloadProfile } from '#api/workload/workload.ts';
 import type { Failure } from './failure.ts';
@@ -56,8 +56,8 @@ export interface FrameState {
   readonly connections: ConnectionsDialog | null;
   /** 0-based tour step; null if the tour is not running. */
   readonly tour: number | null;
-  /** The screens on which the operator has opened a timeline that is closed by default. */
-  readonly timelineOpenedOn: readonly Screen[];
+  /** The screens on which the operator has opened the Events drawer where it is closed by default. */
+  readonly eventsOpenedOn: readonly Screen[];
 }
 
 export const initialFrame: FrameState = {
@@ -74,5 +74,5 @@ export const initialFrame: FrameState = {
   pendingOperation: null,
   connections: null,
   tour: null,
-  timelineOpenedOn: [],
+  eventsOpenedOn: [],
 };

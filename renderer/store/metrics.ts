@@ -1,4 +1,6 @@
 /** Metric history with the server's retention. Samples are stored in blocks and joined for rendering. */
+
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import {
   type MetricBlock,
   type MetricColumn,
@@ -8,7 +10,6 @@ import {
   metricSamplesKept,
   metricStepMs,
 } from '#api/history/metrics.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { Action } from './action.ts';
 
 export interface MetricsState {
@@ -17,7 +18,7 @@ export interface MetricsState {
   /** One day of downsampled history. */
   readonly coarse: readonly MetricBlock[];
   /** Chart annotations, oldest first. */
-  readonly events: readonly TimelineEvent[];
+  readonly events: readonly EnsembleEvent[];
   /** False until the first update. */
   readonly isLoaded: boolean;
 }

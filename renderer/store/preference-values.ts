@@ -13,8 +13,8 @@ export type ContrastChoice = (typeof contrastChoices)[number];
 export const textSizes = ['small', 'normal', 'large'] as const;
 export type TextSize = (typeof textSizes)[number];
 
-export const timelineHeightMin = 96;
-export const timelineHeightMax = 480;
+export const drawerHeightMin = 96;
+export const drawerHeightMax = 480;
 
 export const drillLevels = [1, 2, 3, 4, 5];
 

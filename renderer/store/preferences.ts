@@ -5,14 +5,14 @@ import type { Action } from './action.ts';
 import { defaultMetricsPreferences, parseMetricsPreferences } from './metrics-preferences.ts';
 import {
   contrastChoices,
+  drawerHeightMax,
+  drawerHeightMin,
   drillLevels,
   type PreferenceChange,
   type Preferences,
   type SurpriseChoices,
   textSizes,
   themeChoices,
-  timelineHeightMax,
-  timelineHeightMin,
 } from './preference-values.ts';
 import { type ShortcutOverrides, shortcutNames } from './shortcuts.ts';
 
@@ -84,7 +84,7 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
     finishedLessons: parseStrings(stored['finishedLessons']),
     surprise: parseSurprise(stored['surprise']),
     ...(typeof stored['timelineOpen'] === 'boolean' ? { timelineOpen: stored['timelineOpen'] } : {}),
-    ...(typeof height === 'number' ? { timelineHeight: clampTimelineHeight(height) } : {}),
+    ...(typeof height === 'number' ? { timelineHeight: clampDrawerHeight(height) } : {}),
   };
 }
 
@@ -117,6 +117,6 @@ function parseKeys(stored: unknown): ShortcutOverrides {
   );
 }
 
-export function clampTimelineHeight(height: number): number {
-  return Math.round(Math.min(timelineHeightMax, Math.max(timelineHeightMin, height)));
+export function clampDrawerHeight(height: number): number {
+  return Math.round(Math.min(drawerHeightMax, Math.max(drawerHeightMin, height)));
 }

@@ -6,7 +6,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import type { Screen } from './route.ts';
 
 /** `collapsed` shows only the latest event. */
-export type TimelineDisplay = 'open' | 'collapsed' | 'hidden';
+export type DrawerDisplay = 'open' | 'collapsed' | 'hidden';
 
 /** The groups of the sidebar. Every console offers the `shared` screens, if necessary in the local ensemble's. */
 export const sidebarGroups = ['ensemble', 'shared', 'bottom'] as const;
@@ -22,31 +22,31 @@ interface ScreenRow {
   readonly hasOwnTabs?: true;
   /** The default shortcut. */
   readonly keys: string;
-  readonly timeline: Exclude<TimelineDisplay, 'open'>;
+  readonly events: Exclude<DrawerDisplay, 'open'>;
 }
 
 export const screens: Readonly<Record<Screen, ScreenRow>> = {
-  overview: { label: 'nav.overview', place: 'ensemble', keys: 'g o', timeline: 'hidden' },
-  znodes: { label: 'nav.znodes', place: 'ensemble', keys: 'g z', timeline: 'hidden' },
-  sessions: { label: 'nav.sessions', place: 'znodes', keys: 'g e', timeline: 'collapsed' },
+  overview: { label: 'nav.overview', place: 'ensemble', keys: 'g o', events: 'hidden' },
+  znodes: { label: 'nav.znodes', place: 'ensemble', keys: 'g z', events: 'hidden' },
+  sessions: { label: 'nav.sessions', place: 'znodes', keys: 'g e', events: 'collapsed' },
   logs: {
     label: 'nav.logs',
     groupLabel: 'nav.allLogs',
     place: 'ensemble',
     keys: 'g p',
-    timeline: 'collapsed',
+    events: 'collapsed',
   },
-  log: { label: 'nav.log', place: 'logs', keys: 'g l', timeline: 'collapsed' },
-  metrics: { label: 'nav.metrics', place: 'ensemble', keys: 'g m', timeline: 'collapsed' },
-  faults: { label: 'nav.faults', place: 'ensemble', keys: 'g f', timeline: 'collapsed' },
-  recovery: { label: 'nav.recovery', place: 'ensemble', keys: 'g r', timeline: 'collapsed' },
-  backups: { label: 'nav.backups', place: 'recovery', keys: 'g b', timeline: 'hidden' },
-  drills: { label: 'nav.drills', place: 'shared', hasOwnTabs: true, keys: 'g d', timeline: 'hidden' },
-  lab: { label: 'nav.lab', place: 'drills', hasOwnTabs: true, keys: 'g a', timeline: 'hidden' },
-  clusters: { label: 'nav.clusters', place: 'shared', keys: 'g u', timeline: 'hidden' },
-  diagnose: { label: 'nav.diagnose', place: 'shared', keys: 'g i', timeline: 'hidden' },
-  connect: { label: 'nav.connect', place: 'terminal', keys: 'g c', timeline: 'hidden' },
-  settings: { label: 'nav.settings', place: 'bottom', keys: 'g s', timeline: 'hidden' },
+  log: { label: 'nav.log', place: 'logs', keys: 'g l', events: 'collapsed' },
+  metrics: { label: 'nav.metrics', place: 'ensemble', keys: 'g m', events: 'collapsed' },
+  faults: { label: 'nav.faults', place: 'ensemble', keys: 'g f', events: 'collapsed' },
+  recovery: { label: 'nav.recovery', place: 'ensemble', keys: 'g r', events: 'collapsed' },
+  backups: { label: 'nav.backups', place: 'recovery', keys: 'g b', events: 'hidden' },
+  drills: { label: 'nav.drills', place: 'shared', hasOwnTabs: true, keys: 'g d', events: 'hidden' },
+  lab: { label: 'nav.lab', place: 'drills', hasOwnTabs: true, keys: 'g a', events: 'hidden' },
+  clusters: { label: 'nav.clusters', place: 'shared', keys: 'g u', events: 'hidden' },
+  diagnose: { label: 'nav.diagnose', place: 'shared', keys: 'g i', events: 'hidden' },
+  connect: { label: 'nav.connect', place: 'terminal', keys: 'g c', events: 'hidden' },
+  settings: { label: 'nav.settings', place: 'bottom', keys: 'g s', events: 'hidden' },
 };
 
 export const screenNames = Object.keys(screens) as readonly Screen[];

@@ -51,7 +51,7 @@ describe('connection', () => {
       opened('b'),
     ]);
     expect(state.ensemble.view).toBeNull();
-    expect(state.timeline.last).toBe(0);
+    expect(state.eventList.last).toBe(0);
     expect([...state.drafts.keys()]).toEqual(['/a']);
   });
 });
@@ -81,12 +81,12 @@ describe('timeline', () => {
       { kind: 'timeline.replaced', events: [sampleEvent(1), sampleEvent(2)] },
       { kind: 'timeline.continued', events: [sampleEvent(2), sampleEvent(3)] },
     ]);
-    expect(state.timeline.events.map(({ sequence }) => sequence)).toEqual([1, 2, 3]);
+    expect(state.eventList.events.map(({ sequence }) => sequence)).toEqual([1, 2, 3]);
   });
 
   it('limits the number of stored events', () => {
     const events = Array.from({ length: 5_000 }, (_, at) => sampleEvent(at + 1));
-    expect(run([{ kind: 'timeline.continued', events }]).timeline.events).toHaveLength(2_000);
+    expect(run([{ kind: 'timeline.continued', events }]).eventList.events).toHaveLength(2_000);
   });
 });
 

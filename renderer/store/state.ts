@@ -9,6 +9,7 @@ import { type ConnectionState, initialConnection, lastInstance, reduceConnection
 import { type DiagnosisState, initialDiagnosis } from './diagnosis.ts';
 import type { Drafts } from './draft.ts';
 import { type EnsembleState, initialEnsemble, reduceEnsemble } from './ensemble.ts';
+import { type EventListState, initialEventList, reduceEventList } from './event-list.ts';
 import { type FileDrafts, reduceFileDrafts } from './file-drafts.ts';
 import { type FrameState, initialFrame } from './frame.ts';
 import { initialLog, type LogState, reduceLog } from './log.ts';
@@ -22,7 +23,6 @@ import { initialRun, type RunState, reduceRun } from './run.ts';
 import { initialSelection, reduceSelection, resetPanes, type SelectionState } from './selection.ts';
 import { share } from './share.ts';
 import { initialShell, reduceShell, type ShellState } from './shell.ts';
-import { initialTimeline, reduceTimeline, type TimelineState } from './timeline.ts';
 import { initialTree, reduceTree, type TreeState } from './tree.ts';
 import { initialTreeJobs, reduceTreeJobs, type TreeJobsState } from './tree-jobs.ts';
 import { initialWorkload, reduceWorkload, type WorkloadState } from './workload.ts';
@@ -44,7 +44,7 @@ export interface AppState {
   /** Set instead of both in a console that shows copies of data directories. */
   readonly copies: CopiesView | null;
   readonly pendingWrites: PendingWrites;
-  readonly timeline: TimelineState;
+  readonly eventList: EventListState;
   readonly notices: readonly Notice[];
   readonly tree: TreeState;
   readonly treeJobs: TreeJobsState;
@@ -77,7 +77,7 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
     remote: null,
     copies: null,
     pendingWrites: [],
-    timeline: initialTimeline,
+    eventList: initialEventList,
     notices: [],
     tree: initialTree,
     treeJobs: initialTreeJobs,
@@ -111,7 +111,7 @@ export function reduce(state: AppState, action: Action): AppState {
     copies: action.kind === 'copies.updated' ? action.copies : current.copies,
     remote: action.kind === 'remote.updated' ? share(current.remote, action.foreign) : current.remote,
     pendingWrites: reducePendingWrites(current.pendingWrites, action),
-    timeline: reduceTimeline(current.timeline, action),
+    eventList: reduceEventList(current.eventList, action),
     notices: reduceNotices(current.notices, action),
     tree: reduceTree(current.tree, action),
     treeJobs: reduceTreeJobs(current.treeJobs, action),
@@ -144,7 +144,7 @@ function clearInstanceState(state: AppState): AppState {
     ensemble: initialEnsemble,
     remote: null,
     copies: null,
-    timeline: { ...initialTimeline, filter: state.timeline.filter },
+    eventList: { ...initialEventList, filter: state.eventList.filter },
     tree: { ...initialTree, expanded: state.tree.expanded },
     selection: resetPanes(state.selection),
     log: { ...initialLog, following: state.log.following },

@@ -5,8 +5,8 @@ import { displayText } from '../display-text.ts';
 import { engineName } from '../engine/engine-schemas.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { faultRecord } from '../faults/faults.ts';
+import { ensembleEvent } from '../history/ensemble-event.ts';
 import { lanes } from '../history/lanes.ts';
-import { timelineEvent } from '../history/timeline.ts';
 import { member } from '../member-id.ts';
 import { workloadSecond, workloadVerdict } from '../workload/workload.ts';
 import {
@@ -289,7 +289,7 @@ export const drillReport = z.object({
   /** Includes decoys. */
   injected: z.array(injectedStep),
   faults: z.array(faultRecord),
-  timeline: z.array(timelineEvent),
+  timeline: z.array(ensembleEvent),
   /** The states of the writes and the members until the end of the run, in wall time. Older reports lack them. */
   lanes: lanes.optional(),
   seconds: z.array(workloadSecond),

@@ -1,8 +1,8 @@
 /** Removes causes and recommendations from the views of an unassisted drill. Symptoms and metrics remain. */
 
 import type { EnsembleView, MemberView, ProcessState } from '../ensemble/ensemble.ts';
+import type { EnsembleEvent } from '../history/ensemble-event.ts';
 import { classifyEvent } from '../history/events.ts';
-import type { TimelineEvent } from '../history/timeline.ts';
 import type { RecoveryScan } from '../recovery/recovery.ts';
 
 export function unassistedEnsemble(ensemble: EnsembleView): EnsembleView {
@@ -45,7 +45,7 @@ function unassistedMember(member: MemberView): MemberView {
 }
 
 /** Null if the event is withheld. A new kind is withheld until its row in `events.ts` makes it public. */
-export function unassistedEvent(event: TimelineEvent): TimelineEvent | null {
+export function unassistedEvent(event: EnsembleEvent): EnsembleEvent | null {
   if (event.kind === 'memberStopped') return { ...event, facts: {} };
   if (event.kind === 'memberCrashed' || event.kind === 'memberKilled')
     return { ...event, kind: 'memberCrashed', level: 'error', facts: {} };

@@ -1,7 +1,7 @@
 /** API commands for the ensemble, its members and its settings. */
 import { z } from 'zod';
 import { released } from '#base/released-names.ts';
-import { timelineEvent } from '../history/timeline.ts';
+import { ensembleEvent } from '../history/ensemble-event.ts';
 import { member } from '../member-id.ts';
 import { autopilotPolicy, autopilotView } from './autopilot.ts';
 import {
@@ -26,12 +26,12 @@ export const ensembleCommands = {
     output: ensembleView,
   },
   'timeline.read': {
-    description: 'Returns timeline events.',
+    description: 'Returns events.',
     access: 'read',
-    /** Events after this sequence number, at most `timelineEventsMax`. */
+    /** Events after this sequence number, at most `eventsPerResponseMax`. */
     drill: { isScriptable: true },
     input: z.object({ after: z.number().int().nonnegative() }),
-    output: z.array(timelineEvent),
+    output: z.array(ensembleEvent),
   },
   'member.start': {
     description: 'Starts a member.',

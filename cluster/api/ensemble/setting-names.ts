@@ -1,4 +1,4 @@
-/** The names that the console, health findings and timeline events show for settings. */
+/** The names that the console, health findings and events show for settings. */
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { settingsMessages } from '#i18n/messages/settings.en.ts';
 

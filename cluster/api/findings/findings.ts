@@ -41,7 +41,7 @@ interface Wording<Finding> {
 /** A field that is named after an engine replaces the text or the remedy on that engine. */
 interface Row<Finding> extends Wording<Finding>, Partial<Record<EngineName, Partial<Wording<Finding>>>> {
   readonly impact: Impact;
-  /** Another timeline event reports the same fact, so the finding raises no alert. */
+  /** Another event reports the same fact, so the finding raises no alert. */
   readonly hasOwnEvent?: true;
 }
 
@@ -502,7 +502,7 @@ export function findingImpact({ kind }: Pick<HealthReason, 'kind'>): Impact {
   return findings[kind].impact;
 }
 
-/** True if the finding needs no timeline event, usually because another event already reports it. */
+/** True if the finding needs no event, usually because another event already reports it. */
 export function isReportedElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
   const { impact, hasOwnEvent = false } = findings[kind];
   return hasOwnEvent || impact === 'nothing' || impact === 'service';

@@ -19,7 +19,7 @@ function expectReadable(text: DisplayText): void {
   expect(untranslatedWords(inChinese(text)), inChinese(text)).toEqual([]);
 }
 
-describe('the text of timeline events', () => {
+describe('the text of events', () => {
   const facts = {
     fault: 'cutOneWay',
     struck: '2',

@@ -1,8 +1,8 @@
-/** The table of timeline events: the text and the classification of each kind. */
+/** The table of events: the text and the classification of each kind. */
 
 import { released } from '#base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
-import { timelineMessages as messages } from '#i18n/messages/timeline.en.ts';
+import { eventsMessages as messages } from '#i18n/messages/events.en.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { changedSettingsText } from '../ensemble/setting-names.ts';
 import { findingText } from '../findings/findings.ts';

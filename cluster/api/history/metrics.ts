@@ -1,7 +1,7 @@
 /** Schemas for member and workload time series. */
 import { z } from 'zod';
 import { released } from '#base/released-names.ts';
-import { timelineEvent } from './timeline.ts';
+import { ensembleEvent } from './ensemble-event.ts';
 
 /** Durations are in milliseconds, sizes in bytes, and rates per second. */
 export const memberMetrics = [
@@ -81,5 +81,5 @@ export const metricCoarseSamplesKept = 2_880;
 export const metricEventsKept = 1_000;
 
 /** Each block is sent once, in any order. `events` are appended to those already sent. */
-export const metricUpdate = z.object({ blocks: z.array(metricBlock), events: z.array(timelineEvent) });
+export const metricUpdate = z.object({ blocks: z.array(metricBlock), events: z.array(ensembleEvent) });
 export type MetricUpdate = z.infer<typeof metricUpdate>;

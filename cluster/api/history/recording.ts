@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { localText } from '../drills/drills.ts';
 import { ensembleView } from '../ensemble/ensemble.ts';
 import { workloadSecond, workloadView } from '../workload/workload.ts';
-import { timelineEvent } from './timeline.ts';
+import { ensembleEvent } from './ensemble-event.ts';
 
 /** Retention for a running ensemble, unless the size limit is reached first. */
 export const recordingRetentionMs = 30 * 60_000;
@@ -27,7 +27,7 @@ export const recordingPart = partRange.extend({
   changes: z.array(z.object({ atMs: z.number(), change: z.unknown() })),
   /** The workload samples that ended in this part. */
   seconds: z.array(workloadSecond),
-  events: z.array(timelineEvent),
+  events: z.array(ensembleEvent),
 });
 export type RecordingPart = z.infer<typeof recordingPart>;
 
@@ -43,7 +43,7 @@ export const recordingOutline = z.object({
   /** Oldest first. */
   parts: z.array(partRange),
   /** Significant events such as elections, faults and restarts, oldest first. */
-  events: z.array(timelineEvent),
+  events: z.array(ensembleEvent),
   /** Empty unless this is a finished drill. */
   story: z.array(drillMark),
   /** Why the recording starts here: startup, the size limit (`room`), or a backward clock change. */

@@ -7,8 +7,8 @@ import type {
   EnsembleChange,
 } from '#api/ensemble/changes.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogEntryView } from '#api/history/log.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
 import { fail, ok } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
@@ -27,8 +27,8 @@ import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './
 export class FakeSupervisor implements ConsoleSupervisor {
   readonly operations: string[] = [];
   readonly #changeListeners = new Set<() => void>();
-  readonly #eventListeners = new Set<(event: TimelineEvent) => void>();
-  #events: TimelineEvent[] = [];
+  readonly #eventListeners = new Set<(event: EnsembleEvent) => void>();
+  #events: EnsembleEvent[] = [];
   #view: EnsembleView = emptyView;
   #log: LogEntryView[] = [];
   eventsMax = 10_000;
@@ -71,11 +71,11 @@ export class FakeSupervisor implements ConsoleSupervisor {
     return () => this.#changeListeners.delete(listener);
   }
 
-  events(after: number): readonly TimelineEvent[] {
+  events(after: number): readonly EnsembleEvent[] {
     return this.#events.filter(({ sequence }) => sequence > after);
   }
 
-  onEvent(listener: (event: TimelineEvent) => void): Stop {
+  onEvent(listener: (event: EnsembleEvent) => void): Stop {
     this.#eventListeners.add(listener);
     return () => this.#eventListeners.delete(listener);
   }

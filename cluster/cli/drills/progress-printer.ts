@@ -1,11 +1,11 @@
-/** Prints a drill's live progress: phases, timeline events, client availability and operator actions. */
+/** Prints a drill's live progress: phases, events, client availability and operator actions. */
 
 import { type DrillPhase, type DrillProgress, textIn } from '#api/drills/drills.ts';
 import { Scope } from '#base/scope.ts';
 import { actionLine } from '#drills/report/events.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
-import { timelineLine } from './event-line.ts';
+import { eventLine } from './event-line.ts';
 import { clockText } from './format.ts';
 import {
   copyQuestion,
@@ -53,7 +53,7 @@ export class ProgressPrinter {
     const { supervisor } = started.instance.services;
     this.#scope.add(
       supervisor.onEvent((event) => {
-        const text = timelineLine(event, supervisor.view().engine);
+        const text = eventLine(event, supervisor.view().engine);
         const isActive = this.#phase === 'running' || this.#phase === 'holding';
         if (isActive && text !== null) this.#print(text);
       }),

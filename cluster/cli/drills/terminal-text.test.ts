@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { planRun } from '#drills/run/plan.ts';
 import { partialRunRecord } from '#drills/run/record.ts';
 import { DrillRun } from '#drills/run/run.ts';
 import { runView } from '#drills/run/view.ts';
 import { sampleDrill, unsafeRestart } from '#drills/testing/sample.ts';
 import { wrap } from '../shared/wrap.ts';
-import { timelineLine } from './event-line.ts';
+import { eventLine } from './event-line.ts';
 import { ageText, clockText } from './format.ts';
 import { parsePromptInput } from './prompt-input.ts';
 import { statusText } from './status-text.ts';
@@ -75,7 +75,7 @@ describe('terminal formatting', () => {
   });
 
   it('formats events with their details, in the terms of the engine', () => {
-    const event = (kind: TimelineEvent['kind'], facts: TimelineEvent['facts'] = {}): TimelineEvent => ({
+    const event = (kind: EnsembleEvent['kind'], facts: EnsembleEvent['facts'] = {}): EnsembleEvent => ({
       sequence: 1,
       atMs: 0,
       level: 'info',
@@ -83,12 +83,12 @@ describe('terminal formatting', () => {
       kind,
       facts,
     });
-    expect(timelineLine(event('leaderElected', { term: 4 }), 'paxos')).toBe('leader 2 elected (ballot 4)');
-    expect(timelineLine(event('snapshotInstalled', { index: 7, from: null }), 'raft')).toBe(
+    expect(eventLine(event('leaderElected', { term: 4 }), 'paxos')).toBe('leader 2 elected (ballot 4)');
+    expect(eventLine(event('snapshotInstalled', { index: 7, from: null }), 'raft')).toBe(
       'member 2 installed a snapshot (index 7)',
     );
-    expect(timelineLine(event('snapshotInstalled'), 'zookeeper')).toMatch(/^server 2 /);
-    expect(timelineLine(event('refoundingBegun'), 'raft')).toBe('rebuild from a backup started');
-    expect(timelineLine(event('memberBecameLeader'), 'raft')).toBeNull();
+    expect(eventLine(event('snapshotInstalled'), 'zookeeper')).toMatch(/^server 2 /);
+    expect(eventLine(event('refoundingBegun'), 'raft')).toBe('rebuild from a backup started');
+    expect(eventLine(event('memberBecameLeader'), 'raft')).toBeNull();
   });
 });

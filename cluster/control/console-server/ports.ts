@@ -6,9 +6,9 @@ import type { EngineName } from '#api/engine/engines.ts';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '#api/ensemble/changes.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { RecordedFailure } from '#api/history/explanations.ts';
 import type { LogPage } from '#api/history/log.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { UploadedFile, UploadTarget } from '#api/outage/diagnosis-upload.ts';
 import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import type { ExportOutcome } from '#api/recovery/backups.ts';
@@ -27,8 +27,8 @@ export interface ConsoleSupervisor {
   /** Calls back after each change of `view()`. */
   onChange(listener: () => void): Stop;
   /** Returns the retained events with a sequence number above `after`, oldest first. */
-  events(after: number): readonly TimelineEvent[];
-  onEvent(listener: (event: TimelineEvent) => void): Stop;
+  events(after: number): readonly EnsembleEvent[];
+  onEvent(listener: (event: EnsembleEvent) => void): Stop;
   operate(member: number, operation: MemberOperation): Outcome<null>;
   readonly workload: ConsoleWorkload;
   planAction(request: ActionRequest): ActionPlan;

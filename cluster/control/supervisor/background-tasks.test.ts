@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { BackgroundTasks } from './background-tasks.ts';
-import type { NewEvent } from './timeline.ts';
+import type { NewEvent } from './event-history.ts';
 
 it('reports task failures and suppresses repeated ones', async () => {
   const events: NewEvent[] = [];

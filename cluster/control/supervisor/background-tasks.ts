@@ -1,11 +1,11 @@
 /**
- * Runs tasks that are not awaited and reports their failures on the timeline. An unhandled rejection would
+ * Runs tasks that are not awaited and reports their failures as events. An unhandled rejection would
  * terminate the supervisor and all members.
  */
 
 import { released } from '#base/released-names.ts';
 import { errorText } from '#i18n/error.ts';
-import type { NewEvent } from './timeline.ts';
+import type { NewEvent } from './event-history.ts';
 
 /** A repeated error is reported at most once in this interval. */
 const repeatAfterMs = 60_000;

@@ -1,12 +1,12 @@
-/** Errors, states and timeline events for a member process that exits or fails to start. */
+/** Errors, states and events for a member process that exits or fails to start. */
 import type { ProcessState } from '#api/ensemble/ensemble.ts';
 import { unreachable } from '#base/assert.ts';
 import { released } from '#base/released-names.ts';
 import type { FatalReason } from '#engine/member/protocol/member-messages.ts';
 import { concatText, type DisplayText } from '#i18n/message.ts';
 import { supervisorMessages } from '#i18n/messages/supervisor.en.ts';
+import type { NewEvent } from './event-history.ts';
 import type { ProcessExit } from './spawn-port.ts';
-import type { NewEvent } from './timeline.ts';
 
 /** The grace period before a stopping member is killed. */
 export const stopTimeoutMs = 3_000;

@@ -10,6 +10,7 @@ import type { ReconfigOutcome, ReconfigPlan } from '#engine/member/protocol/memb
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import type { ChangeKind } from './change-kind.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
+import type { NewEvent } from './event-history.ts';
 import { operationFailed, wrongState } from './failures.ts';
 import { Member } from './member.ts';
 import { configurationOf, viewOf } from './member-configuration.ts';
@@ -18,7 +19,6 @@ import { applyMisconfiguration, type Misconfiguration } from './misconfiguration
 import { ReportOrder } from './report-order.ts';
 import { filesInUse } from './start-refusal.ts';
 import type { DrillOptions } from './supervisor-options.ts';
-import type { NewEvent } from './timeline.ts';
 
 export interface MemberProcessesOptions {
   readonly driver: MemberDriver;

@@ -7,10 +7,10 @@ import { ok } from '#base/result.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
 import { reportWith } from '#drills/testing/sample.ts';
 import { memberFolders } from './data-folder.ts';
+import type { NewEvent } from './event-history.ts';
 import { Member } from './member.ts';
 import { ReportOrder } from './report-order.ts';
 import type { ProcessListener, SpawnedProcess } from './spawn-port.ts';
-import type { NewEvent } from './timeline.ts';
 
 let folder = '';
 beforeEach(() => {

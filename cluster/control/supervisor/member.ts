@@ -26,6 +26,7 @@ import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
 import { saveBootRecord } from './boot-record.ts';
 import { type ChangeKind, changeKindOf } from './change-kind.ts';
 import type { MemberFolders } from './data-folder.ts';
+import type { NewEvent } from './event-history.ts';
 import { type MemberAction, operationFailed, signalFailed, wrongState } from './failures.ts';
 import type { MemberLauncher } from './member-driver.ts';
 import { crashedState, exitEvent, exitedEarly, spawnFailed } from './member-exit.ts';
@@ -35,7 +36,6 @@ import { isStoppedBySignal } from './process-identity.ts';
 import { deleteProcessRecord, recordProcess } from './process-record.ts';
 import type { ReportOrder } from './report-order.ts';
 import type { ProcessExit } from './spawn-port.ts';
-import type { NewEvent } from './timeline.ts';
 
 /** Reports that were sent before SIGSTOP took effect can arrive for this long after the signal. */
 const pauseDelayMaxMs = 1_000;
@@ -139,7 +139,7 @@ export class Member {
     return ok(null);
   }
 
-  /** Sends SIGSTOP; the ports stay open. With `unseen`, the state and timeline do not show the pause. */
+  /** Sends SIGSTOP; the ports stay open. With `unseen`, the state and the events do not show the pause. */
   pause(mode: 'visible' | 'hidden' = 'visible'): Result<null, ApiError> {
     const child = this.#child;
     if (child === null || this.#state.kind !== 'up') return this.#wrongState('pause');

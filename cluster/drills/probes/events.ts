@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
 import { fault } from '#api/faults/faults.ts';
-import { timelineEvent } from '#api/history/timeline.ts';
+import { ensembleEvent } from '#api/history/ensemble-event.ts';
 import { released } from '#base/released-names.ts';
 import { defineProbe } from './probe.ts';
 import { eventsSince, injectionWallMs } from './time-ranges.ts';
@@ -19,9 +19,9 @@ export const eventProbes = {
     read: ({ nowMs, injectedAtMs }) => (injectedAtMs === null ? null : (nowMs - injectedAtMs) / 1_000),
   }),
   events: defineProbe({
-    description: 'number of timeline events of one kind since the injection, such as `snapshotInstalled`',
+    description: 'number of events of one kind since the injection, such as `snapshotInstalled`',
     value: 'number',
-    arguments: z.strictObject({ kind: timelineEvent.shape.kind.describe('The kind of event.'), member }),
+    arguments: z.strictObject({ kind: ensembleEvent.shape.kind.describe('The kind of event.'), member }),
     read: (observation, { kind, member: id }) =>
       eventsSince(observation, injectionWallMs(observation)).filter(
         (event) => event.kind === kind && (id === undefined || event.member === id),

@@ -1,5 +1,5 @@
 /** Selects the events and workload seconds of an observation by time. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { WorkloadSecond } from '#api/workload/workload.ts';
 import type { Observation } from '../observation.ts';
 
@@ -8,7 +8,7 @@ export function injectionWallMs({ injectedAtMs, nowMs, wallMs }: Observation): n
   return injectedAtMs === null ? Number.POSITIVE_INFINITY : wallMs - (nowMs - injectedAtMs);
 }
 
-export function eventsSince({ events }: Observation, sinceMs: number): readonly TimelineEvent[] {
+export function eventsSince({ events }: Observation, sinceMs: number): readonly EnsembleEvent[] {
   return events.filter(({ atMs }) => atMs >= sinceMs);
 }
 

@@ -1,6 +1,6 @@
 /** Counts the elections and the expired sessions that the operator caused without need. */
 import type { OperatorAction } from '#api/drills/drills.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { fieldOf } from '../actions/action-context.ts';
 import { offlineCommands } from '../actions/unsafe-rules.ts';
 import type { ScriptStep } from '../drill-steps.ts';
@@ -45,7 +45,7 @@ function replacedLeaders({ timeline, actions, startedWallMs, injectionEndMs }: R
   });
 }
 
-function isEndedBySignal({ kind, facts }: TimelineEvent): boolean {
+function isEndedBySignal({ kind, facts }: EnsembleEvent): boolean {
   const isExit = kind === 'memberCrashed' || kind === 'memberStopped';
   // A member that exits on SIGTERM has no error code either.
   return (

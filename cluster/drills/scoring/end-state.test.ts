@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { headlineOf } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { summarizeDrillRun } from '../history/past-run.ts';
 import { renderHtmlReport } from '../report/html-report.ts';
 import { reportLabels } from '../report/labels.ts';
@@ -93,7 +93,7 @@ it('opens with the verdicts, the best time and the lesson, and lists the typed c
 });
 
 /** Times are seconds since the injection. */
-const event = (second: number, kind: TimelineEvent['kind'], member: number, facts = {}): TimelineEvent => ({
+const event = (second: number, kind: EnsembleEvent['kind'], member: number, facts = {}): EnsembleEvent => ({
   sequence: 0,
   level: 'info',
   kind,

@@ -11,7 +11,7 @@ import type {
 import type { LocalText, OperatorAction, SubmittedDiagnosis } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '#api/workload/workload.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import type { DigestComparison } from '../digests.ts';
@@ -97,7 +97,7 @@ export interface RunRecord {
   readonly relevantRemark: LocalText | null;
 
   readonly faults: readonly FaultRecord[];
-  readonly timeline: readonly TimelineEvent[];
+  readonly timeline: readonly EnsembleEvent[];
   /** All workload seconds, including those that the live view has dropped. */
   readonly seconds: readonly WorkloadSecond[];
   /** The last recoverable transaction according to `expectedLoss`; null if no loss is expected. */

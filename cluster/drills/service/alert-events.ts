@@ -1,6 +1,6 @@
 /** Adds the changes of a drill's alert to the timeline of its ensemble. */
 import type { DrillRunView } from '#api/drills/drills.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 
 /** Returns a function that takes each new view of the run. */
 export function followAlert(

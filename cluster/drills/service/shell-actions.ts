@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import type { OperatorAction } from '#api/drills/drills.ts';
 import { unavailableReason } from '#api/engine/engine-capabilities.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import { released } from '#base/released-names.ts';
 import type { Stop } from '#base/scope.ts';
@@ -281,7 +281,7 @@ function contentsOfFiles(
   );
 }
 
-function commandOfEvent({ kind, facts }: TimelineEvent): string | null {
+function commandOfEvent({ kind, facts }: EnsembleEvent): string | null {
   // A kill in the console is a `memberKilled` event, and one after a startup timeout has a code.
   if (kind === 'memberCrashed' && facts['signal'] === 'SIGKILL' && facts['code'] === null)
     return 'member.kill';

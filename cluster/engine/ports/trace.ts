@@ -1,4 +1,4 @@
-/** Structured events, named in the past tense, for member logs, the timeline and simulator traces. */
+/** Structured events, named in the past tense, for member logs, the console and simulator traces. */
 import type { DisplayText } from '#i18n/message.ts';
 export interface Trace {
   emit(level: TraceLevel, event: string, fields?: TraceFields): void;

@@ -71,7 +71,7 @@ export const recoveryErrors = defineErrors('recovery', {
   inProgress: {
     code: 'recoveryRunning',
     what: 'A recovery is already in progress.',
-    todo: 'Wait for it to finish. The timeline shows its progress.',
+    todo: 'Wait for it to finish. The events show its progress.',
   },
   drillOnly: {
     code: 'onlyInDrills',

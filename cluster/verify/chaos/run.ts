@@ -1,7 +1,7 @@
 /** Runs a real ensemble under load and random faults, then heals it and checks the invariants. */
 
 import { defaultEngine, type EmbeddedEngineName } from '#api/engine/engines.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '#api/workload/workload.ts';
 import { createSupervisor } from '#app/create-supervisor.ts';
 import type { Supervisor } from '#app/supervisor.ts';
@@ -30,7 +30,7 @@ const countedKinds = [
   'changeFinished',
   'diverged',
   'fenced',
-] as const satisfies readonly TimelineEvent['kind'][];
+] as const satisfies readonly EnsembleEvent['kind'][];
 
 /** Frequent compaction forces lagging members to install snapshots. */
 const snapshots = {

@@ -12,9 +12,9 @@ import {
 import type { DrillRunView } from '#api/drills/drills.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogPage } from '#api/history/log.ts';
 import type { MetricUpdate } from '#api/history/metrics.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { type ConsolePurpose, parseClientMessage, type ServerMessage } from '#api/messages.ts';
 import { closeCodes } from '#api/protocol.ts';
 import type { RemoteEnsembleView } from '#api/remote/connections.ts';
@@ -58,7 +58,7 @@ export class ScriptedServer {
   readonly znodes = new ScriptedZnodes();
   readonly #jobs = new ScriptedTreeJobs(this.znodes);
   ensemble: EnsembleView = sampleEnsemble();
-  events: TimelineEvent[] = [
+  events: EnsembleEvent[] = [
     sampleEvent(1, { kind: 'ensembleStarted', member: null, facts: { members: 3 } }),
     sampleEvent(2, { kind: 'leaderElected', member: 2, facts: { term: 3, withoutLeaderMs: 74 } }),
   ];
@@ -114,7 +114,7 @@ export class ScriptedServer {
     });
   }
 
-  emitEvent(event: Partial<TimelineEvent>): void {
+  emitEvent(event: Partial<EnsembleEvent>): void {
     this.events = [...this.events, sampleEvent(this.events.length + 1, event)];
     this.publish();
   }

@@ -227,7 +227,7 @@ export const en = {
   },
   'connection.reconnected': 'Reconnected after {age}. The data is up to date.',
   'connection.instanceRestarted':
-    'Reconnected after {age}. The instance has restarted, so the timeline was reset.',
+    'Reconnected after {age}. The instance has restarted, so the list of events was reset.',
   'desktop.drillEnded': 'Drill {drill} ended',
   'desktop.drillScore': '{result}, score {score} of 100',
   'desktop.browse': 'Browse…',

@@ -1,18 +1,18 @@
 /**
- * Replay steps: timeline events plus election steps. Election steps come only from member reports and are
+ * Replay steps: events plus election steps. Election steps come only from member reports and are
  * never inferred.
  */
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 
 export type Step = { readonly atMs: number; readonly key: string } & (
-  | { readonly kind: 'event'; readonly event: TimelineEvent }
+  | { readonly kind: 'event'; readonly event: EnsembleEvent }
   | { readonly kind: 'preVote'; readonly member: number }
   | { readonly kind: 'votes'; readonly member: number; readonly candidate: number; readonly term: number }
   | { readonly kind: 'follows'; readonly member: number; readonly leader: number; readonly term: number }
 );
 
-export function eventStep(event: TimelineEvent): Step {
+export function eventStep(event: EnsembleEvent): Step {
   return { kind: 'event', atMs: event.atMs, key: `event ${event.sequence}`, event };
 }
 

@@ -1,7 +1,7 @@
 /** A sample recording in which leader 2 is killed and member 1 wins the election. */
 import type { EnsembleView, MemberReport, MemberView } from '#api/ensemble/ensemble.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { RecordedState, RecordingOutline, RecordingPart } from '#api/history/recording.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { diffJson } from '#base/json-diff.ts';
 import { idleWorkload, noon, sampleEnsemble, sampleEvent, sampleMember, sampleReport } from './samples.ts';
 
@@ -69,7 +69,7 @@ const states: readonly (readonly [number, Partial<EnsembleView>])[] = [
   ],
 ];
 
-const events: TimelineEvent[] = [
+const events: EnsembleEvent[] = [
   sampleEvent(1, { atMs: killedMs, kind: 'memberKilled', member: 2, facts: {} }),
   sampleEvent(2, { atMs: killedMs + 80, kind: 'electionStarted', member: 1, facts: { term: 4 } }),
   sampleEvent(3, { atMs: killedMs + 100, kind: 'leaderElected', member: 1, facts: { term: 4 } }),

@@ -2,8 +2,8 @@
 
 import type { EnsembleView, MemberReport, MemberView } from '#api/ensemble/ensemble.ts';
 import { defaultSettings, redactSettings } from '#api/ensemble/settings.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogEntryView, LogPage } from '#api/history/log.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { RemoteEnsembleView } from '#api/remote/connections.ts';
 import type { ZnodeStat, ZnodeValue } from '#api/tree/znode.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
@@ -151,7 +151,7 @@ export function samplePage(member: number, overrides: Partial<LogPage> = {}): Lo
   return { member, first, last, commit: 118, applied: 118, entries, ...overrides };
 }
 
-export function sampleEvent(sequence: number, overrides: Partial<TimelineEvent> = {}): TimelineEvent {
+export function sampleEvent(sequence: number, overrides: Partial<EnsembleEvent> = {}): EnsembleEvent {
   return {
     sequence,
     atMs: noon + sequence,

@@ -1,4 +1,4 @@
-/** The point-in-time restore view. The selection is in the URL so that the log and timeline can link to it. */
+/** The point-in-time restore view. The selection is in the URL so that the log and the events can link to it. */
 import { ArrowLeft } from 'lucide-react';
 import type { BackupList } from '#api/recovery/backups.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';

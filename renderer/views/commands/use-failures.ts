@@ -11,7 +11,7 @@ import { useQuery } from './use-query.ts';
 const input = { run: null };
 const pollMs = 500;
 
-/** A failure begins with a timeline event, so the list is polled only while an account is changing. */
+/** A failure begins with an event, so the list is polled only while an account is changing. */
 export function useFailures(): readonly FailureExplanation[] {
   const isEnabled = useSelect(selectIsPractice);
   const isOpen = useSelect(
@@ -24,7 +24,7 @@ export function useFailures(): readonly FailureExplanation[] {
     everyMs: isOpen ? pollMs : null,
     isEnabled,
   });
-  const lastEvent = useSelect(({ timeline }) => (isOpen || !isEnabled ? 0 : timeline.last));
+  const lastEvent = useSelect(({ eventList }) => (isOpen || !isEnabled ? 0 : eventList.last));
   useEffect(() => {
     if (lastEvent > 0) refetch();
   }, [lastEvent, refetch]);

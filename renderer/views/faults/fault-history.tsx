@@ -14,7 +14,7 @@ import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
 import { withManualFaults } from './manual-faults.ts';
 
-/** Older faults remain visible on the timeline. */
+/** Older faults remain visible in the events. */
 const shownMax = 200;
 const cell = 'px-3 py-1.5 align-top';
 
@@ -30,7 +30,7 @@ export function FaultHistory(props: {
 }) {
   const t = useTranslate();
   const [open, setOpen] = useState<string | null>(null);
-  const events = useSelect((state) => state.timeline.events);
+  const events = useSelect((state) => state.eventList.events);
   const faults = useMemo(() => withManualFaults(props.faults, events), [props.faults, events]);
   if (faults.length === 0)
     return <Message kind="empty" title={t('faults.noHistory')} detail={t('faults.noHistoryHelp')} />;

@@ -1,14 +1,14 @@
 /** The kills and pauses from a member's menu or the CLI, as records for the history of the faults. */
 import { type FaultRecord, faultRequest } from '#api/faults/faults.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 
-/** An injection logs its kill or pause within this time of the timeline's event. */
+/** An injection logs its kill or pause within this time of its event. */
 const sameActionMs = 1_000;
 
 /** Adds them to the injected faults, oldest first. Each lasts until its member next starts or resumes. */
 export function withManualFaults(
   injected: readonly FaultRecord[],
-  events: readonly TimelineEvent[],
+  events: readonly EnsembleEvent[],
 ): readonly FaultRecord[] {
   const manual = events.flatMap(({ kind, member, atMs, sequence }): FaultRecord[] => {
     if ((kind !== 'memberKilled' && kind !== 'memberPaused') || member === null) return [];

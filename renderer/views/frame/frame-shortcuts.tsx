@@ -2,18 +2,18 @@
 
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
+import { useDrawerDisplay } from '../events/use-drawer-display.ts';
 import { useShortcut } from '../shortcuts/use-shortcut.ts';
-import { useTimelineDisplay } from '../timeline/use-timeline-display.ts';
 import { type Destination, useDestinations } from './use-navigation.ts';
 
 export function FrameShortcuts() {
   const { dispatch } = useOperations();
-  const timeline = useTimelineDisplay();
+  const drawer = useDrawerDisplay();
   const open = useSelect((state) => state.shortcutsOpen);
   const destinations = useDestinations();
   useShortcut('everywhere.shortcuts', () => dispatch({ kind: 'shortcuts.toggled', open: !open }));
   useShortcut('everywhere.palette', () => dispatch({ kind: 'frame.changed', change: { palette: true } }));
-  useShortcut('everywhere.timeline', timeline.toggle);
+  useShortcut('everywhere.timeline', drawer.toggle);
   return destinations.map((destination) => <ScreenShortcut key={destination.screen} {...destination} />);
 }
 

@@ -1,4 +1,4 @@
-/** Application layout: top bar, navigation rail, current screen, timeline and overlays. */
+/** Application layout: top bar, navigation rail, current screen, events and overlays. */
 
 import { lazy, useRef } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -12,7 +12,7 @@ import { useCan } from '../capabilities/use-can.ts';
 import { useOperations } from '../context/operations-context.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { selectEndedRun } from '../drills/run-selectors.ts';
-import { Timeline } from '../timeline/timeline.tsx';
+import { EventsDrawer } from '../events/events-drawer.tsx';
 import { ConnectionBanner } from './connection-state.tsx';
 import { EnsembleStripe } from './ensemble-badge.tsx';
 import { FrameShortcuts } from './frame-shortcuts.tsx';
@@ -101,7 +101,7 @@ export function Frame() {
             <CurrentScreen />
           </main>
           <ErrorBoundary className="shrink-0 border-t border-line">
-            {terminal !== null ? <TerminalPanel tab={terminal} /> : !showsFiles && <Timeline />}
+            {terminal !== null ? <TerminalPanel tab={terminal} /> : !showsFiles && <EventsDrawer />}
           </ErrorBoundary>
         </div>
         <SidePanelBoundary

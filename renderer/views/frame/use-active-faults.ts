@@ -5,7 +5,7 @@ import { cutPairs, selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useQuery } from '../commands/use-query.ts';
 
-/** Timeline events trigger a refresh. Polling catches faults that end without an event. */
+/** Events trigger a refresh. Polling catches faults that end without an event. */
 const everyMs = 10_000;
 
 const faultEventPattern = /^(fault|healed)/;
@@ -19,7 +19,7 @@ export interface ActiveFaultState {
 export function useActiveFaults(): ActiveFaultState {
   const { query, refetch } = useQuery('fault.list', {}, { everyMs });
   const newest = useSelect(
-    ({ timeline }) => timeline.events.findLast(({ kind }) => faultEventPattern.test(kind))?.sequence ?? 0,
+    ({ eventList }) => eventList.events.findLast(({ kind }) => faultEventPattern.test(kind))?.sequence ?? 0,
   );
   const cuts = useSelect((state) => cutPairs(selectMembers(state)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch after a fault event or link cut.

@@ -32,7 +32,7 @@ export function useLanes(failure: FailureExplanation | undefined) {
     { failure: id, fromMs: null, toMs: null, clients: clientLanes, isFitted: true },
     { everyMs: pollMs[period] },
   );
-  const lastEvent = useSelect(({ timeline }) => (period === 'failure' ? 0 : timeline.last));
+  const lastEvent = useSelect(({ eventList }) => (period === 'failure' ? 0 : eventList.last));
   useEffect(() => {
     if (lastEvent > 0) refetch();
   }, [lastEvent, refetch]);

@@ -83,7 +83,7 @@ export function LogScreen() {
 
 /** A workload that has just stopped fills the end of the log with its deletes. The last election shows more. */
 function selectIndexBeforeCleanup(state: AppState): number | null {
-  const { events } = state.timeline;
+  const { events } = state.eventList;
   const stop = events.findLast(({ kind }) => kind === 'workloadStopped' || kind === 'workloadStarted');
   if (stop?.kind !== 'workloadStopped' || state.nowMs - stop.atMs > cleanupAgeMsMax) return null;
   const ensemble = selectEnsemble(state);

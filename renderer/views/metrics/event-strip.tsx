@@ -1,7 +1,7 @@
 /** The marks and the lane of the writes above the charts, as on the Overview. Selecting a mark zooms to it. */
 import { useMemo } from 'react';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { classifyEvent } from '#api/history/events.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { describeLanes } from '#api/lanes/describe-lanes.ts';
 import type { LaneData } from '#api/lanes/lane-model.ts';
 import { released } from '#base/released-names.ts';
@@ -19,7 +19,7 @@ const pollMs = 2_000;
 const stepMs = 60_000;
 
 /** Events that are no part of a failure, such as a change of the settings, get a mark too. */
-export function useMetricLanes(range: TimeRange, events: readonly TimelineEvent[]): LaneData | undefined {
+export function useMetricLanes(range: TimeRange, events: readonly EnsembleEvent[]): LaneData | undefined {
   const localize = useLocalize();
   const engine = useEngine();
   const summarize = useEventSummary();
@@ -44,7 +44,7 @@ export function useMetricLanes(range: TimeRange, events: readonly TimelineEvent[
   }, [lanes, events, engine, localize, summarize]);
 }
 
-const hasOwnMark: ReadonlySet<TimelineEvent['kind']> = new Set([
+const hasOwnMark: ReadonlySet<EnsembleEvent['kind']> = new Set([
   'leaderElected',
   'memberRestarted',
   released.event.recoveryStarted,

@@ -8,7 +8,7 @@ import { useQuery } from '../commands/use-query.ts';
 
 const pollMs = 500;
 
-/** A problem begins with a timeline event, so the step is polled only while there is one. */
+/** A problem begins with an event, so the step is polled only while there is one. */
 export function useNextStep(): NextStep | null {
   const isEnabled = !useSelect(selectIsUnassisted);
   const isOpen = useSelect(
@@ -17,7 +17,7 @@ export function useNextStep(): NextStep | null {
       Boolean(selectQuery(state.queries, 'recovery.next', {}).last?.value),
   );
   const { query, refetch } = useQuery('recovery.next', {}, { everyMs: isOpen ? pollMs : null, isEnabled });
-  const lastEvent = useSelect(({ timeline }) => (isOpen || !isEnabled ? 0 : timeline.last));
+  const lastEvent = useSelect(({ eventList }) => (isOpen || !isEnabled ? 0 : eventList.last));
   useEffect(() => {
     if (lastEvent > 0) refetch();
   }, [lastEvent, refetch]);

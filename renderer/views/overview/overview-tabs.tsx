@@ -6,13 +6,13 @@ import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
+import { EventsTab } from '../events/events-drawer.tsx';
 import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
 import type { FailureLanes } from '../lanes/use-lanes.ts';
 import { useZoom } from '../lanes/use-zoom.ts';
 import { PlaybackControls } from '../replay/playback-controls.tsx';
 import type { Replay } from '../replay/use-replay.ts';
 import { useFormats } from '../text/use-formats.ts';
-import { EventsTab } from '../timeline/timeline.tsx';
 
 /** A position this close to the present returns to the live view. */
 const liveThresholdMs = 300;
@@ -110,7 +110,7 @@ function heightOf(reserved: number, lanes: number): string {
 
 /** The recording may have events that the console has dropped, and lack the latest ones. */
 function Playback({ replay }: { readonly replay: Replay }) {
-  const events = useSelect(({ timeline }) => timeline.events);
+  const events = useSelect(({ eventList }) => eventList.events);
   const recorded = replay.outline?.events;
   const marks = useMemo(() => [...(recorded ?? []), ...events].filter(isChartAnnotation), [recorded, events]);
   return <PlaybackControls replay={replay} marks={marks} />;

@@ -76,7 +76,7 @@ function Content({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
   const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
   const failureAtMs = useSelect(
-    ({ timeline }) => timeline.events.findLast(({ level }) => level !== 'info')?.atMs ?? 0,
+    ({ eventList }) => eventList.events.findLast(({ level }) => level !== 'info')?.atMs ?? 0,
   );
   switch (view.state) {
     case 'running':

@@ -1,6 +1,6 @@
 /**
  * The "Force quorum recovery" method, which is blocked while a quorum can still be started. Progress is
- * derived from the ensemble and the timeline, so it survives a page reload.
+ * derived from the ensemble and its events, so it survives a page reload.
  */
 
 import { useState } from 'react';
@@ -36,7 +36,7 @@ interface ForceProps {
 
 export function ForceRecoveryMethod({ ensemble, scan }: ForceProps) {
   const t = useTranslate();
-  const run = lastRecovery(useSelect((state) => state.timeline.events));
+  const run = lastRecovery(useSelect((state) => state.eventList.events));
   const isServing = isEnsembleServing(ensemble);
   const isPermitted = !isServing && scan !== null && !scan.unassisted && permittedMethod(scan) === 'force';
   const isCompleting = !ensemble.unassisted && isCompletingRecovery(ensemble);
@@ -171,7 +171,7 @@ function survivorStep(props: {
 
 function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const run = lastRecovery(useSelect((state) => state.timeline.events));
+  const run = lastRecovery(useSelect((state) => state.eventList.events));
   const applied = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered: applied, recoveryId: `force ${run.atMs}` });
   const steps: readonly MethodStep[] = [

@@ -36,7 +36,7 @@ const titles = [
 
 export function RebuildMethod({ ensemble, scan }: RebuildProps) {
   const t = useTranslate();
-  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  const run = lastRebuild(useSelect((state) => state.eventList.events));
   const isServing = isEnsembleServing(ensemble);
   const permitted = isServing || scan === null || scan.unassisted ? null : permittedMethod(scan);
   if (isInProgress(run) || (run.state === 'finished' && permitted !== released.rebuild.method))
@@ -119,7 +119,7 @@ function latestIntactBackup(backups: readonly BackupView[], ownCluster: string |
 
 function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  const run = lastRebuild(useSelect((state) => state.eventList.events));
   const isRecovered = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `rebuild ${run.atMs}` });
   const steps: readonly MethodStep[] = [

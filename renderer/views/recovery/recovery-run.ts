@@ -1,5 +1,5 @@
-/** Derives the progress of a forced recovery or rebuild from the timeline, so that it survives a reload. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+/** Derives the progress of a forced recovery or rebuild from the events, so that it survives a reload. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { released } from '#base/released-names.ts';
 
 export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' | 'failed';
@@ -9,7 +9,7 @@ export interface RecoveryRun {
   readonly atMs: number;
   /** The survivor, if any. */
   readonly member: number | null;
-  readonly facts: TimelineEvent['facts'];
+  readonly facts: EnsembleEvent['facts'];
 }
 
 const noRun: RecoveryRun = { state: 'none', atMs: 0, member: null, facts: {} };
@@ -18,21 +18,21 @@ export function isInProgress({ state }: RecoveryRun): boolean {
   return state === 'stopping' || state === 'writing' || state === 'leading';
 }
 
-export function lastRecovery(events: readonly TimelineEvent[]): RecoveryRun {
+export function lastRecovery(events: readonly EnsembleEvent[]): RecoveryRun {
   const event = events.findLast(({ kind }) => kind.startsWith('recovery'));
   if (event === undefined) return noRun;
   const { atMs, member, facts } = event;
   return { state: forcedState(event), atMs, member, facts };
 }
 
-function forcedState({ kind, facts }: TimelineEvent): RunState {
+function forcedState({ kind, facts }: EnsembleEvent): RunState {
   if (kind === 'recoveryFinished') return 'finished';
   if (kind === 'recoveryFailed') return 'failed';
   if (kind === 'recoveryStep') return facts['step'] === 'written' ? 'leading' : 'writing';
   return 'stopping';
 }
 
-export function lastRebuild(events: readonly TimelineEvent[]): RecoveryRun {
+export function lastRebuild(events: readonly EnsembleEvent[]): RecoveryRun {
   const event = events.findLast(({ kind }) => kind.startsWith(released.rebuild.operation));
   if (event === undefined) return noRun;
   const states = {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { embeddedEngineName } from '#api/engine/engine-schemas.ts';
 import type { EnsembleView, ProcessState } from '#api/ensemble/ensemble.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { createSupervisor } from '#app/create-supervisor.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import type { Result } from '#base/result.ts';
@@ -161,6 +161,6 @@ export function exists(pid: number): boolean {
   }
 }
 
-export function eventsOf(supervisor: Supervisor, kind: TimelineEvent['kind']): readonly TimelineEvent[] {
+export function eventsOf(supervisor: Supervisor, kind: EnsembleEvent['kind']): readonly EnsembleEvent[] {
   return supervisor.events(0).filter((event) => event.kind === kind);
 }

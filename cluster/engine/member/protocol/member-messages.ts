@@ -125,7 +125,7 @@ const supervisorMessage = z.discriminatedUnion('kind', [
 ]);
 export type SupervisorMessage = z.infer<typeof supervisorMessage>;
 
-/** A timeline event. The supervisor adds the member id and the time. */
+/** An event. The supervisor adds the member id and the time. */
 const memberEvent = z.object({
   kind: z.enum(memberEventKinds),
   level: z.enum(['info', 'warn', 'error']),

@@ -31,7 +31,7 @@ import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import type { JobRunner } from '#control/jobs/job-runner.ts';
 import { storedPaths } from '#control/supervisor/data-folder.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { replaceFileWith } from '#engine/runtime/durable-file.ts';
 import { incompleteText } from '#features/shared/tree-files/incomplete-tree.ts';
 import { checkOutputFile, type OutputFile } from '#features/shared/tree-files/output-file.ts';

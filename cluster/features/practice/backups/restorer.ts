@@ -17,7 +17,7 @@ import type { PermittedRollback } from '#api/workload/workload.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { JobOptions } from '#control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { ownerCredential } from '#engine/member/protocol/owner-key.ts';
 import { notConfirmed } from '#features/shared/tree-files/not-confirmed.ts';
 import type { JobSource } from '#features/shared/tree-files/source.ts';
@@ -198,7 +198,7 @@ export class Restorer {
     }
   }
 
-  /** Partial writes are not rolled back, so the timeline must record them. */
+  /** Partial writes are not rolled back, so an event must record them. */
   #reportFailure(error: ApiError, written: number): Result<never, ApiError> {
     if (written === 0) return fail(error);
     const facts = { written, reason: error.what };

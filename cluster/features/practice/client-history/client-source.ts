@@ -3,8 +3,8 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import type { SessionSource } from '#control/supervisor/query-member.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
 import type { StorageReader } from '#features/shared/inspect/storage-reader.ts';
 
 export interface ClientSource {

@@ -5,7 +5,7 @@ import type { ChangeKind } from '#api/ensemble/changes.ts';
 import type { Fault, FaultRecord } from '#api/faults/faults.ts';
 import { findingText, membersOf } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { nameMembers } from '#features/shared/lanes/member-names.ts';
 import { asTitle, type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
@@ -68,7 +68,7 @@ export function directoryCause(finding: HealthReason, atMs: number): Cause | nul
 }
 
 /** Null unless the event reports that a process has exited or was paused. */
-export function processCause({ kind, member, atMs, facts }: TimelineEvent): Cause | null {
+export function processCause({ kind, member, atMs, facts }: EnsembleEvent): Cause | null {
   const members = member === null ? [] : [member];
   if (kind === 'memberPaused') return pauseCause(members, atMs);
   if (kind === 'memberStopped') return stopCause(members, atMs);
@@ -85,7 +85,7 @@ export function processCause({ kind, member, atMs, facts }: TimelineEvent): Caus
   };
 }
 
-function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCode }: TimelineEvent['facts']) {
+function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCode }: EnsembleEvent['facts']) {
   if (isDisplayText(reason)) return messages.failed({ ...who, reason });
   if (typeof signal === 'string') return messages.signalled({ ...who, signal });
   return typeof exitCode === 'number' ? messages.exited({ ...who, code: exitCode }) : messages.ended(who);

@@ -1,9 +1,9 @@
 /** Assigns what happens to the clients and the data to the failure that it belongs to. */
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
 import type { TimeRange } from '#api/history/lanes.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { namingPathsMax } from '#api/tree/sessions.ts';
 import { isWithin } from '#base/path.ts';
 import { released } from '#base/released-names.ts';
@@ -182,7 +182,7 @@ export class Effects {
     this.#deletions.follow(open.data, report.writes);
   }
 
-  addEvent(event: TimelineEvent): void {
+  addEvent(event: EnsembleEvent): void {
     const { kind, atMs, member, facts, finding } = event;
     if (processCause(event)?.kind === 'exit' && member !== null) {
       this.#lastExitAtMs = atMs;
@@ -254,7 +254,7 @@ export class Effects {
     );
   }
 
-  #addRepair({ data, events }: Failure, event: TimelineEvent): void {
+  #addRepair({ data, events }: Failure, event: EnsembleEvent): void {
     const { kind, atMs, member, facts, finding } = event;
     const text = repairText(event, this.#source.view().engine);
     if (text !== null) events.add({ kind: 'data', atMs, text });
@@ -313,7 +313,7 @@ export class Effects {
   }
 
   /** The workload reads its znodes back, so it also finds a write that the log has and the tree lacks. */
-  #addVerdict({ atMs, facts }: TimelineEvent): void {
+  #addVerdict({ atMs, facts }: EnsembleEvent): void {
     const covered = this.#failures
       .all()
       .filter(({ endedAtMs }) => (endedAtMs ?? atMs) >= this.#workloadStartedAtMs);

@@ -7,11 +7,11 @@ import type { ApiError } from '#api/errors.ts';
 import type { FaultKind, FaultRecord } from '#api/faults/faults.ts';
 import { findingImpact } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/lanes.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -58,7 +58,7 @@ const unassignedStepsMax = 200;
 const lateReportMs = 1_500;
 
 /** A member reports these problems itself, instead of a health finding. */
-const symptomEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
+const symptomEvents: ReadonlySet<EnsembleEvent['kind']> = new Set([
   'diskFull',
   'diskFailing',
   'fenced',
@@ -292,7 +292,7 @@ export class ExplanationService {
     }
   }
 
-  addEvent(event: TimelineEvent): void {
+  addEvent(event: EnsembleEvent): void {
     const { kind, atMs, member, facts } = event;
     this.#effects.addEvent(event);
     if (member !== null && /^member(Resumed|Killed|Crashed|Stopped)$/.test(kind))
@@ -327,7 +327,7 @@ export class ExplanationService {
   /** An exit can be a part of a fault, such as the damage to a file, or of a repair. It is then no cause of its own. */
   #addExit(
     cause: Cause,
-    { event, injection }: { readonly event: TimelineEvent; readonly injection: FaultRecord | undefined },
+    { event, injection }: { readonly event: EnsembleEvent; readonly injection: FaultRecord | undefined },
   ): void {
     const { kind, member } = event;
     const open = this.open;
@@ -421,7 +421,7 @@ export class ExplanationService {
     });
   }
 
-  #addSymptom(event: TimelineEvent): void {
+  #addSymptom(event: EnsembleEvent): void {
     const { kind, atMs, finding } = event;
     if (kind === released.event.alertRaised && finding !== undefined) this.#addDamage(finding, atMs);
     if (

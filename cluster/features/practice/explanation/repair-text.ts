@@ -1,14 +1,14 @@
-/** Describes the timeline events that show damage to the data or its repair, and the verdict of the workload. */
+/** Describes the events that show damage to the data or its repair, and the verdict of the workload. */
 
 import type { EngineName } from '#api/engine/engines.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { hexId } from '#base/ids.ts';
 import { released } from '#base/released-names.ts';
 import { asSentence, type DisplayText } from '#i18n/message.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
 
-const dataEvents: readonly TimelineEvent['kind'][] = [
+const dataEvents: readonly EnsembleEvent['kind'][] = [
   released.event.logTruncated,
   'repaired',
   'fenced',
@@ -16,7 +16,7 @@ const dataEvents: readonly TimelineEvent['kind'][] = [
 ];
 
 /** Null for any other event. */
-export function repairText(event: TimelineEvent, engine: EngineName): DisplayText | null {
+export function repairText(event: EnsembleEvent, engine: EngineName): DisplayText | null {
   const { kind, member, facts } = event;
   if (
     dataEvents.includes(kind) ||
@@ -32,7 +32,7 @@ export function repairText(event: TimelineEvent, engine: EngineName): DisplayTex
     : messages.forced({ member });
 }
 
-export function verdictText({ acknowledged, lost, unverified }: TimelineEvent['facts']): DisplayText {
+export function verdictText({ acknowledged, lost, unverified }: EnsembleEvent['facts']): DisplayText {
   const total = Number(acknowledged);
   if (Number(lost ?? 0) > 0) return messages.writesLost({ total, count: Number(lost) });
   return unverified === undefined

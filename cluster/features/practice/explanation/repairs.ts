@@ -1,8 +1,8 @@
 /** The repairs of a failure: who has made each one, and its texts. */
 
 import type { ComponentRepair, FaultRecord } from '#api/faults/faults.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LaneMark, RepairActor, TimeRange } from '#api/history/lanes.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { longestOf } from '#api/lanes/interruptions.ts';
 import { endOfStop } from '#api/lanes/story.ts';
 import { durationText } from '#base/duration-text.ts';
@@ -46,7 +46,7 @@ export class RepairActors {
   }
 
   /** Call after `repairOf` for the same event. Returns the repair, if the event is one itself. */
-  addEvent({ kind, level, member, atMs, facts }: TimelineEvent): Repair | null {
+  addEvent({ kind, level, member, atMs, facts }: EnsembleEvent): Repair | null {
     if (member === null) return null;
     const isAnnouncement = kind === 'autopilotActed' && level === 'info';
     if (isAnnouncement && processActions.has(facts['act'])) this.#announced.set(member, facts['act']);
@@ -56,7 +56,7 @@ export class RepairActors {
   }
 
   /** The event is the start, the resumption or the stop of a member. */
-  repairOf({ kind, member, atMs, facts }: Pick<TimelineEvent, 'kind' | 'member' | 'atMs' | 'facts'>): Repair {
+  repairOf({ kind, member, atMs, facts }: Pick<EnsembleEvent, 'kind' | 'member' | 'atMs' | 'facts'>): Repair {
     const id = member ?? 0;
     const { change } = this.#source.view();
     const running = change?.state === 'running' && change.member === id ? change : null;

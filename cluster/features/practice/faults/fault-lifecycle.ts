@@ -4,7 +4,7 @@ import type { FaultRecord } from '#api/faults/faults.ts';
 import { released } from '#base/released-names.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { effectiveFaults } from '#engine/fault-injection/effective-faults.ts';
 import type { ApplicationFaults } from '#engine/fault-injection/member-faults.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -227,7 +227,7 @@ async function cutPower(
   await Promise.all(affected.map((member) => restartAfterInjection(handle, member)));
 }
 
-/** Timeline events for faults. */
+/** Events for faults. */
 function faultEvent(
   kind: 'faultInjected' | 'faultHealed' | typeof released.event.healFailed,
   { id, members, request }: FaultRecord,

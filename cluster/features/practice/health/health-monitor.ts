@@ -11,7 +11,7 @@ import {
 } from '#api/findings/findings.ts';
 import type { Health } from '#api/findings/health.ts';
 import { released } from '#base/released-names.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { buildHealthContext, type HealthContext, type ObservedState } from './context.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './debounce.ts';
 import type { RuleInstance } from './rule.ts';

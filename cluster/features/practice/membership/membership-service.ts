@@ -12,8 +12,8 @@ import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { ChangeRecord } from '#control/supervisor/ensemble-file.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '#control/supervisor/environment.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
 import { errorText } from '#i18n/error.ts';
 import { termText } from '#i18n/message.ts';
 import { membershipErrors, membershipMessages } from '#i18n/messages/membership.en.ts';
@@ -58,7 +58,7 @@ export class MembershipService {
     return state === 'failed' || state === 'interrupted' ? this.#current : null;
   }
 
-  /** Emits a timeline event if a previous run left a change unfinished. */
+  /** Emits an event if a previous run left a change unfinished. */
   reportInterrupted(): void {
     if (this.unfinished !== null) this.#emit(this.unfinished, 'changeInterrupted');
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { emptyChange, emptyView } from '#app/testing/idle-ensemble.ts';
 import { withProperty } from '#base/properties.ts';
 import { fail, ok } from '#base/result.ts';
@@ -95,7 +95,7 @@ function sampleService(engine: EngineName = 'raft', { hidesFaults = false } = {}
     await Promise.all(tasks);
     return service.applicable().map(({ kind, member }) => (member === null ? kind : `${kind} ${member}`));
   }
-  const addEvent = (kind: string, member = 1) => service.addEvent({ kind, member } as TimelineEvent);
+  const addEvent = (kind: string, member = 1) => service.addEvent({ kind, member } as EnsembleEvent);
   return { state, service, steps, addEvent, faults, recovery, ensembleStore, directory, configuration };
 }
 

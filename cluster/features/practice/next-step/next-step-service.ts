@@ -3,7 +3,7 @@
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing, membersOf } from '#api/findings/findings.ts';
 import type { Finding } from '#api/findings/health.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
 import { released } from '#base/released-names.ts';
@@ -66,7 +66,7 @@ export class NextStepService {
     this.#inspections = new InspectionCache(environment);
   }
 
-  addEvent({ kind, member, atMs }: TimelineEvent): void {
+  addEvent({ kind, member, atMs }: EnsembleEvent): void {
     if (/^member(Stopped|Killed|Crashed)$/.test(kind) && member !== null) this.#exitedAtMs.set(member, atMs);
     if (changeEvents.test(kind)) this.#changedAtMs = performance.now();
     if (kind === 'memberStarted' && member !== null)

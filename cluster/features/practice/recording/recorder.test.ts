@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { RecordedState, RecordingPart } from '#api/history/recording.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { FakeSupervisor } from '#app/testing/fake-supervisor.ts';
 import { emptyMember, emptyReport } from '#app/testing/idle-ensemble.ts';
 import { applyJsonDiff, type JsonDiff } from '#base/json-diff.ts';
@@ -72,11 +72,11 @@ describe('recorded content', () => {
     expect(timeRanges()).toEqual([[0, 10_000]]);
   });
 
-  it('includes timeline events', async () => {
+  it('includes events', async () => {
     const source = {
       view: () => supervisor.view(),
       onChange: () => () => undefined,
-      onEvent: (listener: (event: TimelineEvent) => void) =>
+      onEvent: (listener: (event: EnsembleEvent) => void) =>
         supervisor.onEvent((event) => listener({ ...event, atMs: Date.now() })),
       workload: supervisor.workload,
     };

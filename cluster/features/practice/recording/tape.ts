@@ -3,9 +3,9 @@
  * compressed, and the oldest are evicted by age and total size.
  */
 
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { isChartAnnotation } from '#api/history/events.ts';
 import type { RecordedState, RecordingOutline, RecordingPart } from '#api/history/recording.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { WorkloadSecond } from '#api/workload/workload.ts';
 import { diffJson } from '#base/json-diff.ts';
 import { attachMessageKeys, restoreMessages } from '#i18n/envelope.ts';
@@ -27,7 +27,7 @@ interface PartRange {
   readonly part: number;
   readonly fromMs: number;
   readonly toMs: number;
-  readonly events: readonly TimelineEvent[];
+  readonly events: readonly EnsembleEvent[];
 }
 
 /** `content` is a string until compression finishes. */
@@ -43,7 +43,7 @@ interface OpenPart {
   /** Serialized JSON values. */
   readonly changes: string[];
   readonly seconds: string[];
-  readonly events: TimelineEvent[];
+  readonly events: EnsembleEvent[];
   bytes: number;
 }
 
@@ -88,7 +88,7 @@ export class Tape {
     for (const second of seconds) this.#write(this.#open.seconds, JSON.stringify(second));
   }
 
-  addEvent(event: TimelineEvent): void {
+  addEvent(event: EnsembleEvent): void {
     if (this.#open === null) return;
     this.#open.events.push(event);
     this.#open.bytes += JSON.stringify(event).length;

@@ -2,8 +2,8 @@
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import type { JobRunner } from '#control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import type { DrillOptions } from '#control/supervisor/supervisor-options.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 
 export interface RecoveryEnvironment extends ChangeEnvironment {

@@ -1,4 +1,4 @@
-/** Recovery operations for the supervised ensemble. They run one at a time and are logged to the timeline. */
+/** Recovery operations for the supervised ensemble. They run one at a time and are reported as events. */
 
 import { unavailableReason } from '#api/engine/engine-capabilities.ts';
 import type { ApiError } from '#api/errors.ts';

@@ -9,10 +9,10 @@ import {
 import type { ApiError } from '#api/errors.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { EnsembleStore } from '#control/supervisor/ensemble-store.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { invalidInput, recordSaveFailed } from '#control/supervisor/failures.ts';
 import type { MemberProcesses } from '#control/supervisor/member-processes.ts';
 import { ensureCertificates } from '#control/supervisor/plan.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
 import { tlsPortProblem } from '#control/supervisor/tls-ports.ts';
 import { ownerCredential } from '#engine/member/protocol/owner-key.ts';
 import { asSentence } from '#i18n/message.ts';

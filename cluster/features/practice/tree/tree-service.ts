@@ -1,4 +1,4 @@
-/** Runs the subtree operations of a local ensemble as jobs, with their backups and timeline events. */
+/** Runs the subtree operations of a local ensemble as jobs, with their backups and events. */
 
 import type { ApiError, Outcome } from '#api/errors.ts';
 import type { RestorePlan, TreeSource } from '#api/recovery/backups.ts';
@@ -13,7 +13,7 @@ import type {
 import type { UsageQuery } from '#api/tree/tree-usage.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { ownerCredential } from '#engine/member/protocol/owner-key.ts';
 import type { TransferFiles } from '#features/shared/tree-files/transfer-files.ts';
 import { patternError } from '#features/shared/znodes/matcher.ts';

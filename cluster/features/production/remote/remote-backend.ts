@@ -20,7 +20,7 @@ import { errorFeed, throttledFeed } from '#control/console-server/subscription.t
 import type { SshTunnel } from '#features/production/connections/access/ssh-tunnel.ts';
 import { unsupportedForRemote } from '#features/production/connections/failures.ts';
 import type { ConnectionBackups } from '#features/production/outage/backups/connection-backups.ts';
-import { openTimelineFeed, recentEvents } from '#features/shared/inspect/timeline-feed.ts';
+import { openEventFeed, recentEvents } from '#features/shared/inspect/event-feed.ts';
 import { openMetricsFeed } from '#features/shared/metrics/feed.ts';
 import { openWorkloadFeed } from '#features/shared/workload/feed.ts';
 import { znodeHandlers } from '#features/shared/znodes/client/handlers.ts';
@@ -107,7 +107,7 @@ function openFeed(
     case 'workload':
       return openWorkloadFeed(services.gameDay, sink);
     case 'timeline':
-      return openTimelineFeed(view.after, { supervisor: services.ensemble, sink });
+      return openEventFeed(view.after, { supervisor: services.ensemble, sink });
     case 'metrics':
       return openMetricsFeed(services.ensemble.monitor.metrics, sink);
     case 'changes':

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError } from '#api/errors.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { ConnectionView, Protection, RemoteEnsembleView } from '#api/remote/connections.ts';
 import type { RemoteHealth } from '#api/remote/remote-status.ts';
 import { formatServer, type ServerAddress } from '#base/connect-string.ts';
@@ -121,17 +121,20 @@ export class RemoteEnsemble {
     return { connection, protection, ...client, ...this.monitor.status(client) };
   }
 
-  /** The retained timeline events with a sequence number above `after`. */
-  events(after: number): readonly TimelineEvent[] {
-    return this.monitor.timeline.after(after);
+  /** The retained events with a sequence number above `after`. */
+  events(after: number): readonly EnsembleEvent[] {
+    return this.monitor.eventHistory.after(after);
   }
 
   /**
-   * Reports new timeline events, such as `leaderLost`, `leaderElected`, `memberUnreachable`, `memberStarted` and
+   * Reports new events, such as `leaderLost`, `leaderElected`, `memberUnreachable`, `memberStarted` and
    * `memberRestarted`. Until stopped, the servers are polled at least every `pollIntervalMs`.
    */
-  onEvent(listener: (event: TimelineEvent) => void, { pollIntervalMs = defaultPollIntervalMs } = {}): Stop {
-    const stops = [this.monitor.timeline.subscribe(listener), this.onChange(() => undefined, pollIntervalMs)];
+  onEvent(listener: (event: EnsembleEvent) => void, { pollIntervalMs = defaultPollIntervalMs } = {}): Stop {
+    const stops = [
+      this.monitor.eventHistory.subscribe(listener),
+      this.onChange(() => undefined, pollIntervalMs),
+    ];
     return () => {
       for (const stop of stops) stop();
     };
@@ -216,7 +219,7 @@ export class RemoteEnsemble {
       followUp = intervalMs === null ? null : { intervalMs, stop: this.#loop.request(intervalMs) };
       previous?.stop();
     };
-    const unsubscribe = this.monitor.timeline.subscribe(({ level }) => {
+    const unsubscribe = this.monitor.eventHistory.subscribe(({ level }) => {
       if (level !== 'info') disturbedAtMs = performance.now();
     });
     const stopFollowing = this.#followSession((isLost) => {

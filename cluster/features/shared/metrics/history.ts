@@ -1,5 +1,6 @@
 /** Stores recent metric samples, downsampled values for a day and chart annotations, in fixed memory. */
 
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { isChartAnnotation } from '#api/history/events.ts';
 import {
   metricCoarseSamplesKept,
@@ -8,7 +9,6 @@ import {
   metricSamplesKept,
   metricStepMs,
 } from '#api/history/metrics.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import type { Stop } from '#base/scope.ts';
 import { Downsampler } from './downsampler.ts';
 import { type MetricValue, Series } from './series.ts';
@@ -23,7 +23,7 @@ export class MetricHistory {
   readonly #listeners = new Set<() => void>();
   #sampledMs: number | null = null;
   #downsampler = new Downsampler();
-  #events: TimelineEvent[] = [];
+  #events: EnsembleEvent[] = [];
 
   /** `intervalMs` is the usual time between samples. */
   constructor(intervalMs: number) {
@@ -31,7 +31,7 @@ export class MetricHistory {
   }
 
   /** Annotation events with sequence numbers above `after`, oldest first. */
-  events(after: number): readonly TimelineEvent[] {
+  events(after: number): readonly EnsembleEvent[] {
     return this.#events.filter(({ sequence }) => sequence > after);
   }
 
@@ -57,7 +57,7 @@ export class MetricHistory {
   }
 
   /** Ignores events that do not annotate charts. */
-  addEvent(event: TimelineEvent): void {
+  addEvent(event: EnsembleEvent): void {
     if (!isChartAnnotation(event)) return;
     this.#events.push(event);
     if (this.#events.length >= 2 * metricEventsKept) this.#events = this.#events.slice(-metricEventsKept);

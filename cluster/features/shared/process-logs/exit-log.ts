@@ -1,10 +1,10 @@
 /** Logs what a member cannot log itself, as a service manager would: an abnormal exit or a rejected start. */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
 
-export function logProcessExit(dataFolder: string, event: TimelineEvent): void {
+export function logProcessExit(dataFolder: string, event: EnsembleEvent): void {
   const message = describeExit(event)?.replaceAll(dataFolder + sep, '');
   if (message === undefined || event.member === null) return;
   const { log } = memberFolders(dataFolder, event.member);
@@ -18,7 +18,7 @@ export function logProcessExit(dataFolder: string, event: TimelineEvent): void {
 }
 
 /** A requested kill reads like any other, so the log does not reveal who sent the signal. */
-function describeExit({ kind, facts }: TimelineEvent): string | null {
+function describeExit({ kind, facts }: EnsembleEvent): string | null {
   const { pid = null, signal = null, reason = null, exitCode, forced } = facts;
   if (kind !== 'memberCrashed' && kind !== 'memberKilled' && !(kind === 'memberStopped' && forced))
     return null;

@@ -1,7 +1,7 @@
-/** The timeline events for what the workload's clients experience. */
+/** The events for what the workload's clients experience. */
 import { areClientsFailing } from '#api/workload/client-failures.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 
 /** Returns the events of the view's latest second. */
 export function clientEvents({

@@ -16,7 +16,7 @@ import { unreachable } from '#base/assert.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationErrors } from '#i18n/messages/application.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';

@@ -4,18 +4,18 @@ import type { CommandInput } from '#api/commands.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { type Fault, type FaultRecord, faultRequest } from '#api/faults/faults.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { lanes, type TimeRange } from '#api/history/lanes.ts';
 import { epochZxids } from '#api/history/log-ranges.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { FakeSupervisor } from '#app/testing/fake-supervisor.ts';
 import { ok } from '#base/result.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import {
   crashedWith,
   follows,
   type SampleMember,
   sampleMembers,
 } from '#control/supervisor/testing/sample-ensemble.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
 import type { ConnectionReport, TrafficReport } from '#engine/observation/traffic-report.ts';
 import { WriteRecorder, writeKinds } from '#engine/observation/write-records.ts';
 import { encodePacket } from '#engine/store/wire/packet.ts';
@@ -113,7 +113,7 @@ export class Scene {
     return this;
   }
 
-  event(kind: TimelineEvent['kind'], member: number, facts: TimelineEvent['facts'] = {}, more = {}): this {
+  event(kind: EnsembleEvent['kind'], member: number, facts: EnsembleEvent['facts'] = {}, more = {}): this {
     this.service.addEvent({ sequence: 0, atMs: this.nowMs, level: 'info', kind, member, facts, ...more });
     this.service.update();
     return this;

@@ -1,6 +1,6 @@
 /** Records the elections, server failures and tunnel changes during a game day. */
 
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { type GameDayMeasurements, gameDayListedMax } from '#api/remote/game-day.ts';
 import type { Stop } from '#base/scope.ts';
 import type { SshTunnel } from '#features/production/connections/access/ssh-tunnel.ts';
@@ -45,7 +45,7 @@ export class EventLog {
     for (const stop of this.#stops) stop?.();
   }
 
-  #addEvent({ kind, member, atMs }: TimelineEvent): void {
+  #addEvent({ kind, member, atMs }: EnsembleEvent): void {
     const server = this.#ensemble.servers.latest.find(({ number }) => number === member)?.address;
     switch (kind) {
       case 'leaderElected':

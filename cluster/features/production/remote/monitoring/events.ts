@@ -1,7 +1,7 @@
-/** Derives timeline events, such as elections and restarts, from consecutive polls. */
+/** Derives events, such as elections and restarts, from consecutive polls. */
 
 import type { RemoteHealth } from '#api/remote/remote-status.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { type PolledServer, packetRate } from '../server-poller.ts';
 import { epochOf, servingStats } from '../server-stats.ts';
 import { leaderOf } from './health.ts';

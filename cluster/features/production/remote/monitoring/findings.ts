@@ -2,7 +2,7 @@
 
 import { countsText } from '#api/findings/findings.ts';
 import { zookeeperPageOf } from '#api/findings/problems.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { isOutage } from '#api/remote/connection-rules.ts';
 import type { RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
 import { isLoginProblem } from '#api/remote/session-problem.ts';
@@ -27,7 +27,7 @@ export interface FindingInput extends IdentifiedEnsemble, Pick<RemoteStatus, 'se
   readonly differingCounts: Parameters<typeof countsText>[0] | null;
   readonly words: readonly Pick<ServerWords, 'unavailable' | 'adminProblem'>[];
   /** The events of the last `recentMinutes`. */
-  readonly recent: readonly TimelineEvent[];
+  readonly recent: readonly EnsembleEvent[];
 }
 
 export const recentMinutes = 10;

@@ -34,7 +34,7 @@ async function monitorOf(modes: readonly string[], { named = modes.length, hasCo
   const server = (number: number) => started[number - 1] as WordServer;
   async function poll() {
     await monitor.refresh();
-    const events = monitor.timeline.after(seen);
+    const events = monitor.eventHistory.after(seen);
     seen += events.length;
     const status = monitor.status({ session: { kind: 'connecting', words: null }, hasRoot: null });
     const changes = events.filter(({ kind }) => kind !== 'healthChanged');

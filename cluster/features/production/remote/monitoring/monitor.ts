@@ -1,10 +1,10 @@
-/** Turns polls of a remote ensemble into its health, findings, timeline and metrics. */
+/** Turns polls of a remote ensemble into its health, findings, events and metrics. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { healthAgeMsMax, isOutage } from '#api/remote/connection-rules.ts';
 import type { DataLoss, RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
 import { zxidsPerEpoch } from '#control/drivers/zookeeper/server-report.ts';
-import { Timeline } from '#control/supervisor/timeline.ts';
+import { EventHistory } from '#control/supervisor/event-history.ts';
 import type { ConnectionTarget } from '#features/production/connections/connection-target.ts';
 import { MetricHistory } from '#features/shared/metrics/history.ts';
 import {
@@ -35,7 +35,7 @@ type ClientView = Pick<RemoteStatus, 'session' | 'hasRoot'>;
 
 export class EnsembleMonitor {
   readonly poller: ServerPoller;
-  readonly timeline = new Timeline({ nowMs: Date.now });
+  readonly eventHistory = new EventHistory({ nowMs: Date.now });
   readonly metrics = new MetricHistory(defaultPollIntervalMs);
   readonly lanes = new PolledLanes();
   matched: IdentifiedEnsemble;
@@ -67,7 +67,7 @@ export class EnsembleMonitor {
     this.matched = this.#identify();
     const total = poller.latest.length;
     this.#health = { level: 'unknown', working: 0, total, tolerance: null, sinceMs: Date.now() };
-    this.timeline.subscribe((event) => this.metrics.addEvent(event));
+    this.eventHistory.subscribe((event) => this.metrics.addEvent(event));
   }
 
   /** The time of the oldest response on which the health is based. */
@@ -141,7 +141,7 @@ export class EnsembleMonitor {
       sinceMs: isContinued ? sinceMs : Math.max(...servers.map((it) => it.atMs ?? atMs)),
     };
     this.lanes.update(servers, health, atMs);
-    for (const event of events) this.timeline.add(event);
+    for (const event of events) this.eventHistory.add(event);
     // Faster polling does not add samples. The margin allows for varying response times.
     if (this.#updatedMs - this.#sampledMs < defaultPollIntervalMs * 0.9) return;
     this.#sampledMs = this.#updatedMs;
@@ -225,7 +225,7 @@ export class EnsembleMonitor {
       words: this.poller.words,
       chroot: this.#chroot,
       differingCounts: differingCounts(this.#counts),
-      recent: this.timeline.after(0).filter(({ atMs }) => nowMs - atMs < recentMinutes * 60_000),
+      recent: this.eventHistory.after(0).filter(({ atMs }) => nowMs - atMs < recentMinutes * 60_000),
     });
     const before = this.#findingsSinceMs;
     this.#findingsSinceMs = new Map();

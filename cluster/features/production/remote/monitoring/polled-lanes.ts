@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandInput } from '#api/commands.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
 import type { LaneMark, Lanes } from '#api/history/lanes.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
 import { healthAgeMsMax } from '#api/remote/connection-rules.ts';
 import type { DataLoss, RemoteHealth, RemoteServerStatus } from '#api/remote/remote-status.ts';
 import { majorityOf } from '#base/majority.ts';
@@ -234,7 +234,7 @@ export class PolledLanes {
       : null;
   }
 
-  read(input: CommandInput<'lanes.read'>, events: readonly TimelineEvent[], nowMs: number): Lanes {
+  read(input: CommandInput<'lanes.read'>, events: readonly EnsembleEvent[], nowMs: number): Lanes {
     // A restart between two polls changes no state.
     const otherMarks = events.flatMap((event): LaneMark[] => {
       const { kind, atMs, member } = event;

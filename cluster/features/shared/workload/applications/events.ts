@@ -1,6 +1,6 @@
-/** Timeline events for changes in an application. */
+/** Events for changes in an application. */
 import { type ApplicationView, isReadyState } from '#api/workload/applications.ts';
-import type { NewEvent } from '#control/supervisor/timeline.ts';
+import type { NewEvent } from '#control/supervisor/event-history.ts';
 
 export function applicationEvents(before: ApplicationView, after: ApplicationView): readonly NewEvent[] {
   const { name: application, active } = after;

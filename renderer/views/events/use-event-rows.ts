@@ -1,26 +1,26 @@
-/** Filters and groups timeline events. The text filter matches the localized text. */
+/** Filters and groups events. The text filter matches the localized text. */
 
 import { useMemo } from 'react';
 import { reasonKey } from '#api/findings/findings.ts';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { matchesEventFilter } from '#renderer/store/event-filter.ts';
+import { type EventRow, eventRows } from '#renderer/store/event-rows.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { matchesTimelineFilter } from '#renderer/store/timeline-filter.ts';
-import { type TimelineRow, timelineRows } from '#renderer/store/timeline-rows.ts';
 import { type SummarizeEvent, useEventSummary } from '../text/use-engine-text.ts';
 import { useFormats } from '../text/use-formats.ts';
 import { formatEventDetails } from './event-details.ts';
 
-export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; readonly shown: number } {
+export function useEventRows(): { readonly rows: readonly EventRow[]; readonly shown: number } {
   const t = useTranslate();
   const localize = useLocalize();
   const formats = useFormats();
-  const { events, filter } = useSelect((state) => state.timeline);
+  const { events, filter } = useSelect((state) => state.eventList);
   const summarize = useEventSummary();
   const summaryOf = useMemo(() => cachedSummaries(summarize), [summarize]);
   return useMemo(() => {
     const text = filter.text.trim().toLowerCase();
-    const textOf = (event: TimelineEvent) =>
+    const textOf = (event: EnsembleEvent) =>
       [summaryOf(event), ...formatEventDetails({ t, formats }, event).map((detail) => localize(detail.text))]
         .join(' ')
         .toLowerCase();
@@ -28,12 +28,12 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
     const shown = isUnfiltered
       ? withoutRepeatedElections(events)
       : events.filter(
-          (event) => matchesTimelineFilter(filter, event) && (text === '' || textOf(event).includes(text)),
+          (event) => matchesEventFilter(filter, event) && (text === '' || textOf(event).includes(text)),
         );
     // The text of a finding includes measurements, which differ between repetitions.
-    const subjectOf = (event: TimelineEvent) =>
+    const subjectOf = (event: EnsembleEvent) =>
       event.finding === undefined ? summaryOf(event) : reasonKey(event.finding);
-    const rows = timelineRows(
+    const rows = eventRows(
       { all: events, shown },
       (a, b) =>
         a.kind === b.kind && a.member === b.member && a.level === b.level && subjectOf(a) === subjectOf(b),
@@ -43,15 +43,15 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
 }
 
 /** A new leader reports its election, and so does the supervisor. Only the second event has the duration. */
-function withoutRepeatedElections(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const keyOf = ({ member, facts }: TimelineEvent) => `${member} ${facts['term']}`;
+function withoutRepeatedElections(events: readonly EnsembleEvent[]): readonly EnsembleEvent[] {
+  const keyOf = ({ member, facts }: EnsembleEvent) => `${member} ${facts['term']}`;
   const elections = new Set(events.filter(({ kind }) => kind === 'leaderElected').map(keyOf));
   return events.filter((event) => event.kind !== 'memberBecameLeader' || !elections.has(keyOf(event)));
 }
 
 /** Cached because every update compares the summaries of thousands of events. */
 function cachedSummaries(summarize: SummarizeEvent): SummarizeEvent {
-  const cache = new WeakMap<TimelineEvent, string>();
+  const cache = new WeakMap<EnsembleEvent, string>();
   return (event) => {
     const summary = cache.get(event) ?? summarize(event);
     cache.set(event, summary);

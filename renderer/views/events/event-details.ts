@@ -1,6 +1,6 @@
-/** Formats the `facts` of a timeline event. Unknown facts are omitted. */
+/** Formats the `facts` of an event. Unknown facts are omitted. */
 
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { hexId } from '#base/ids.ts';
 import { released } from '#base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
@@ -8,7 +8,7 @@ import type { NumberFormats } from '#renderer/format/numbers.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import { triggerLabels } from '../backups/trigger-labels.ts';
 
-type Facts = TimelineEvent['facts'];
+type Facts = EnsembleEvent['facts'];
 type Fact = NonNullable<Facts[string]>;
 
 export interface EventDetail {
@@ -83,7 +83,7 @@ const formatters: Readonly<Record<string, Formatter>> = {
 const serverTextFacts = new Set(['reason', 'problem', 'what', 'done']);
 
 /** Facts that repeat the event's summary or add nothing to it. */
-const omittedFacts: Partial<Record<TimelineEvent['kind'], readonly string[]>> = {
+const omittedFacts: Partial<Record<EnsembleEvent['kind'], readonly string[]>> = {
   treeRestored: ['path'],
   [released.event.changeStarted]: ['step'],
   changeFinished: ['step'],
@@ -92,7 +92,7 @@ const omittedFacts: Partial<Record<TimelineEvent['kind'], readonly string[]>> = 
 
 export function formatEventDetails(
   { t, formats }: Omit<Context, 'facts'>,
-  { kind, facts, finding }: TimelineEvent,
+  { kind, facts, finding }: EnsembleEvent,
 ): readonly EventDetail[] {
   const omitted = new Set(omittedFacts[kind]);
   const formatted = Object.entries(formatters).flatMap(([name, format]): readonly EventDetail[] => {

@@ -1,4 +1,4 @@
-/** Forwards selected trace events to the supervisor's timeline. */
+/** Forwards selected trace events to the supervisor. */
 import { memberEventKinds } from '#api/history/events.ts';
 import type { MemberEvent } from '#engine/member/protocol/member-messages.ts';
 import type { Trace } from '#engine/ports/trace.ts';
@@ -8,7 +8,7 @@ type Facts = MemberEvent['facts'];
 export interface TraceListener {
   event(event: MemberEvent): void;
   /**
-   * The role, leader, vote or serving state changed. Call `then` after sending a report, so that the timeline
+   * The role, leader, vote or serving state changed. Call `then` after sending a report, so that the list of events
    * event does not precede the state that it describes.
    */
   stateChanged(then: () => void): void;
@@ -17,13 +17,13 @@ export interface TraceListener {
 /** These events trigger an immediate report, so that the console shows every step of an election. */
 const stateChangeEvents: ReadonlySet<string> = new Set(['roleChanged', 'voted', 'serving']);
 
-/** Writes all events to `trace` and passes timeline events to `listener`. */
+/** Writes all events to `trace` and passes the selected ones to `listener`. */
 export function watchTrace(trace: Trace, listener: TraceListener): Trace {
   return {
     emit: (level, event, facts = {}) => {
       writeLine(trace, [level, event, facts]);
-      const timelineEvent = eventOf(level === 'debug' ? 'info' : level, event, facts);
-      const notify = () => void (timelineEvent !== null && listener.event(timelineEvent));
+      const ensembleEvent = eventOf(level === 'debug' ? 'info' : level, event, facts);
+      const notify = () => void (ensembleEvent !== null && listener.event(ensembleEvent));
       if (stateChangeEvents.has(event)) listener.stateChanged(notify);
       else notify();
     },

@@ -1,9 +1,9 @@
-/** Maps a timeline event to the related screen. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+/** Maps an event to the related screen. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { released } from '#base/released-names.ts';
 import { entryRoutes, type Route } from '#renderer/store/route.ts';
 
-const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
+const screens: Partial<Record<EnsembleEvent['kind'], Route>> = {
   faultInjected: entryRoutes.faults,
   faultHealed: entryRoutes.faults,
   [released.event.healFailed]: entryRoutes.faults,
@@ -34,7 +34,7 @@ const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
 const restoreRoute: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
 
 /** Events whose `index` fact refers to a log entry. */
-const logEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
+const logEvents: ReadonlySet<EnsembleEvent['kind']> = new Set([
   'snapshotTaken',
   'snapshotInstalled',
   'membershipChanged',
@@ -42,7 +42,7 @@ const logEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'fenced',
 ]);
 
-export function eventRoute({ kind, member, facts, finding }: TimelineEvent): Route {
+export function eventRoute({ kind, member, facts, finding }: EnsembleEvent): Route {
   const { path, index } = facts;
   // Deleted znodes cannot be opened, so link to the restore view.
   if (kind === 'treeDeleted' || finding?.kind === released.finding.znodesDeleted) return restoreRoute;

@@ -1,6 +1,6 @@
-/** Simplified Chinese messages for the timeline and the details of its events. */
+/** Simplified Chinese messages for the list of events and their details. */
 import type { Translation } from '#i18n/template.ts';
-import type { en } from './timeline.en.ts';
+import type { en } from './events.en.ts';
 
 export const zh = {
   'timeline.title': '事件',

@@ -1,8 +1,8 @@
-/** Chinese messages for timeline events. */
+/** Chinese messages for events. */
 import type { Translation } from '../template.ts';
-import type { timelineMessages } from './timeline.en.ts';
+import type { eventsMessages } from './events.en.ts';
 
-export const timeline: Translation<typeof timelineMessages> = {
+export const events: Translation<typeof eventsMessages> = {
   phaseOneStarted: '成员 {member} 开始第一阶段',
   ensembleStarted: '集群已启动',
   ensembleReset: '集群已被替换为新集群',

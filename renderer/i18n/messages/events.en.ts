@@ -1,4 +1,4 @@
-/** English messages for the timeline and the details of its events. */
+/** English messages for the list of events and their details. */
 export const en = {
   'timeline.title': 'Events',
   'timeline.empty': 'No events yet. Elections, crashes, partitions and changes appear here.',

@@ -8,7 +8,7 @@ import { initialState } from '#renderer/store/state.ts';
 import { createStore } from '#renderer/store/store.ts';
 import { StoreProvider } from '#renderer/store/store-context.tsx';
 import { noon, sampleEvent } from '#renderer/store/testing/samples.ts';
-import { useTimelineRows } from './use-timeline.ts';
+import { useEventRows } from './use-event-rows.ts';
 
 await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);
 afterEach(cleanup);
@@ -22,9 +22,9 @@ it.each([
   ['zh', '空间不足', 1],
 ] as const)('searches server messages in the display language (%s, "%s")', (language, text, matches) => {
   const state = initialState(initialPreferences(language, 'light'), noon);
-  const filter = { ...state.timeline.filter, text };
-  const store = createStore({ ...state, timeline: { ...state.timeline, events, filter } });
-  const { result } = renderHook(useTimelineRows, {
+  const filter = { ...state.eventList.filter, text };
+  const store = createStore({ ...state, eventList: { ...state.eventList, events, filter } });
+  const { result } = renderHook(useEventRows, {
     wrapper: ({ children }) => (
       <StoreProvider store={store}>
         <LanguageProvider language={language}>{children}</LanguageProvider>

@@ -1,20 +1,20 @@
-/** Recent timeline events and the active filter. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+/** Recent events and the active filter. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { Action } from './action.ts';
-import { defaultTimelineFilter, type TimelineFilter } from './timeline-filter.ts';
+import { defaultEventFilter, type EventFilter } from './event-filter.ts';
 
 const eventsKeptMax = 2_000;
 
-export interface TimelineState {
-  readonly events: readonly TimelineEvent[];
+export interface EventListState {
+  readonly events: readonly EnsembleEvent[];
   /** Sequence number of the newest event. A new subscription resumes after it. */
   readonly last: number;
-  readonly filter: TimelineFilter;
+  readonly filter: EventFilter;
 }
 
-export const initialTimeline: TimelineState = { events: [], last: 0, filter: defaultTimelineFilter };
+export const initialEventList: EventListState = { events: [], last: 0, filter: defaultEventFilter };
 
-export function reduceTimeline(state: TimelineState, action: Action): TimelineState {
+export function reduceEventList(state: EventListState, action: Action): EventListState {
   switch (action.kind) {
     case 'timeline.replaced':
     case 'timeline.continued':
@@ -27,7 +27,7 @@ export function reduceTimeline(state: TimelineState, action: Action): TimelineSt
 }
 
 /** Skips duplicates, since a resumed subscription may overlap with received events. */
-function append(state: TimelineState, events: readonly TimelineEvent[]): TimelineState {
+function append(state: EventListState, events: readonly EnsembleEvent[]): EventListState {
   const fresh = events.filter(({ sequence }) => sequence > state.last);
   if (fresh.length === 0) return state;
   return {

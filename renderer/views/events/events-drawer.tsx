@@ -2,47 +2,47 @@
 
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { timelineHeightMax, timelineHeightMin } from '#renderer/store/preference-values.ts';
-import { clampTimelineHeight } from '#renderer/store/preferences.ts';
+import { defaultEventFilter } from '#renderer/store/event-filter.ts';
+import { drawerHeightMax, drawerHeightMin } from '#renderer/store/preference-values.ts';
+import { clampDrawerHeight } from '#renderer/store/preferences.ts';
 import { selectPreferences } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { defaultTimelineFilter } from '#renderer/store/timeline-filter.ts';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { ResizeHandle } from '#renderer/ui/resize-handle.tsx';
 import { useRowHeight } from '#renderer/ui/use-row-height.ts';
 import { useOperations } from '../context/operations-context.tsx';
+import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventLine } from './event-line.tsx';
 import { EventList } from './event-list.tsx';
-import { timelineLineRem } from './line-height.ts';
-import { TimelineFilterBar } from './timeline-filter.tsx';
-import { useTimelineRows } from './use-timeline.ts';
-import { useTimelineDisplay } from './use-timeline-display.ts';
+import { eventLineRem } from './line-height.ts';
+import { useDrawerDisplay } from './use-drawer-display.ts';
+import { useEventRows } from './use-event-rows.ts';
 
-export function Timeline() {
-  const { display, toggle } = useTimelineDisplay();
-  return display === 'hidden' ? null : <TimelinePanel isOpen={display === 'open'} onToggle={toggle} />;
+export function EventsDrawer() {
+  const { display, toggle } = useDrawerDisplay();
+  return display === 'hidden' ? null : <DrawerPanel isOpen={display === 'open'} onToggle={toggle} />;
 }
 
 export function EventsTab() {
-  const total = useSelect((state) => state.timeline.events.length);
-  const { rows, shown } = useTimelineRows();
+  const total = useSelect((state) => state.eventList.events.length);
+  const { rows, shown } = useEventRows();
   return (
     <>
       <div className="flex shrink-0 px-3">
-        <TimelineFilterBar shown={shown} total={total} />
+        <EventFilterBar shown={shown} total={total} />
       </div>
       {rows.length > 0 ? <EventList rows={rows} /> : <EmptyState isEmpty={total === 0} />}
     </>
   );
 }
 
-function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonly onToggle: () => void }) {
+function DrawerPanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonly onToggle: () => void }) {
   const t = useTranslate();
   const { setPreferences } = useOperations();
   const { timelineHeight } = useSelect(selectPreferences);
-  const { events } = useSelect((state) => state.timeline);
-  const { rows, shown } = useTimelineRows();
-  const lineHeight = useRowHeight(timelineLineRem);
+  const { events } = useSelect((state) => state.eventList);
+  const { rows, shown } = useEventRows();
+  const lineHeight = useRowHeight(eventLineRem);
   const latest = events.at(-1);
   return (
     <section aria-label={t('timeline.title')} className="flex shrink-0 flex-col bg-surface">
@@ -51,10 +51,10 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
           label={t('timeline.resize')}
           orientation="horizontal"
           value={timelineHeight}
-          min={timelineHeightMin}
-          max={timelineHeightMax}
+          min={drawerHeightMin}
+          max={drawerHeightMax}
           direction={-1}
-          onChange={(height) => setPreferences({ timelineHeight: clampTimelineHeight(height) })}
+          onChange={(height) => setPreferences({ timelineHeight: clampDrawerHeight(height) })}
         />
       ) : (
         <div className="h-px bg-line" />
@@ -62,7 +62,7 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
       <header className="flex min-h-9 shrink-0 items-center gap-3 pr-1.5 pl-3">
         <h2 className="whitespace-nowrap text-sm font-semibold">{t('timeline.title')}</h2>
         {isOpen ? (
-          <TimelineFilterBar shown={shown} total={events.length} />
+          <EventFilterBar shown={shown} total={events.length} />
         ) : (
           <div className="min-w-0 grow">{latest !== undefined && <EventLine event={latest} />}</div>
         )}
@@ -85,7 +85,7 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
 
 /**
  * Rounds the height down to whole rows plus bottom padding, so that the top row is not clipped. In a short or
- * zoomed window, the timeline shrinks to leave space for the main screen.
+ * zoomed window, the drawer shrinks to leave space for the main screen.
  */
 function listHeight(height: number, lineHeight: number): string {
   const lines = Math.max(1, Math.floor(height / lineHeight));
@@ -100,7 +100,7 @@ function EmptyState({ isEmpty }: { readonly isEmpty: boolean }) {
   return (
     <p className="flex items-center gap-3 px-3 py-2 text-ink-3">
       {t('timeline.noMatch')}
-      <Button onClick={() => dispatch({ kind: 'timeline.filtered', filter: defaultTimelineFilter })}>
+      <Button onClick={() => dispatch({ kind: 'timeline.filtered', filter: defaultEventFilter })}>
         {t('timeline.clearFilter')}
       </Button>
     </p>

@@ -1,12 +1,12 @@
-/** Builds timeline rows, collapsing repeated events and marking gaps. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+/** Builds the rows of the list of events, collapsing repeated events and marking gaps. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 
-export type TimelineRow =
+export type EventRow =
   | {
       readonly kind: 'event';
-      readonly event: TimelineEvent;
+      readonly event: EnsembleEvent;
       /** Earlier duplicates of `event`, oldest first. */
-      readonly same: readonly TimelineEvent[];
+      readonly same: readonly EnsembleEvent[];
     }
   /** Events that were not received because the server had discarded them or the page was too slow. */
   | { readonly kind: 'gap'; readonly before: number; readonly count: number };
@@ -14,13 +14,13 @@ export type TimelineRow =
 const collapseThreshold = 3;
 
 /** Gaps are computed from `all`, so events hidden by the filter are not reported as missing. */
-export function timelineRows(
-  { all, shown }: { readonly all: readonly TimelineEvent[]; readonly shown: readonly TimelineEvent[] },
-  isDuplicate: (a: TimelineEvent, b: TimelineEvent) => boolean,
-): readonly TimelineRow[] {
+export function eventRows(
+  { all, shown }: { readonly all: readonly EnsembleEvent[]; readonly shown: readonly EnsembleEvent[] },
+  isDuplicate: (a: EnsembleEvent, b: EnsembleEvent) => boolean,
+): readonly EventRow[] {
   const gaps = gapsIn(all);
-  const rows: TimelineRow[] = [];
-  let run: TimelineEvent[] = [];
+  const rows: EventRow[] = [];
+  let run: EnsembleEvent[] = [];
   const flush = () => {
     const last = run.at(-1);
     if (last !== undefined && run.length >= collapseThreshold)
@@ -45,7 +45,7 @@ export function timelineRows(
 }
 
 /** Sequence numbers are consecutive and start at 1. */
-function* gapsIn(events: readonly TimelineEvent[]): Generator<{ before: number; count: number }, undefined> {
+function* gapsIn(events: readonly EnsembleEvent[]): Generator<{ before: number; count: number }, undefined> {
   let last = 0;
   for (const { sequence } of events) {
     if (sequence > last + 1) yield { before: sequence, count: sequence - last - 1 };

@@ -3,21 +3,21 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDownToLine, ChevronsDownUp, ChevronsUpDown, Unlink } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import type { EventRow } from '#renderer/store/event-rows.ts';
 import { selectReplayTime } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import type { TimelineRow } from '#renderer/store/timeline-rows.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useRowHeight } from '#renderer/ui/use-row-height.ts';
 import { EventLine } from './event-line.tsx';
-import { timelineLineRem } from './line-height.ts';
+import { eventLineRem } from './line-height.ts';
 
 const endTolerancePx = 8;
 
-export function EventList({ rows: groupedRows }: { readonly rows: readonly TimelineRow[] }) {
+export function EventList({ rows: groupedRows }: { readonly rows: readonly EventRow[] }) {
   const t = useTranslate();
   const scroller = useRef<HTMLDivElement>(null);
-  const rowHeight = useRowHeight(timelineLineRem);
+  const rowHeight = useRowHeight(eventLineRem);
   const [atEnd, setAtEnd] = useState(true);
   // Groups are keyed by their first event's sequence number, which is stable as repeats arrive.
   const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set());
@@ -89,18 +89,18 @@ export function EventList({ rows: groupedRows }: { readonly rows: readonly Timel
   );
 }
 
-function isBefore(row: TimelineRow, atMs: number): boolean {
+function isBefore(row: EventRow, atMs: number): boolean {
   return row.kind === 'event' && row.event.atMs <= atMs;
 }
 
 interface ListLine {
   readonly key: string;
-  readonly row: TimelineRow;
+  readonly row: EventRow;
   /** Set on the row that represents a group of repeated events. */
   readonly run: { readonly first: number; readonly count: number; readonly open: boolean } | null;
 }
 
-function linesOf(row: TimelineRow, expanded: ReadonlySet<number>): readonly ListLine[] {
+function linesOf(row: EventRow, expanded: ReadonlySet<number>): readonly ListLine[] {
   if (row.kind === 'gap') return [{ key: `gap ${row.before}`, row, run: null }];
   const [first] = row.same;
   const key = String(row.event.sequence);

@@ -1,4 +1,4 @@
-/** The schema of timeline events. */
+/** The schema of an event. The view that sends them has the released name `timeline`. */
 
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
@@ -6,7 +6,7 @@ import { finding, healthReason } from '../findings/health.ts';
 import { eventKinds } from './events.ts';
 
 /** `kind` selects a row of the table in `events.ts`, and `facts` holds its parameters. */
-export const timelineEvent = z.object({
+export const ensembleEvent = z.object({
   sequence: z.number(),
   atMs: z.number(),
   level: z.enum(['info', 'warn', 'error']),
@@ -16,4 +16,4 @@ export const timelineEvent = z.object({
   /** The related health finding; `facts.reason` is its English description. */
   finding: z.union([finding, healthReason]).optional(),
 });
-export type TimelineEvent = z.infer<typeof timelineEvent>;
+export type EnsembleEvent = z.infer<typeof ensembleEvent>;

@@ -1,9 +1,9 @@
-/** Filter criteria for timeline events. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
+/** Filter criteria for events. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 
-export type Level = TimelineEvent['level'];
+export type Level = EnsembleEvent['level'];
 
-export interface TimelineFilter {
+export interface EventFilter {
   /** Minimum severity. */
   readonly level: Level;
   /** Null matches all members. */
@@ -11,12 +11,12 @@ export interface TimelineFilter {
   readonly text: string;
 }
 
-export const defaultTimelineFilter: TimelineFilter = { level: 'info', member: null, text: '' };
+export const defaultEventFilter: EventFilter = { level: 'info', member: null, text: '' };
 
 const severity: Readonly<Record<Level, number>> = { info: 0, warn: 1, error: 2 };
 
 /** Checks level and member only. The view matches `text` against the translated event. */
-export function matchesTimelineFilter(filter: TimelineFilter, event: TimelineEvent): boolean {
+export function matchesEventFilter(filter: EventFilter, event: EnsembleEvent): boolean {
   if (severity[event.level] < severity[filter.level]) return false;
   return filter.member === null || event.member === filter.member;
 }

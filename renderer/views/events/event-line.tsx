@@ -1,8 +1,8 @@
-/** One timeline event. Its timestamp links to the replay, and its text to the related screen. */
+/** One event. Its timestamp links to the replay, and its text to the related screen. */
 
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { useCan } from '../capabilities/use-can.ts';
@@ -19,7 +19,7 @@ const levels = {
 } as const;
 
 /** `aside`, such as a repeat count, is rendered before the details. */
-export function EventLine(props: { readonly event: TimelineEvent; readonly aside?: ReactNode }) {
+export function EventLine(props: { readonly event: EnsembleEvent; readonly aside?: ReactNode }) {
   const summarize = useEventSummary();
   const t = useTranslate();
   const localize = useLocalize();

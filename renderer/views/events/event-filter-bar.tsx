@@ -1,17 +1,17 @@
-/** Timeline filters for level, member and text. */
+/** Filters the events by level, member and text. */
 import { Search } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import type { Level } from '#renderer/store/event-filter.ts';
 import { selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import type { Level } from '#renderer/store/timeline-filter.ts';
 import { Select, TextInput } from '#renderer/ui/field.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { useOperations } from '../context/operations-context.tsx';
 
-export function TimelineFilterBar(props: { readonly shown: number; readonly total: number }) {
+export function EventFilterBar(props: { readonly shown: number; readonly total: number }) {
   const t = useTranslate();
   const { dispatch } = useOperations();
-  const filter = useSelect((state) => state.timeline.filter);
+  const filter = useSelect((state) => state.eventList.filter);
   const members = useSelect(selectMembers);
   const serverCount = useSelect((state) => state.remote?.servers.length ?? 0);
   const ids = [

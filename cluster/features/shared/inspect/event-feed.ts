@@ -1,17 +1,17 @@
-/** Live timeline feed. Resumes after the last event that a client received and reports how many it missed. */
-import type { TimelineEvent } from '#api/history/timeline.ts';
-import { consoleTimelinePeriodMs, timelineEventsMax } from '#base/limits.ts';
+/** The live feed of events. It resumes after the last event that a client received and reports how many it missed. */
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
+import { consoleEventsPeriodMs, eventsPerResponseMax } from '#base/limits.ts';
 import type { ConsoleSupervisor } from '#control/console-server/ports.ts';
 import type { Feed, FeedSink } from '#control/console-server/subscription.ts';
 import { createThrottle } from '#control/console-server/throttle.ts';
 
 type EventSource = Pick<ConsoleSupervisor, 'events' | 'onEvent'>;
 
-export function recentEvents(supervisor: EventSource, after: number): TimelineEvent[] {
-  return supervisor.events(after).slice(-timelineEventsMax);
+export function recentEvents(supervisor: EventSource, after: number): EnsembleEvent[] {
+  return supervisor.events(after).slice(-eventsPerResponseMax);
 }
 
-export function openTimelineFeed(
+export function openEventFeed(
   after: number,
   { supervisor, sink }: { readonly supervisor: EventSource; readonly sink: FeedSink },
 ): Feed {
@@ -31,7 +31,7 @@ export function openTimelineFeed(
   }
 
   send('snapshot');
-  const throttle = createThrottle(consoleTimelinePeriodMs, () => send('delta'));
+  const throttle = createThrottle(consoleEventsPeriodMs, () => send('delta'));
   const unsubscribe = supervisor.onEvent(throttle.request);
   return {
     resync: () => send('snapshot'),

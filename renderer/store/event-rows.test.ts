@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import type { TimelineEvent } from '#api/history/timeline.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
+import { eventRows } from './event-rows.ts';
 import { sampleEvent } from './testing/samples.ts';
-import { timelineRows } from './timeline-rows.ts';
 
-const sameKind = (a: TimelineEvent, b: TimelineEvent) => a.kind === b.kind;
+const sameKind = (a: EnsembleEvent, b: EnsembleEvent) => a.kind === b.kind;
 
 function read(sequences: readonly number[], kinds: string, shown = sequences): readonly string[] {
   const all = sequences.map((sequence, at) =>
     sampleEvent(sequence, { kind: kinds[at] === 'a' ? 'memberStarted' : 'memberStopped' }),
   );
-  const rows = timelineRows({ all, shown: all.filter(({ sequence }) => shown.includes(sequence)) }, sameKind);
+  const rows = eventRows({ all, shown: all.filter(({ sequence }) => shown.includes(sequence)) }, sameKind);
   return rows.map((row) =>
     row.kind === 'gap'
       ? `${row.count} missing`
