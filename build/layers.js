@@ -290,7 +290,7 @@ export const layers = [
     folder: 'renderer/ui',
     runtime: 'renderer',
     imports: [
-      'cluster/api/lanes',
+      'cluster/api/timeline',
       'cluster/base',
       'cluster/i18n',
       'renderer/theme',
@@ -367,7 +367,7 @@ export const layers = [
   {
     folder: 'renderer/gallery',
     runtime: 'renderer',
-    imports: ['cluster/api/lanes', 'renderer/theme', 'renderer/i18n', 'renderer/ui'],
+    imports: ['cluster/api/timeline', 'renderer/theme', 'renderer/i18n', 'renderer/ui'],
     packages: ['react', 'react-dom', 'lucide-react'],
   },
   {

@@ -41,7 +41,6 @@ import { inspect } from './messages/inspect.zh.ts';
 import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
 import { kerberos } from './messages/kerberos.zh.ts';
-import { lanes } from './messages/lanes.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
@@ -73,6 +72,7 @@ import { subtreeWarning } from './messages/subtree-warning.zh.ts';
 import { supervisor } from './messages/supervisor.zh.ts';
 import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
+import { timeline } from './messages/timeline.zh.ts';
 import { treeFile } from './messages/tree-file.zh.ts';
 import { verdict } from './messages/verdict.zh.ts';
 import { wal } from './messages/wal.zh.ts';
@@ -127,7 +127,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   inspect,
   java,
   jobs,
-  lanes,
+  lanes: timeline,
   opening,
   logNote,
   member,

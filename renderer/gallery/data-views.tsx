@@ -1,19 +1,19 @@
 /** Gallery section for tables, charts and status indicators. */
 import { useState } from 'react';
-import type { LaneData } from '#api/lanes/lane-model.ts';
-import type { SpanStyle } from '#api/lanes/lane-style.ts';
+import type { TimelineData } from '#api/timeline/lane-model.ts';
+import type { SpanStyle } from '#api/timeline/lane-style.ts';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Checklist } from '#renderer/ui/checklist.tsx';
 import { CodeEditor } from '#renderer/ui/code-editor.tsx';
 import { DataTable } from '#renderer/ui/data-table.tsx';
 import { FactList } from '#renderer/ui/fact-list.tsx';
-import { LaneChart } from '#renderer/ui/lanes/lane-chart.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
 import { Tabs } from '#renderer/ui/tabs.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { TimeChart } from '#renderer/ui/time-chart.tsx';
+import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
 
 const noonMs = Date.UTC(2026, 0, 1, 12);
 const timesMs = Array.from({ length: 120 }, (_, at) => noonMs + at * 1_000);
@@ -41,7 +41,7 @@ export function DataViews() {
           clock={(atMs) => new Date(atMs).toISOString().slice(11, 19)}
         />
       </Panel>
-      <LanesExample />
+      <TimelineExample />
       <Panel title="Checklist">
         <Checklist
           label="Steps"
@@ -136,7 +136,7 @@ const span = (style: SpanStyle, from: number, to: number) => ({
   fromMs: noonMs + from * 1_000,
   toMs: noonMs + to * 1_000,
 });
-const lanes: LaneData = {
+const lanes: TimelineData = {
   lanes: [
     [span('ok', 0, 30), span('stopped', 30, 30.1), span('ok', 30.1, 100), span('unknown', 100, 120)],
     [span('formerLeader', 0, 20), span('leader', 20, 40), span('down', 40, 70), span('warn', 70, 120)],
@@ -149,12 +149,12 @@ const lanes: LaneData = {
   localize: String,
 };
 
-function LanesExample() {
+function TimelineExample() {
   const [atMs, setAt] = useState<number | null>(noonMs + 80_000);
   return (
     <Panel title="Lanes">
       <div className="flex px-3 pb-3">
-        <LaneChart
+        <TimelineChart
           label="Three lanes over two minutes"
           data={lanes}
           range={{ fromMs: noonMs, toMs: noonMs + 120_000 }}

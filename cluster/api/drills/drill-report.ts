@@ -6,7 +6,7 @@ import { engineName } from '../engine/engine-schemas.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { faultRecord } from '../faults/faults.ts';
 import { ensembleEvent } from '../history/ensemble-event.ts';
-import { lanes } from '../history/lanes.ts';
+import { lanes } from '../history/timeline.ts';
 import { member } from '../member-id.ts';
 import { workloadSecond, workloadVerdict } from '../workload/workload.ts';
 import {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { inChinese } from '#i18n/chinese.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { localizeOn, withMemberNoun } from './member-noun.ts';
 
 it('calls a member a server only on ZooKeeper, in both languages', () => {
-  const text = laneMessages.killed({ who: laneMessages.member({ member: 2 }) });
+  const text = timelineMessages.killed({ who: timelineMessages.member({ member: 2 }) });
   expect(localizeOn('zookeeper', String)(text)).toBe('Server 2 killed');
   expect(localizeOn('zookeeper', inChinese)(text)).toMatch(/^服务器 2/);
   expect(localizeOn('raft', String)(text)).toBe('Member 2 killed');
@@ -25,6 +25,6 @@ it('keeps the text of a user', () => {
   const localize = localizeOn('zookeeper', String);
   expect(localize('member 7')).toBe('member 7');
   expect(
-    localize(laneMessages.both({ first: 'member 7', second: laneMessages.servedBy({ member: 1 }) })),
+    localize(timelineMessages.both({ first: 'member 7', second: timelineMessages.servedBy({ member: 1 }) })),
   ).toBe('member 7 · Served by server 1');
 });

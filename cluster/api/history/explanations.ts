@@ -3,9 +3,9 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { znodePath } from '../tree/znode.ts';
-import { accountOpening, repairActor } from './lanes.ts';
 import { observedClient, outstandingItem, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
+import { accountOpening, repairActor } from './timeline.ts';
 
 const lifeline = z.enum(['follower', 'candidate', 'leader', 'crashed']);
 export type Lifeline = z.infer<typeof lifeline>;

@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DataChange, FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
-import type { AccountOpening, Lanes } from '#api/history/lanes.ts';
+import type { AccountOpening, Lanes } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
@@ -12,8 +12,8 @@ import { withInstance, withPracticeOptions } from '../shared/instance-client.ts'
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { type CheckOptions, checkRecovery, outstandingLines } from './explain-check.ts';
-import { laneLines } from './lanes-text.ts';
 import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.ts';
+import { laneLines } from './timeline-text.ts';
 
 const clientsListedMax = 1_000;
 const clientLanesMax = 8;

@@ -1,7 +1,7 @@
 /** The lanes of a report, with the incident as the drill tells it. The faults that staged it can look like another one. */
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
-import type { LaneMark } from '#api/history/lanes.ts';
+import type { LaneMark } from '#api/history/timeline.ts';
 import { toWallTime } from '../sleep.ts';
 
 /** The ensemble observes a step of the injection at most this much later. */

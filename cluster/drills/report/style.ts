@@ -1,5 +1,5 @@
 /** The styles that a drill report adds to the common page, including a print layout. */
-import { savedLaneStyle } from '#api/lanes/lanes-html.ts';
+import { savedLaneStyle } from '#api/timeline/saved-timeline.ts';
 
 const head = `
 .title{display:flex;align-items:baseline;justify-content:space-between;gap:4px 24px;flex-wrap:wrap}

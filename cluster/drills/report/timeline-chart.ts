@@ -1,12 +1,12 @@
 /** The timeline of a run: the lanes of the Overview, the phases of the response, and what the operator did. */
 import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
-import type { LaneMark, Lanes, TimeRange } from '#api/history/lanes.ts';
-import { describeLanes } from '#api/lanes/describe-lanes.ts';
-import { longestOf, writeStops } from '#api/lanes/interruptions.ts';
-import type { Lane, Mark, Span } from '#api/lanes/lane-model.ts';
-import { lanesHtml } from '#api/lanes/lanes-html.ts';
-import { endOfStop } from '#api/lanes/story.ts';
+import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
+import { describeTimeline } from '#api/timeline/describe-timeline.ts';
+import { longestOf, writeStops } from '#api/timeline/interruptions.ts';
+import type { Lane, Mark, Span } from '#api/timeline/lane-model.ts';
+import { savedTimeline } from '#api/timeline/saved-timeline.ts';
+import { endOfStop } from '#api/timeline/story.ts';
 import { type Html, html } from '#base/html.ts';
 import { localize } from '../localize.ts';
 import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
@@ -50,7 +50,7 @@ export function timelineChart(report: DrillReport, context: RenderContext, range
         it.outcome === 'done' &&
         (Math.abs(it.atMs - atMs) < effectMsMax || (by === 'outside' && it.members[0] === members[0])),
     );
-  const described = describeLanes(
+  const described = describeTimeline(
     { ...lanes, marks: lanes.marks.filter((mark) => !isOwn(mark)) },
     { engine: engineOf(report), localize: (text) => localize(text, language) },
   );
@@ -64,7 +64,7 @@ export function timelineChart(report: DrillReport, context: RenderContext, range
     kind: mark.kind === 'action' || mark.kind === 'autopilot' ? 'repair' : mark.kind,
   }));
   const ending = stop !== undefined && stop.toMs < lanes.toMs ? endOfStop(steps, stop) : undefined;
-  return html`<div class="chart">${lanesHtml(data, { range, originMs: 0, label: labels.timeline })}
+  return html`<div class="chart">${savedTimeline(data, { range, originMs: 0, label: labels.timeline })}
 ${ending === undefined ? '' : html`<p class="quiet">${labels.writesResumedAfter({ event: ending.text })}</p>`}</div>`;
 }
 

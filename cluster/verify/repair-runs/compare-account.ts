@@ -1,7 +1,7 @@
 /** Checks the text that the Overview shows without a click: it names every loss, and it never drops a fact. */
 
 import type { FailureExplanation } from '#api/history/explanations.ts';
-import { severities } from '#api/history/lanes.ts';
+import { severities } from '#api/history/timeline.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
 /** The lines above the events. The lanes of the clients are left out, because only four clients have one. */

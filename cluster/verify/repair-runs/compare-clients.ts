@@ -2,7 +2,7 @@
 
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { AffectedClient, FailureExplanation } from '#api/history/explanations.ts';
-import type { TimeRange } from '#api/history/lanes.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
 /** The two ends of a connection see an event at different times, especially on a busy machine. */

@@ -1,8 +1,8 @@
 /** Compares every lane of the timeline with the kazoo clients' own record and with the members' files. */
 
 import type { MemberView } from '#api/ensemble/ensemble.ts';
-import type { ClientLane, ClientSpan, Lanes, MemberSpan, TimeRange } from '#api/history/lanes.ts';
 import type { LogEntryView } from '#api/history/log.ts';
+import type { ClientLane, ClientSpan, Lanes, MemberSpan, TimeRange } from '#api/history/timeline.ts';
 import { notableWaitMs } from '#engine/observation/traffic-report.ts';
 import type { Send } from './compare-catch-up.ts';
 import { recordedWaits, spansFreeze, toleranceMs } from './compare-clients.ts';

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { DataChange, FailureExplanation } from '#api/history/explanations.ts';
-import type { TimeRange } from '#api/history/lanes.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { shellQuote } from '#base/command-text.ts';

@@ -1,5 +1,5 @@
 /** Sample lanes of a timeline. */
-import { type Lanes, laneMarksMax, spansPerLaneMax } from '#api/history/lanes.ts';
+import { type Lanes, laneMarksMax, spansPerLaneMax } from '#api/history/timeline.ts';
 import { noon } from './samples.ts';
 
 export const laneFaultMs = noon - 30_000;

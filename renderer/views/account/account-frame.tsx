@@ -1,7 +1,7 @@
 /** The panel of an account: its headline, a body that scrolls, and the actions that stay in view. */
 import { ChevronsDown } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { AccountOpening } from '#api/history/lanes.ts';
+import type { AccountOpening } from '#api/history/timeline.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ErrorBoundary } from '#renderer/ui/error-boundary.tsx';

@@ -3,8 +3,8 @@
 import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { FailureSummary } from '#api/history/explanations.ts';
-import type { Lanes, TimeRange } from '#api/history/lanes.ts';
-import { stopsDuring } from '#api/lanes/story.ts';
+import type { Lanes, TimeRange } from '#api/history/timeline.ts';
+import { stopsDuring } from '#api/timeline/story.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';

@@ -1,6 +1,6 @@
 /** The figures below the headline of an account. */
 
-import { type Bounds, boundsText, sumOf } from '#api/lanes/interruptions.ts';
+import { type Bounds, boundsText, sumOf } from '#api/timeline/interruptions.ts';
 import { stopwatch } from '#renderer/format/time.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectNow } from '#renderer/store/selectors.ts';

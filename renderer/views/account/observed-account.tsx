@@ -1,16 +1,16 @@
 /** The account of a drill or a connection. It says only what the states of the members show. */
 import type { ReactNode } from 'react';
-import { currentLeader } from '#api/lanes/describe-lanes.ts';
-import { stopsDuring } from '#api/lanes/story.ts';
+import { currentLeader } from '#api/timeline/describe-timeline.ts';
+import { stopsDuring } from '#api/timeline/story.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import type { FailureLanes } from '../lanes/use-lanes.ts';
+import type { FailureTimeline } from '../timeline/use-timeline.ts';
 import { AccountFrame } from './account-frame.tsx';
 import { type Figure, Figures } from './figures.tsx';
 import { Opening, OtherLosses } from './opening.tsx';
 import { Story } from './story.tsx';
 
-export function useObservedHeadline(lanes: FailureLanes['lanes']): string {
+export function useObservedHeadline(lanes: FailureTimeline['lanes']): string {
   const t = useTranslate();
   const localize = useLocalize();
   const observed = lanes?.observed;
@@ -18,7 +18,7 @@ export function useObservedHeadline(lanes: FailureLanes['lanes']): string {
 }
 
 export function ObservedAccount(props: {
-  readonly fitted: Pick<FailureLanes, 'lanes'>;
+  readonly fitted: Pick<FailureTimeline, 'lanes'>;
   /** What this account cannot know or must not reveal. */
   readonly note: string;
   readonly action?: ReactNode;

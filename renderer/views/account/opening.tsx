@@ -1,6 +1,6 @@
 /** The lines below the headline of an account: the reason, then the time of the failure and the present state. */
 import { TriangleAlert } from 'lucide-react';
-import type { AccountOpening } from '#api/history/lanes.ts';
+import type { AccountOpening } from '#api/history/timeline.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useIsReplay } from '../context/replay-context.tsx';

@@ -1,13 +1,13 @@
 /** The events of a failure in their order, and one line for each of the worst affected clients. */
 import { CircleCheck, Hourglass, RotateCw, TriangleAlert } from 'lucide-react';
-import type { Lanes, TimeRange } from '#api/history/lanes.ts';
-import { markKindOf } from '#api/lanes/describe-lanes.ts';
-import { markStyles } from '#api/lanes/lane-style.ts';
-import { clientOutcomes, storyEvents } from '#api/lanes/story.ts';
+import type { Lanes, TimeRange } from '#api/history/timeline.ts';
+import { markKindOf } from '#api/timeline/describe-timeline.ts';
+import { markStyles } from '#api/timeline/lane-style.ts';
+import { clientOutcomes, storyEvents } from '#api/timeline/story.ts';
 import { durationText } from '#base/duration-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { LaneIcon } from '#renderer/ui/lanes/lane-chart.tsx';
+import { LaneIcon } from '#renderer/ui/timeline/timeline-chart.tsx';
 
 const verdictStyles = {
   kept: { icon: CircleCheck, color: 'text-ok' },

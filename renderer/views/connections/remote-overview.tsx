@@ -19,10 +19,10 @@ import { useOperations } from '../context/operations-context.tsx';
 import { FindingItem } from '../frame/finding-item.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { DiagnoseOutage } from '../incident/diagnose-outage.tsx';
-import { useLanes } from '../lanes/use-lanes.ts';
 import { OverviewLayout, RingAndAccount } from '../overview/overview-layout.tsx';
 import { OverviewTabs } from '../overview/overview-tabs.tsx';
 import { ServerText } from '../text/server-text.tsx';
+import { useTimeline } from '../timeline/use-timeline.ts';
 import { ConnectionBackupsPanel } from './backups-panel.tsx';
 import { environmentStyles } from './connection-labels.ts';
 import { GameDayPanel } from './game-day-panel.tsx';
@@ -51,7 +51,7 @@ export function RemoteOverview() {
 /** The first screen: the ring, the account with the findings, the timeline and the servers. */
 function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
-  const fitted = useLanes(undefined);
+  const fitted = useTimeline(undefined);
   const { servers, findings } = remote;
   const hasFailure =
     findings.some(({ impact }) => impact !== 'nothing') || fitted.lanes?.observed !== undefined;

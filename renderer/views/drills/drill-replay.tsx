@@ -1,8 +1,8 @@
 /** The Overview of a finished drill, at any moment of its recording. */
 import { type ReactNode, useEffect, useMemo } from 'react';
-import type { Lanes } from '#api/history/lanes.ts';
-import { describeLanes } from '#api/lanes/describe-lanes.ts';
-import type { LaneData, Mark } from '#api/lanes/lane-model.ts';
+import type { Lanes } from '#api/history/timeline.ts';
+import { describeTimeline } from '#api/timeline/describe-timeline.ts';
+import type { Mark, TimelineData } from '#api/timeline/lane-model.ts';
 import { storyLanes } from '#drills/report/story-lanes.ts';
 import {
   useEngineTranslate,
@@ -11,7 +11,7 @@ import {
   useTranslate,
 } from '#renderer/i18n/language-context.tsx';
 import type { TimeRange } from '#renderer/ui/chart-model.ts';
-import { LaneChart } from '#renderer/ui/lanes/lane-chart.tsx';
+import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
 import { ObservedAccount } from '../account/observed-account.tsx';
 import { useQuery } from '../commands/use-query.ts';
 import { useOperations } from '../context/operations-context.tsx';
@@ -149,9 +149,9 @@ function RecordingTimeline(props: {
   const { clock } = useFormats();
   const engine = replay.last?.ensemble.view?.engine;
   const localize = useLocalize(engine);
-  const data = useMemo((): LaneData => {
+  const data = useMemo((): TimelineData => {
     if (lanes === undefined) return { lanes: [], marks: story, localize };
-    const described = describeLanes(lanes, { engine: engine ?? 'raft', localize });
+    const described = describeTimeline(lanes, { engine: engine ?? 'raft', localize });
     const marks = [
       ...described.marks.filter(({ kind }) => kind !== 'repair'),
       ...story.filter(({ kind }) => kind === 'action'),
@@ -163,7 +163,7 @@ function RecordingTimeline(props: {
   const onSeek = (toMs: number | null) => replay.seek(toMs ?? range.toMs);
   return (
     <div className="flex min-h-0 grow overflow-y-auto px-3 py-1.5">
-      <LaneChart
+      <TimelineChart
         label={t('lanes.title')}
         data={data}
         range={range}

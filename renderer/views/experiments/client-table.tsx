@@ -1,6 +1,6 @@
 /** The clients that a failure has affected. */
 import type { FailureAccount } from '#api/history/explanations.ts';
-import type { ClientOutcome } from '#api/lanes/story.ts';
+import type { ClientOutcome } from '#api/timeline/story.ts';
 import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';

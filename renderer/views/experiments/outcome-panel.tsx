@@ -11,10 +11,10 @@ import { AccountDetails } from '../account/account-details.tsx';
 import { AccountFrame, AccountLinks } from '../account/account-frame.tsx';
 import { AccountSummary } from '../account/account-summary.tsx';
 import { useFailures } from '../commands/use-failures.ts';
-import type { FailureLanes } from '../lanes/use-lanes.ts';
 import { useNextStep } from '../next-step/use-next-step.ts';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
 import { FailureText } from '../text/failure-text.tsx';
+import type { FailureTimeline } from '../timeline/use-timeline.ts';
 import { CourseLink } from './course-link.tsx';
 import { Introduction } from './introduction.tsx';
 import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
@@ -27,7 +27,7 @@ const noteStyle = 'w-full rounded-md bg-accent-soft px-2 py-0.5 text-xs leading-
 
 export function OutcomePanel(props: {
   readonly account: ShownFailure;
-  readonly fitted: FailureLanes;
+  readonly fitted: FailureTimeline;
   /** The screen around it has the actions. */
   readonly isReadOnly?: boolean;
 }) {

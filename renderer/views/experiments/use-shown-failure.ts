@@ -1,7 +1,7 @@
 /** Chooses the failure that the Overview's account and timeline show. */
 import { useState } from 'react';
 import type { FailureExplanation } from '#api/history/explanations.ts';
-import type { TimeRange } from '#api/history/lanes.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { selectFailures } from '../commands/use-failures.ts';
 

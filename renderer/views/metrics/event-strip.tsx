@@ -2,12 +2,12 @@
 import { useMemo } from 'react';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { classifyEvent } from '#api/history/events.ts';
-import { describeLanes } from '#api/lanes/describe-lanes.ts';
-import type { LaneData } from '#api/lanes/lane-model.ts';
+import { describeTimeline } from '#api/timeline/describe-timeline.ts';
+import type { TimelineData } from '#api/timeline/lane-model.ts';
 import { released } from '#base/released-names.ts';
 import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
-import { LaneChart } from '#renderer/ui/lanes/lane-chart.tsx';
+import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
 import { useLastKnown } from '../commands/use-last-known.ts';
 import { useQuery } from '../commands/use-query.ts';
 import { useEventSummary } from '../text/use-engine-text.ts';
@@ -19,7 +19,7 @@ const pollMs = 2_000;
 const stepMs = 60_000;
 
 /** Events that are no part of a failure, such as a change of the settings, get a mark too. */
-export function useMetricLanes(range: TimeRange, events: readonly EnsembleEvent[]): LaneData | undefined {
+export function useMetricLanes(range: TimeRange, events: readonly EnsembleEvent[]): TimelineData | undefined {
   const localize = useLocalize();
   const engine = useEngine();
   const summarize = useEventSummary();
@@ -31,7 +31,7 @@ export function useMetricLanes(range: TimeRange, events: readonly EnsembleEvent[
   const lanes = useLastKnown(query.last?.value);
   return useMemo(() => {
     if (lanes === undefined) return undefined;
-    const data = describeLanes({ ...lanes, members: [], clients: [] }, { engine, localize });
+    const data = describeTimeline({ ...lanes, members: [], clients: [] }, { engine, localize });
     const notes = events
       .filter((event) => classifyEvent(event).chart === 'instant' && !hasOwnMark.has(event.kind))
       .map((event) => ({
@@ -51,7 +51,7 @@ const hasOwnMark: ReadonlySet<EnsembleEvent['kind']> = new Set([
 ]);
 
 /** Each chart shades the stops of the writes. It names a mark only on hover, so that nothing competes with the data. */
-export function bandsOf(data: LaneData | undefined): readonly ChartBand[] {
+export function bandsOf(data: TimelineData | undefined): readonly ChartBand[] {
   const stops = data?.lanes[0]?.spans.filter(({ style }) => style === 'stopped' || style === 'bounded') ?? [];
   return [
     ...stops.map(({ label, fromMs, toMs }) => ({ label, token: '--bad-soft', fromMs, toMs })),
@@ -65,7 +65,7 @@ export function bandsOf(data: LaneData | undefined): readonly ChartBand[] {
 }
 
 export function EventStrip(props: {
-  readonly data: LaneData | undefined;
+  readonly data: TimelineData | undefined;
   readonly range: TimeRange;
   readonly onRange: (range: TimeRange) => void;
 }) {
@@ -87,7 +87,7 @@ export function EventStrip(props: {
     >
       <h2 className="sr-only">{t('lanes.title')}</h2>
       {icons && (
-        <LaneChart
+        <TimelineChart
           label={t('lanes.title')}
           data={icons}
           range={range}

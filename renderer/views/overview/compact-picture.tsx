@@ -3,11 +3,11 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useObservedHeadline } from '../account/observed-account.tsx';
-import type { FailureLanes } from '../lanes/use-lanes.ts';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
+import type { FailureTimeline } from '../timeline/use-timeline.ts';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 
-export function CompactPicture({ fitted }: { readonly fitted: FailureLanes }) {
+export function CompactPicture({ fitted }: { readonly fitted: FailureTimeline }) {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   const hasOutage = useSelect(selectHasOutageToDiagnose);

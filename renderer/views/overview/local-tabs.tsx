@@ -2,7 +2,7 @@
 import { Plus } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { FailureExplanation } from '#api/history/explanations.ts';
-import { clientOutcomes } from '#api/lanes/story.ts';
+import { clientOutcomes } from '#api/timeline/story.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble, selectIsLive, selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -13,9 +13,9 @@ import { selectFailures } from '../commands/use-failures.ts';
 import { EvidenceMenu } from '../drills/evidence-menu.tsx';
 import { ClientTable } from '../experiments/client-table.tsx';
 import { periodOf } from '../experiments/use-shown-failure.ts';
-import type { FailureLanes } from '../lanes/use-lanes.ts';
 import { ReplayState } from '../replay/replay-view.tsx';
 import type { Replay } from '../replay/use-replay.ts';
+import type { FailureTimeline } from '../timeline/use-timeline.ts';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LazyWorkload } from './lazy-workload.tsx';
 import { MemberTable } from './member-table.tsx';
@@ -31,7 +31,7 @@ const reservedClientLanes = 3;
 export function LocalTabs(props: {
   readonly replay: Replay;
   readonly failure: FailureExplanation | undefined;
-  readonly fitted: FailureLanes;
+  readonly fitted: FailureTimeline;
   /** Above a drill's terminal, the account is a tab, and the tabs fill their column. */
   readonly account: ReactNode;
 }) {

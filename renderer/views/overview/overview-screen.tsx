@@ -8,10 +8,10 @@ import { Message } from '#renderer/ui/message.tsx';
 import { useOperations } from '../context/operations-context.tsx';
 import { ExperimentsBar } from '../experiments/experiments-bar.tsx';
 import { useShownFailure } from '../experiments/use-shown-failure.ts';
-import { useLanes } from '../lanes/use-lanes.ts';
 import { OverviewBanner, OverviewSteps } from '../replay/overview-replay.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
+import { useTimeline } from '../timeline/use-timeline.ts';
 import { ChangeProgress } from './change-progress.tsx';
 import { CompactPicture } from './compact-picture.tsx';
 import { EnsembleDashboard } from './ensemble-dashboard.tsx';
@@ -33,7 +33,7 @@ export function OverviewScreen() {
 function Overview() {
   const replay = useOverviewReplay();
   const account = useShownFailure();
-  const fitted = useLanes(account.shown);
+  const fitted = useTimeline(account.shown);
   const change = useSelect((state) => selectEnsemble(state)?.change ?? null);
   const isPractice = useSelect(selectIsPractice);
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');

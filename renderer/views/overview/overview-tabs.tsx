@@ -7,12 +7,12 @@ import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
 import { EventsTab } from '../events/events-drawer.tsx';
-import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
-import type { FailureLanes } from '../lanes/use-lanes.ts';
-import { useZoom } from '../lanes/use-zoom.ts';
 import { PlaybackControls } from '../replay/playback-controls.tsx';
 import type { Replay } from '../replay/use-replay.ts';
 import { useFormats } from '../text/use-formats.ts';
+import { EnsembleTimeline, ZoomButtons } from '../timeline/ensemble-timeline.tsx';
+import type { FailureTimeline } from '../timeline/use-timeline.ts';
+import { useZoom } from '../timeline/use-zoom.ts';
 
 /** A position this close to the present returns to the live view. */
 const liveThresholdMs = 300;
@@ -24,7 +24,7 @@ export interface OverviewTab extends Tab<string> {
 
 export function OverviewTabs(props: {
   readonly tables: readonly OverviewTab[];
-  readonly fitted: FailureLanes;
+  readonly fitted: FailureTimeline;
   /** A remote ensemble has no recording. */
   readonly replay?: Replay;
   /** The panel has room for this many lanes, so that it keeps its height when a client appears. */
@@ -57,7 +57,7 @@ export function OverviewTabs(props: {
     {
       value: 'timeline',
       label: t('lanes.title'),
-      content: recorded?.timeline ?? <EnsembleLanes handle={handle} cursor={cursor} />,
+      content: recorded?.timeline ?? <EnsembleTimeline handle={handle} cursor={cursor} />,
       tools: recorded === undefined && (
         <>
           {replay?.atMs === null && !isFilling && (

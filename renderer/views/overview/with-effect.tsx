@@ -9,9 +9,9 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { useObservedHeadline } from '../account/observed-account.tsx';
 import { useShownFailure } from '../experiments/use-shown-failure.ts';
-import { EnsembleLanes, ZoomButtons } from '../lanes/ensemble-lanes.tsx';
-import { useLanes } from '../lanes/use-lanes.ts';
-import { useZoom } from '../lanes/use-zoom.ts';
+import { EnsembleTimeline, ZoomButtons } from '../timeline/ensemble-timeline.tsx';
+import { useTimeline } from '../timeline/use-timeline.ts';
+import { useZoom } from '../timeline/use-zoom.ts';
 import { LocalAccount } from './local-account.tsx';
 
 /** With `needsRoom`, they are a strip with the headline until the user unfolds them. */
@@ -44,7 +44,7 @@ function Effect({ needsRoom }: { readonly needsRoom: boolean }) {
   const [choice, setFolded] = useState<boolean | null>(null);
   const isFolded = choice ?? needsRoom;
   const account = useShownFailure();
-  const fitted = useLanes(account.shown);
+  const fitted = useTimeline(account.shown);
   const handle = useZoom(fitted, null);
   const localize = useLocalize();
   const observed = useObservedHeadline(fitted.lanes);
@@ -75,7 +75,7 @@ function Effect({ needsRoom }: { readonly needsRoom: boolean }) {
       )}
     >
       <Panel title={t('lanes.title')} aside={tools}>
-        {!isFolded && <EnsembleLanes handle={handle} />}
+        {!isFolded && <EnsembleTimeline handle={handle} />}
       </Panel>
       {!isFolded && <LocalAccount account={account} fitted={fitted} isReadOnly />}
     </div>

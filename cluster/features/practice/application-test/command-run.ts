@@ -1,7 +1,7 @@
 /** One run of the user's command on a fresh ensemble: its set-up, its processes, its checks and its end. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Lanes } from '#api/history/lanes.ts';
+import type { Lanes } from '#api/history/timeline.ts';
 import { assert } from '#base/assert.ts';
 import { parseServers } from '#base/connect-string.ts';
 import { hexId } from '#base/ids.ts';

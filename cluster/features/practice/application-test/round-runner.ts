@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { ApiError } from '#api/errors.ts';
 import type { TestFinding } from '#api/faults/application-tests.ts';
-import type { Lanes } from '#api/history/lanes.ts';
+import type { Lanes } from '#api/history/timeline.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { StopAsync } from '#base/scope.ts';
 import type { DisplayText } from '#i18n/message.ts';

@@ -1,12 +1,12 @@
 /** Keeps what each client has experienced over time, and builds the lanes of the worst affected and of the groups. */
 
-import { type ClientLane, type ClientSpan, returnMsMax, type TimeRange } from '#api/history/lanes.ts';
-import { clientWaits, isSlowRequest } from '#api/lanes/interruptions.ts';
+import { type ClientLane, type ClientSpan, returnMsMax, type TimeRange } from '#api/history/timeline.ts';
+import { clientWaits, isSlowRequest } from '#api/timeline/interruptions.ts';
 import { take } from '#base/take.ts';
-import type { EnsembleLanes } from '#features/shared/lanes/ensemble-lanes.ts';
-import { linkSessions } from '#features/shared/lanes/session-chains.ts';
-import { joinEqual, overlay, RangeSet, Track, totalMs } from '#features/shared/lanes/spans.ts';
-import { laneMessages as messages } from '#i18n/messages/lanes.en.ts';
+import type { EnsembleTimeline } from '#features/shared/timeline/ensemble-timeline.ts';
+import { linkSessions } from '#features/shared/timeline/session-chains.ts';
+import { joinEqual, overlay, RangeSet, Track, totalMs } from '#features/shared/timeline/spans.ts';
+import { timelineMessages as messages } from '#i18n/messages/timeline.en.ts';
 import { LockHolders } from './lock-holders.ts';
 import {
   endedSessionsMax,
@@ -31,7 +31,7 @@ interface ClientRecord {
 
 interface ReadOptions {
   readonly count: number;
-  readonly ensemble: EnsembleLanes;
+  readonly ensemble: EnsembleTimeline;
   readonly hidesLoads?: boolean;
 }
 
@@ -167,7 +167,7 @@ const waiting = () => ({ state: 'waiting', member: null }) as const;
 const unknownIfServed = (_: TimeRange, { state }: ClientSpan): Partial<ClientSpan> =>
   state === 'served' ? { state: 'unknown', member: null } : {};
 
-function silencesIn(range: TimeRange, ensemble: EnsembleLanes): Silences {
+function silencesIn(range: TimeRange, ensemble: EnsembleTimeline): Silences {
   const known = new Map<number, ReturnType<Silences>>();
   return (member) => {
     const silences =

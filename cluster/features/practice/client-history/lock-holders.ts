@@ -1,6 +1,6 @@
 /** Follows the queues of the locks, and tells which lock each session holds or waits for. */
 
-import type { ClientSpan } from '#api/history/lanes.ts';
+import type { ClientSpan } from '#api/history/timeline.ts';
 import { lockQueue } from '#base/lock-recipes.ts';
 import { nameOf, parentPath } from '#base/path.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';

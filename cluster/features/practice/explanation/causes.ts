@@ -6,12 +6,12 @@ import type { Fault, FaultRecord } from '#api/faults/faults.ts';
 import { findingText, membersOf } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
 import { faultEffect } from './fault-effects.ts';
 
@@ -47,16 +47,16 @@ export function pauseCause(
   atMs: number,
   detail: Phrase = messages.pausedBySignal,
 ): Cause {
-  return { kind: 'pause', atMs, members, text: messages.paused, detail, label: laneMessages.paused };
+  return { kind: 'pause', atMs, members, text: messages.paused, detail, label: timelineMessages.paused };
 }
 
 export function stopCause(members: readonly number[], atMs: number): Cause {
-  return { kind: 'exit', atMs, members, text: messages.stopped, label: laneMessages.stopped };
+  return { kind: 'exit', atMs, members, text: messages.stopped, label: timelineMessages.stopped };
 }
 
 /** The stop of a member that is a step of a membership change. */
 export function changeCause(stop: Cause, change: ChangeKind): Cause {
-  if (change === 'remove') return { ...stop, text: messages.removed, label: laneMessages.removed };
+  if (change === 'remove') return { ...stop, text: messages.removed, label: timelineMessages.removed };
   return change === 'replace' ? { ...stop, text: messages.stoppedForReplacement } : stop;
 }
 
@@ -64,7 +64,7 @@ export function changeCause(stop: Cause, change: ChangeKind): Cause {
 export function directoryCause(finding: HealthReason, atMs: number): Cause | null {
   if (finding.kind !== 'directoryRefused' || finding.problem === 'givenUp') return null;
   const text = finding.problem === 'missing' ? messages.directoryMissing : messages.directoryUnusable;
-  return { kind: 'damage', atMs, members: [finding.member], text, label: laneMessages.noData };
+  return { kind: 'damage', atMs, members: [finding.member], text, label: timelineMessages.noData };
 }
 
 /** Null unless the event reports that a process has exited or was paused. */
@@ -81,7 +81,7 @@ export function processCause({ kind, member, atMs, facts }: EnsembleEvent): Caus
     members,
     text: isKilled ? messages.killed : messages.wentDown,
     detail: kind === 'memberKilled' ? messages.killedBySignal : (who) => crashText(who, facts),
-    label: isKilled ? laneMessages.killed : laneMessages.down,
+    label: isKilled ? timelineMessages.killed : timelineMessages.down,
   };
 }
 
@@ -103,8 +103,8 @@ export function faultCause({
   const isCut = fault.kind === 'partition' || (fault.kind === 'client' && fault.how === 'cut');
   const label: Phrase = ({ who }) =>
     isCut
-      ? laneMessages.cutOff({ who: client?.name ?? who })
-      : laneMessages.fault({ fault: termText(fault.kind), who: client?.name ?? who });
+      ? timelineMessages.cutOff({ who: client?.name ?? who })
+      : timelineMessages.fault({ fault: termText(fault.kind), who: client?.name ?? who });
   const text: Phrase = ({ who, count }) => faultEffect(fault, client?.name ?? who, count);
   return {
     kind: 'fault',
@@ -169,7 +169,9 @@ export function labelOf(cause: Cause): DisplayText {
   const { label, members } = cause;
   const who = nameMembers(members);
   const symptom =
-    members.length === 0 ? laneMessages.failure : laneMessages.fault({ fault: laneMessages.failure, who });
+    members.length === 0
+      ? timelineMessages.failure
+      : timelineMessages.fault({ fault: timelineMessages.failure, who });
   return titleOf(label?.({ who, count: members.length }) ?? symptom, cause);
 }
 

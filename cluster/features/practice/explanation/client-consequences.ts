@@ -2,11 +2,11 @@
 
 import { durationText } from '#base/duration-text.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
-import type { Consequence } from '#features/shared/lanes/opening.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
+import type { Consequence } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 
@@ -19,7 +19,7 @@ const isOwn = ({ role }: ObservedSession) => role === 'workload' || role === 'lo
 export function nameClients(sessions: readonly ObservedSession[]): DisplayText {
   const count = sessions.filter(isOwn).length;
   const names = uniqueTexts(sessions.flatMap((session) => (isOwn(session) ? [] : session.name)));
-  return shortList([...names, ...(count === 0 ? [] : [laneMessages.muster({ count })])]);
+  return shortList([...names, ...(count === 0 ? [] : [timelineMessages.muster({ count })])]);
 }
 
 /**

@@ -3,7 +3,7 @@
 import type { DataChange, FailureSummary } from '#api/history/explanations.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';

@@ -2,7 +2,7 @@
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { durationText } from '#base/duration-text.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText } from '#i18n/message.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
 import { type Cause, directoryCause } from './causes.ts';

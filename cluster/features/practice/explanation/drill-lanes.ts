@@ -1,6 +1,6 @@
 /** What a drill leaves out of the lanes that its operator sees. */
-import type { LaneMark, Lanes } from '#api/history/lanes.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import type { LaneMark, Lanes } from '#api/history/timeline.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 
 /** The start of the present state. The changes before it belong to the preparation. */
 export function settledSinceMs({ fromMs, writes, members }: Lanes): number {
@@ -19,7 +19,7 @@ export function withoutAnswer(lanes: Lanes, answer: readonly number[]): Lanes {
     return {
       ...lanes,
       marks: marks.filter((mark) => !mark.members.some((id) => answer.includes(id))),
-      observed: { fromMs, toMs, headline: laneMessages.answerWithheld },
+      observed: { fromMs, toMs, headline: timelineMessages.answerWithheld },
     };
   // Among several members that have failed, a sentence points out the leader. A label does not.
   const hasLed = members.some(

@@ -3,13 +3,13 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
-import type { TimeRange } from '#api/history/lanes.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import { namingPathsMax } from '#api/tree/sessions.ts';
 import { isWithin } from '#base/path.ts';
 import { released } from '#base/released-names.ts';
 import type { TrafficReport, WaitStart } from '#engine/observation/traffic-report.ts';
 import { sessionName } from '#features/shared/inspect/session-name.ts';
-import { withMargins } from '#features/shared/lanes/ensemble-lanes.ts';
+import { withMargins } from '#features/shared/timeline/ensemble-timeline.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '#i18n/messages/client-recovery.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';

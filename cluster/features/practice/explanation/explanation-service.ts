@@ -10,23 +10,23 @@ import type { HealthReason } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
 import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
-import type { LaneMark, Lanes, TimeRange } from '#api/history/lanes.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
+import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
-import { readObservedLanes } from '#features/shared/lanes/observed-failure.ts';
+import { readObservedLanes } from '#features/shared/timeline/observed-failure.ts';
 import { termText } from '#i18n/message.ts';
 import { accountErrors } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
-import { LocalLanes } from '../lanes/local-lanes.ts';
+import { LocalTimeline } from '../timeline/local-timeline.ts';
 import {
   type Cause,
   changeCause,
@@ -93,9 +93,9 @@ export class ExplanationService {
   readonly #suspended = new Map<number, number>();
   readonly #actors: RepairActors;
   readonly #comparisons = new Comparisons();
-  #local: LocalLanes;
+  #local: LocalTimeline;
   /** The lanes that the operator of a drill may see. They know nothing that would reveal the fault. */
-  #visible: LocalLanes | null = null;
+  #visible: LocalTimeline | null = null;
   /** The preparation of a drill has ended. Its restarts and elections were no failure. */
   #isPrepared = false;
   /** The members that answer a drill's open question. */
@@ -225,7 +225,7 @@ export class ExplanationService {
   #forget(): void {
     this.#failures = [];
     this.#olderMarks = [];
-    if (this.#source.isDrill) this.#visible = new LocalLanes(() => false);
+    if (this.#source.isDrill) this.#visible = new LocalTimeline(() => false);
   }
 
   /** Forgets an ensemble that has been replaced. The start of the new one is no failure. */
@@ -318,7 +318,7 @@ export class ExplanationService {
       { id: member, term },
       { atMs, engine: this.#source.view().engine },
     );
-    const label = laneMessages.elected({ member });
+    const label = timelineMessages.elected({ member });
     if (text !== undefined)
       this.open?.elections.add({ kind: 'election', atMs, members: [member], label, text, by: null });
     this.#leader = member;
@@ -403,14 +403,14 @@ export class ExplanationService {
     return latest?.endedAtMs === null ? latest : null;
   }
 
-  #createLanes(): LocalLanes {
+  #createLanes(): LocalTimeline {
     const isSlowed = (member: number) =>
       this.#source
         .activeFaults()
         .some(
           ({ request, members }) => slowingFaults.includes(request.fault.kind) && members.includes(member),
         );
-    return new LocalLanes(this.#source.isSuspended, isSlowed);
+    return new LocalTimeline(this.#source.isSuspended, isSlowed);
   }
 
   #createEffects(): Effects {

@@ -7,14 +7,14 @@ import type {
   FailureSummary,
   TimeToHealth,
 } from '#api/history/explanations.ts';
-import type { AccountOpening, LaneMark, TimeRange } from '#api/history/lanes.ts';
+import type { AccountOpening, LaneMark, TimeRange } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
-import { openAccount } from '#features/shared/lanes/opening.ts';
+import { openAccount } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import {
   type IdentifySession,
   isDisconnected,
@@ -22,7 +22,7 @@ import {
 } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 import { isCutKind } from '../faults/cut-requests.ts';
-import type { LocalLanes } from '../lanes/local-lanes.ts';
+import type { LocalTimeline } from '../timeline/local-timeline.ts';
 import {
   type Cause,
   describeCause,
@@ -118,7 +118,7 @@ export class Failure {
     start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & {
       readonly cause: Cause;
       readonly identify: IdentifySession;
-      readonly lanes: LocalLanes;
+      readonly lanes: LocalTimeline;
     },
     view: EnsembleView,
   ) {
@@ -492,8 +492,8 @@ function expiryMarks(sessions: readonly ObservedSession[]): readonly LaneMark[] 
     atMs,
     members: [],
     sessions: expired.slice(0, markedSessionsMax).map(({ id }) => id),
-    label: laneMessages.expiredMark({ clients: nameClients(expired) }),
-    text: laneMessages.expired({ clients: shortList(expired.map(({ name }) => name)) }),
+    label: timelineMessages.expiredMark({ clients: nameClients(expired) }),
+    text: timelineMessages.expired({ clients: shortList(expired.map(({ name }) => name)) }),
     by: null,
   }));
 }

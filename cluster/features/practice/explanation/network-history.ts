@@ -1,7 +1,7 @@
 /** The links that were cut during a failure, and one cause for the faults that have cut them together. */
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import type { TimeRange } from '#api/history/lanes.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import { majorityOf } from '#base/majority.ts';
 import {
   describeCuts,
@@ -9,10 +9,10 @@ import {
   groupsText,
   type Network,
   peersOf,
-} from '#features/shared/lanes/link-cuts.ts';
-import { Track } from '#features/shared/lanes/spans.ts';
+} from '#features/shared/timeline/link-cuts.ts';
+import { Track } from '#features/shared/timeline/spans.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
-import { reaches } from '../lanes/local-lanes.ts';
+import { reaches } from '../timeline/local-timeline.ts';
 import type { Cause } from './causes.ts';
 
 const changesMax = 200;

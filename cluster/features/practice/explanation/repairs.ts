@@ -2,16 +2,16 @@
 
 import type { ComponentRepair, FaultRecord } from '#api/faults/faults.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import type { LaneMark, RepairActor, TimeRange } from '#api/history/lanes.ts';
-import { longestOf } from '#api/lanes/interruptions.ts';
-import { endOfStop } from '#api/lanes/story.ts';
+import type { LaneMark, RepairActor, TimeRange } from '#api/history/timeline.ts';
+import { longestOf } from '#api/timeline/interruptions.ts';
+import { endOfStop } from '#api/timeline/story.ts';
 import { durationText } from '#base/duration-text.ts';
 import { released } from '#base/released-names.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText, termText } from '#i18n/message.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
 import { repairMessages as messages } from '#i18n/messages/repair.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
 import type { ExplanationSource } from './explanation-source.ts';
 
@@ -116,7 +116,7 @@ export const isSameRepair = (a: Repair, b: Repair): boolean =>
 export function repairMark(repair: Repair): LaneMark {
   const { atMs, members, by } = repair;
   const action = repair.label ?? actionOf(repair);
-  const label = by === 'timer' ? laneMessages.faultEnded : laneMessages[by]({ action });
+  const label = by === 'timer' ? timelineMessages.faultEnded : timelineMessages[by]({ action });
   return { kind: 'repair', atMs, members, label, text: describeRepair(repair), by };
 }
 

@@ -4,17 +4,17 @@ import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { findingImpact, findingText } from '#api/findings/findings.ts';
 import type { FailureSummary } from '#api/history/explanations.ts';
-import type { LaneMark, TimeRange } from '#api/history/lanes.ts';
-import { type Interruption, sumOf, writeStops } from '#api/lanes/interruptions.ts';
+import type { LaneMark, TimeRange } from '#api/history/timeline.ts';
+import { type Interruption, sumOf, writeStops } from '#api/timeline/interruptions.ts';
 import { durationText } from '#base/duration-text.ts';
 import { majorityOf } from '#base/majority.ts';
 import { notableWaitMs } from '#engine/observation/traffic-report.ts';
-import { nameMembers } from '#features/shared/lanes/member-names.ts';
-import type { Evidence } from '#features/shared/lanes/opening.ts';
+import { nameMembers } from '#features/shared/timeline/member-names.ts';
+import type { Evidence } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
-import type { LocalLanes } from '../lanes/local-lanes.ts';
+import type { LocalTimeline } from '../timeline/local-timeline.ts';
 import type { Cause } from './causes.ts';
 
 interface Leader {
@@ -35,7 +35,7 @@ export class ServiceOutcome {
   /** The last leader, also while there is none. */
   leader: number | null;
   writesStopped: FailureSummary['writesStopped'] = { durationMs: 0, isOngoing: false, isLowerBound: false };
-  readonly #local: LocalLanes;
+  readonly #local: LocalTimeline;
   /** The stops of the writes, with the unobserved times beside them. */
   stops: readonly Interruption[] = [];
   /** The voters that can respond, at the last observation. */
@@ -48,7 +48,7 @@ export class ServiceOutcome {
   /** The first election, which later repairs do not change. */
   #takeover: (Leader & { readonly atMs: number }) | null = null;
 
-  constructor(leader: number | null, local: LocalLanes) {
+  constructor(leader: number | null, local: LocalTimeline) {
     this.leader = leader;
     this.#local = local;
   }

@@ -1,13 +1,13 @@
 /** Counts what the members received and discarded when they rejoined the leader. */
 
-import type { LaneMark } from '#api/history/lanes.ts';
 import type { LogEntryView } from '#api/history/log.ts';
 import { clipRanges, countIndexes, epochZxids, includesIndex } from '#api/history/log-ranges.ts';
+import type { LaneMark } from '#api/history/timeline.ts';
 import { logViewEntriesMax } from '#base/limits.ts';
 import type { LogChange } from '#engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import { laneMessages } from '#i18n/messages/lanes.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
 import type { IdentifySession } from '../client-history/session-history.ts';
 import type { DataOutcome } from './data-outcome.ts';
@@ -53,7 +53,7 @@ export class Synchronizations {
       kind: 'truncation',
       atMs,
       members: [member],
-      label: laneMessages.truncation,
+      label: timelineMessages.truncation,
       text: messages.discarded({ member, count: to - from + 1 }),
       by: null,
       entries: { from, to },

@@ -5,7 +5,7 @@ import type { DirectedLink } from '#api/faults/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '#api/faults/faults.ts';
 import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { groupsOf } from '#features/shared/lanes/link-cuts.ts';
+import { groupsOf } from '#features/shared/timeline/link-cuts.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import type { FaultEntry } from './fault-entry.ts';

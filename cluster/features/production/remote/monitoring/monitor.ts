@@ -22,7 +22,7 @@ import { assessHealth, digestMismatchMetric, leaderOf, syncedVoters } from './he
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
 import type { LocalNetwork } from './local-network.ts';
 import { MetricSampler } from './metrics.ts';
-import { PolledLanes } from './polled-lanes.ts';
+import { PolledTimeline } from './polled-timeline.ts';
 import { Prober } from './prober.ts';
 
 /** Polling is infrequent because servers log every four-letter word. */
@@ -37,7 +37,7 @@ export class EnsembleMonitor {
   readonly poller: ServerPoller;
   readonly eventHistory = new EventHistory({ nowMs: Date.now });
   readonly metrics = new MetricHistory(defaultPollIntervalMs);
-  readonly lanes = new PolledLanes();
+  readonly lanes = new PolledTimeline();
   matched: IdentifiedEnsemble;
   /** Set while the ensemble is monitored continuously. A single poll reports only what it has found. */
   network: LocalNetwork | null = null;
