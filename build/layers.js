@@ -139,7 +139,7 @@ export const layers = [
       ...services,
       'control/drivers',
       ...inGroup('zookeeper-files', ['input', 'log']),
-      // The explanation of a failure narrates the members' recorded steps as the Lab does.
+      // The account of a failure narrates the members' recorded steps as the Lab does.
       'features/practice/lab',
       observation,
       // A repair logs in with the credentials of a saved connection.

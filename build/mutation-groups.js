@@ -46,7 +46,7 @@ export const groups = {
   observation: { folders: ['cluster/engine/observation'], tests: [] },
   clients: {
     folders: ['cluster/features/practice/client-history'],
-    tests: ['cluster/features/practice/explanation/recovery-outcome.test.ts'],
+    tests: ['cluster/features/practice/account/recovery-outcome.test.ts'],
   },
   applications: { folders: ['cluster/features/practice/application-test'], tests: [] },
   faults: { folders: ['cluster/engine/fault-injection'], tests: [] },

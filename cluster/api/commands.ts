@@ -14,7 +14,7 @@ import { serverFileCommands } from './ensemble/server-files.ts';
 import { terminalCommands } from './ensemble/terminal.ts';
 import { clientTestCommands } from './faults/application-tests.ts';
 import { faultCommands } from './faults/fault-commands.ts';
-import { explanationCommands } from './history/explanations.ts';
+import { accountCommands } from './history/accounts.ts';
 import { historyCommands } from './history/history-commands.ts';
 import { observedSessionCommands } from './history/observed-sessions.ts';
 import { processLogCommands } from './history/process-logs.ts';
@@ -81,7 +81,7 @@ export const commands = {
   ...znodeCommands,
   ...sessionCommands,
   ...recordingCommands,
-  ...explanationCommands,
+  ...accountCommands,
   ...laneCommands,
   ...observedSessionCommands,
   ...drillCommands,

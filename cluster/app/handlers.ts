@@ -4,8 +4,8 @@ import { ok } from '#base/result.ts';
 import { connectionHandlers } from '#control/console-server/connection-handlers.ts';
 import type { AllHandlers, Handlers } from '#control/console-server/handlers.ts';
 import type { ConsoleSupervisor, MemberOperation } from '#control/console-server/ports.ts';
+import { accountHandlers } from '#features/practice/account/handlers.ts';
 import { backupHandlers } from '#features/practice/backups/handlers.ts';
-import { explanationHandlers } from '#features/practice/explanation/handlers.ts';
 import { faultHandlers } from '#features/practice/faults/handlers.ts';
 import { memberWriteHandlers } from '#features/practice/faults/write-on-member.ts';
 import { inspectionHandlers } from '#features/practice/inspect/handlers.ts';
@@ -54,7 +54,7 @@ export function createHandlers(
     ...treeHandlers(supervisor.tree, inspection, { znodes, session }),
     ...exportHandlers(supervisor, session),
     ...recordingHandlers(recorder, drills),
-    ...explanationHandlers(supervisor, drills),
+    ...accountHandlers(supervisor, drills),
     ...drillHandlers(drills),
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
@@ -62,13 +62,13 @@ export function createHandlers(
     'session.list': async (input) => {
       const listed = await inspection.listSessions(input, znodes);
       return listed.ok && supervisor.drill === null
-        ? ok(supervisor.explanations.clients.withWrites(listed.value))
+        ? ok(supervisor.accounts.clients.withWrites(listed.value))
         : listed;
     },
     'log.search': async (input) => {
       const found = await inspection.storage.searchLog(input);
       return found.ok && supervisor.drill === null
-        ? ok(supervisor.explanations.clients.withClients(found.value))
+        ? ok(supervisor.accounts.clients.withClients(found.value))
         : found;
     },
     'tree.applications': ({ path }) => applications.find(path),

@@ -120,7 +120,7 @@ export async function startInstance(
     },
     finishRecording: async () => ({
       ...(await console.value.fullRecorder.finish()),
-      failures: await supervisor.value.explanations.record(),
+      failures: await supervisor.value.accounts.record(),
     }),
     close: () => scope.close(),
     kill() {

@@ -30,12 +30,12 @@ import { isStoppedBySignal } from '#control/supervisor/process-identity.ts';
 import { queryMember } from '#control/supervisor/query-member.ts';
 import type { DrillOptions, SupervisorOptions } from '#control/supervisor/supervisor-options.ts';
 import { machineMonotonicMs } from '#engine/member/protocol/member-messages.ts';
+import { AccountService } from '#features/practice/account/account-service.ts';
+import type { AccountSource } from '#features/practice/account/account-source.ts';
 import { ClientTestService } from '#features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '#features/practice/autopilot/autopilot.ts';
 import { BackupService } from '#features/practice/backups/backup-service.ts';
 import { LockExperiment } from '#features/practice/experiments/lock-experiment.ts';
-import { ExplanationService } from '#features/practice/explanation/explanation-service.ts';
-import type { ExplanationSource } from '#features/practice/explanation/explanation-source.ts';
 import { FaultService } from '#features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '#features/practice/health/check-scheduler.ts';
 import { StateCollector } from '#features/practice/health/state-collector.ts';
@@ -116,7 +116,7 @@ export class Supervisor {
   readonly inspection: InspectionService;
   readonly serverFiles: ServerFileService;
   readonly nextStep: NextStepService;
-  readonly explanations: ExplanationService;
+  readonly accounts: AccountService;
   readonly lockExperiment: LockExperiment = new LockExperiment(this);
   readonly clientTest: ClientTestService = new ClientTestService(this);
   readonly drill: DrillOptions | null;
@@ -166,7 +166,7 @@ export class Supervisor {
       ensembleStore,
       created: (id) => this.#bootstrap.created(id),
       reconfigure: (plan) => reconfigure(this.changes, plan),
-      steps: (steps) => this.explanations.addSteps(steps),
+      steps: (steps) => this.accounts.addSteps(steps),
       traffic: (report) => this.#addTraffic(report),
       ...notifications,
     });
@@ -179,7 +179,7 @@ export class Supervisor {
       isClosing: () => this.#closing !== null || this.#isDiscarding,
     };
     this.inspection = new InspectionService(this.#context);
-    this.explanations = new ExplanationService(this.#explanationSource());
+    this.accounts = new AccountService(this.#accountSource());
     this.serverFiles = new ServerFileService(ensembleStore.path, this.#memberProcesses);
     const context = { ...this.#context, ...notifications };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
@@ -196,14 +196,14 @@ export class Supervisor {
       : null;
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
-    const sessions = () => this.explanations.clients.sessions;
+    const sessions = () => this.accounts.clients.sessions;
     this.faults = new FaultService({
       ...context,
       ...workers,
       drill,
       changes,
       offline,
-      faultChanged: (record, ending) => this.explanations.faultChanged(record, ending),
+      faultChanged: (record, ending) => this.accounts.faultChanged(record, ending),
       sessions,
     });
     const { settings, backups, workload, faults, recovery, backgroundTasks } = this;
@@ -228,7 +228,7 @@ export class Supervisor {
   }
 
   #addTraffic(report: Traffic): void {
-    this.explanations.addTraffic(report);
+    this.accounts.addTraffic(report);
     this.faults.addTraffic(report);
     for (const listener of this.#trafficListeners) listener(report);
   }
@@ -239,7 +239,7 @@ export class Supervisor {
     return () => this.#trafficListeners.delete(listener);
   }
 
-  readonly query: ExplanationSource['query'] = (member, query) => queryMember(this.#context, member, query);
+  readonly query: AccountSource['query'] = (member, query) => queryMember(this.#context, member, query);
 
   #serverLogTerms(): ServerLogTerms | null {
     const run = (task: () => Promise<void>) => void this.backgroundTasks.run(task);
@@ -247,7 +247,7 @@ export class Supervisor {
     return this.#ensembleStore.engine === 'zookeeper' ? new ServerLogTerms({ storage, run }) : null;
   }
 
-  #explanationSource(): ExplanationSource {
+  #accountSource(): AccountSource {
     return {
       nowMs: Date.now,
       monotonicMs: machineMonotonicMs,
@@ -281,7 +281,7 @@ export class Supervisor {
 
   #restored(rollback: PermittedRollback): void {
     this.workload.recordRollback(rollback);
-    this.explanations.addRestore(rollback);
+    this.accounts.addRestore(rollback);
   }
 
   get dataFolder(): string {
@@ -292,7 +292,7 @@ export class Supervisor {
   async start({ wasReopened }: { readonly wasReopened: boolean }): Promise<Result<null, StartError>> {
     this.#wasReopened = wasReopened;
     const { record } = this.#ensembleStore;
-    for (const follower of [this.explanations, this.nextStep]) {
+    for (const follower of [this.accounts, this.nextStep]) {
       this.onEvent((event) => follower.addEvent(event));
       this.onChange(() => follower.update());
     }
@@ -342,7 +342,7 @@ export class Supervisor {
   /** Drills only: marks the end of the preparation with an event, and drops its outages from the statistics. */
   endPreparation(): void {
     this.workload.discardOutages();
-    this.explanations.clear();
+    this.accounts.clear();
     this.#eventHistory.add({ kind: 'drillStarted', level: 'info', member: null, facts: {} });
   }
 
@@ -395,7 +395,7 @@ export class Supervisor {
   }): Promise<Result<LogPage, ApiError>> {
     if (this.#memberProcesses.get(input.member) === null) return fail(this.#missingMemberError(input.member));
     const page = await this.inspection.storage.readLog(input);
-    return page.ok && this.drill === null ? ok(this.explanations.clients.withClients(page.value)) : page;
+    return page.ok && this.drill === null ? ok(this.accounts.clients.withClients(page.value)) : page;
   }
 
   readProcessLogs(query: ProcessLogQuery): Promise<Result<ProcessLogPage, ApiError>> {
@@ -432,7 +432,7 @@ export class Supervisor {
     const { archive } = replaced.value;
     this.#wasReopened = false;
     this.changes.forget();
-    this.explanations.reset();
+    this.accounts.reset();
     this.#monitor.clear();
     this.#eventHistory.add({ kind: 'ensembleReset', level: 'warn', member: null, facts: { archive } });
     this.#bootstrap = new Bootstrap(processes, store);

@@ -4,6 +4,7 @@ import { keySuffixes } from './define-errors.ts';
 import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
 import { access } from './messages/access.zh.ts';
 import { account } from './messages/account.zh.ts';
+import { accountCauses } from './messages/account-causes.zh.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { application } from './messages/application.zh.ts';
@@ -30,7 +31,6 @@ import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
 import { endState } from './messages/end-state.zh.ts';
 import { events } from './messages/events.zh.ts';
-import { explanation } from './messages/explanation.zh.ts';
 import { faults } from './messages/faults.zh.ts';
 import { fix } from './messages/fix.zh.ts';
 import { gameDay } from './messages/game-day.zh.ts';
@@ -117,7 +117,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   drill,
   drills,
   account,
-  explanation,
+  explanation: accountCauses,
   faults,
   fix,
   gameDay,

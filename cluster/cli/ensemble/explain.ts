@@ -1,7 +1,7 @@
 /** `explain`: prints what a failure of the local ensemble did to the service, the data and the clients. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { DataChange, FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
+import type { DataChange, FailureAccount, FailureSummary } from '#api/history/accounts.ts';
 import type { AccountOpening, Lanes } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
@@ -100,7 +100,7 @@ function explain(id: number | undefined, options: Options): Promise<void> {
 }
 
 function accountBlocks(
-  { id, atMs, sentences, state, account }: FailureExplanation,
+  { id, atMs, sentences, state, account }: FailureAccount,
   lanes: Lanes | undefined,
   options: Options,
 ): readonly (readonly string[])[] {

@@ -2,7 +2,7 @@
 import type { CommandOutput } from '#api/commands.ts';
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import type { Outcome } from '#api/errors.ts';
-import type { RecordedFailure } from '#api/history/explanations.ts';
+import type { RecordedFailure } from '#api/history/accounts.ts';
 import type { DrillMark } from '#api/history/recording.ts';
 import { fail, ok } from '#base/result.ts';
 import { composeBilingual } from '#drills/localize.ts';

@@ -351,7 +351,7 @@ export class RunningDrill {
 
   dispatch(input: RunInput): void {
     for (const effect of this.#run.step(input)) this.#applyEffect(effect);
-    if (this.#instance !== null) this.#instance.supervisor.explanations.withheldAnswer = this.#openAnswer();
+    if (this.#instance !== null) this.#instance.supervisor.accounts.withheldAnswer = this.#openAnswer();
     for (const listener of this.#listeners) listener();
   }
 
@@ -487,10 +487,10 @@ export class RunningDrill {
   /** The replay shows them with the account that the operator saw last. */
   #readLanes(): DrillReport['lanes'] {
     if (this.#instance === null) return undefined;
-    const { explanations } = this.#instance.supervisor;
+    const { accounts } = this.#instance.supervisor;
     const range = { failure: null, fromMs: this.#startedWallMs, toMs: null, clients: 2 };
-    explanations.withheldAnswer = [];
-    const [all, visible] = [explanations.readAllLanes(range), explanations.readLanes(range)];
+    accounts.withheldAnswer = [];
+    const [all, visible] = [accounts.readAllLanes(range), accounts.readLanes(range)];
     return all.ok ? { ...all.value, observed: visible.ok ? visible.value.observed : undefined } : undefined;
   }
 

@@ -1,18 +1,18 @@
 /** Checks the text that the Overview shows without a click: it names every loss, and it never drops a fact. */
 
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { severities } from '#api/history/timeline.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
 /** The lines above the events. The lanes of the clients are left out, because only four clients have one. */
-export function openingText({ account }: FailureExplanation): string {
+export function openingText({ account }: FailureAccount): string {
   const { headline = '', reason = '', state = '', otherLosses = [] } = account?.summary?.opening ?? {};
   return [headline, reason, state, ...otherLosses].join(' ');
 }
 
 /** Returns the number of losses in the clients' own record, and a line for each that no account names. */
 export function compareLosses(evidence: {
-  readonly failures: readonly FailureExplanation[];
+  readonly failures: readonly FailureAccount[];
   readonly record: readonly WitnessEvent[];
   /** The znodes of the ledger that exist at the end. */
   readonly kept: ReadonlySet<string>;
@@ -66,7 +66,7 @@ export class FactWatch {
     return this.#settled.size;
   }
 
-  add(failures: readonly FailureExplanation[], nowMs: number): void {
+  add(failures: readonly FailureAccount[], nowMs: number): void {
     const facts = new Set(failures.flatMap(factsOf));
     for (const fact of facts) {
       const firstMs = this.#firstSeenMs.get(fact) ?? nowMs;
@@ -82,7 +82,7 @@ export class FactWatch {
 }
 
 /** A failure without an observed cause or a loss is only a finding, and is dropped if it has had no effect. */
-function factsOf({ id, account, lastCauseAtMs }: FailureExplanation): readonly string[] {
+function factsOf({ id, account, lastCauseAtMs }: FailureAccount): readonly string[] {
   const opening = account?.summary?.opening;
   if (account === undefined || opening === undefined) return [];
   const reached = severities.slice(severities.indexOf(opening.severity), -1);

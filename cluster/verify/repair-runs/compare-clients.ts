@@ -1,7 +1,7 @@
 /** Compares what the accounts say about each client with that client's own record. */
 
 import type { FaultRecord } from '#api/faults/faults.ts';
-import type { AffectedClient, FailureExplanation } from '#api/history/explanations.ts';
+import type { AffectedClient, FailureAccount } from '#api/history/accounts.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
 import type { WitnessEvent } from './witnesses.ts';
 
@@ -9,7 +9,7 @@ import type { WitnessEvent } from './witnesses.ts';
 export const toleranceMs = 500;
 
 interface Evidence {
-  readonly failures: readonly FailureExplanation[];
+  readonly failures: readonly FailureAccount[];
   readonly faults: readonly FaultRecord[];
   readonly record: readonly WitnessEvent[];
   readonly memberAt: (port: number | undefined) => number | undefined;

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
-import type { DataChange, FailureExplanation } from '#api/history/explanations.ts';
+import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
@@ -343,7 +343,7 @@ async function checkAccounts(
 }
 
 /** Compares the repairs that are credited to the autopilot with the events of its actions. */
-async function checkRepairActors(run: Run, failures: readonly FailureExplanation[]): Promise<void> {
+async function checkRepairActors(run: Run, failures: readonly FailureAccount[]): Promise<void> {
   const events = await send(run, 'timeline.read', { after: 0 });
   const actions = events.filter(({ kind }) => kind === 'autopilotActed');
   const repairs = failures.flatMap(({ account }) => account?.events ?? []);

@@ -1,4 +1,4 @@
-/** English messages for the experiments of the Overview and the explanation of a failure. */
+/** English messages for the experiments of the Overview and the account of a failure. */
 export const en = {
   'experiment.title': 'Experiments',
   'experiment.moreFaults': 'More faults…',

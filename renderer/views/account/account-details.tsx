@@ -1,14 +1,14 @@
 /** The rest of the account of a failure: what is still wrong, what has not recovered, and its data. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { DataChange, FailureExplanation } from '#api/history/explanations.ts';
+import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, type Route, routeHash } from '#renderer/store/route.ts';
 import { CommandText } from '../context/host-context.tsx';
 import { useFormats } from '../text/use-formats.ts';
 
-export function AccountDetails({ failure }: { readonly failure: FailureExplanation }) {
+export function AccountDetails({ failure }: { readonly failure: FailureAccount }) {
   const t = useTranslate();
   const localize = useLocalize();
   const { time } = useFormats();
@@ -49,7 +49,7 @@ export function AccountDetails({ failure }: { readonly failure: FailureExplanati
 }
 
 /** What the applications have not recovered. The advice follows the last item to which it applies. */
-function Outstanding({ failure }: { readonly failure: FailureExplanation }) {
+function Outstanding({ failure }: { readonly failure: FailureAccount }) {
   const t = useTranslate();
   const localize = useLocalize();
   const items = failure.account?.outstanding ?? [];

@@ -2,7 +2,7 @@
 
 import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { FailureSummary } from '#api/history/explanations.ts';
+import type { FailureSummary } from '#api/history/accounts.ts';
 import type { Lanes, TimeRange } from '#api/history/timeline.ts';
 import { stopsDuring } from '#api/timeline/story.ts';
 import type { DisplayText } from '#i18n/message.ts';

@@ -1,7 +1,7 @@
 /** The explained failures of this ensemble, oldest first. */
 
 import { useEffect } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { selectQuery } from '#renderer/store/queries.ts';
 import { selectIsPractice } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
@@ -12,7 +12,7 @@ const input = { run: null };
 const pollMs = 500;
 
 /** A failure begins with an event, so the list is polled only while an account is changing. */
-export function useFailures(): readonly FailureExplanation[] {
+export function useFailures(): readonly FailureAccount[] {
   const isEnabled = useSelect(selectIsPractice);
   const isOpen = useSelect(
     ({ queries }) =>
@@ -31,11 +31,11 @@ export function useFailures(): readonly FailureExplanation[] {
   return query.last?.value ?? [];
 }
 
-const none: readonly FailureExplanation[] = [];
+const none: readonly FailureAccount[] = [];
 
 /** The latest response to `useFailures`. A component that selects it renders only when an account changes. */
 export const selectFailures = ({ queries }: AppState) =>
   selectQuery(queries, 'explanation.list', input).last?.value ?? none;
 
-export const hasLostData = ({ account }: FailureExplanation) =>
+export const hasLostData = ({ account }: FailureAccount) =>
   account?.data.some(({ kind }) => kind !== 'discarded') === true;

@@ -1,5 +1,5 @@
 /** The clients that a failure has affected. */
-import type { FailureAccount } from '#api/history/explanations.ts';
+import type { AccountFacts } from '#api/history/accounts.ts';
 import type { ClientOutcome } from '#api/timeline/story.ts';
 import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -15,7 +15,7 @@ export function ClientTable({
   outcomes,
 }: {
   readonly account:
-    | FailureAccount
+    | AccountFacts
     | undefined /** The waits that the account shows. They include the time until a new session. */;
   readonly outcomes: readonly ClientOutcome[];
 }) {

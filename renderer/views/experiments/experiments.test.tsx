@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { faultRequest } from '#api/faults/faults.ts';
-import type { FailureSummary, RecordedFailure } from '#api/history/explanations.ts';
+import type { FailureSummary, RecordedFailure } from '#api/history/accounts.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { laneFaultMs, sampleLanes } from '#renderer/store/testing/lane-samples.ts';

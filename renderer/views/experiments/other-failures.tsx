@@ -1,7 +1,7 @@
 /** The ways to the accounts that are not shown. A loss stays in view until the user dismisses it. */
 
 import { ChevronLeft, ChevronRight, type LucideIcon } from 'lucide-react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { clockTime } from '#base/timestamp.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
@@ -10,7 +10,7 @@ import { hasLostData } from '../commands/use-failures.ts';
 import { useOperations } from '../context/operations-context.tsx';
 
 interface Props {
-  readonly failures: readonly FailureExplanation[];
+  readonly failures: readonly FailureAccount[];
   readonly onShow: (id: number) => void;
 }
 
@@ -50,11 +50,11 @@ export function UndismissedLosses({ failures, onShow }: Props) {
 }
 
 /** `failures` are in the order of their occurrence. */
-export function Neighbours({ failures, shown, onShow }: Props & { readonly shown: FailureExplanation }) {
+export function Neighbours({ failures, shown, onShow }: Props & { readonly shown: FailureAccount }) {
   const t = useTranslate();
   const index = failures.indexOf(shown);
   if (failures.length < 2) return null;
-  const arrow = (failure: FailureExplanation | undefined, label: string, Icon: LucideIcon) => (
+  const arrow = (failure: FailureAccount | undefined, label: string, Icon: LucideIcon) => (
     <IconButton label={label} disabled={failure === undefined} onClick={() => failure && onShow(failure.id)}>
       <Icon size="1rem" aria-hidden />
     </IconButton>
@@ -68,7 +68,7 @@ export function Neighbours({ failures, shown, onShow }: Props & { readonly shown
   );
 }
 
-export function DismissButton({ failure }: { readonly failure: FailureExplanation }) {
+export function DismissButton({ failure }: { readonly failure: FailureAccount }) {
   const t = useTranslate();
   const { read } = useOperations();
   return (

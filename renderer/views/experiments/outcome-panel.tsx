@@ -1,7 +1,7 @@
 /** The account of a failure, the answer to its experiment, and the next step of the repair. */
 
 import { useState } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { experiments } from '#renderer/store/experiments.ts';
 import type { ExperimentRun } from '#renderer/store/frame.ts';
@@ -101,7 +101,7 @@ function Lesson({
   failure,
 }: {
   readonly experiment: ExperimentRun;
-  readonly failure: FailureExplanation | undefined;
+  readonly failure: FailureAccount | undefined;
 }) {
   const t = useTranslate();
   const localize = useLocalize();

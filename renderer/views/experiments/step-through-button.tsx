@@ -1,7 +1,7 @@
 /** Opens the recorded messages of the failures of this ensemble, or of a finished drill. */
 import { ListOrdered } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
@@ -12,7 +12,7 @@ const StepThroughDialog = lazy(async () => ({
 
 export function StepThroughButton(props: {
   readonly run: string | null;
-  readonly failures: readonly FailureExplanation[];
+  readonly failures: readonly FailureAccount[];
   /** The id of the failure to show first. By default, it is the earliest. */
   readonly first?: number;
 }) {

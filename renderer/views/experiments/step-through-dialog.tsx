@@ -1,7 +1,7 @@
 /** The recorded messages of a failure in the Lab's sequence diagram. */
 import { StepBack, StepForward } from 'lucide-react';
 import { type RefObject, useState } from 'react';
-import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
+import type { FailureAccount, RecordedFailure } from '#api/history/accounts.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { Button } from '#renderer/ui/button.tsx';
@@ -16,7 +16,7 @@ import { useFormats } from '../text/use-formats.ts';
 
 export function StepThroughDialog(props: {
   readonly run: string | null;
-  readonly failures: readonly FailureExplanation[];
+  readonly failures: readonly FailureAccount[];
   /** The id of the failure to show first. By default, it is the earliest. */
   readonly first?: number;
   readonly returnTo: RefObject<HTMLElement | null>;

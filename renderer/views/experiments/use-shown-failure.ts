@@ -1,6 +1,6 @@
 /** Chooses the failure that the Overview's account and timeline show. */
 import { useState } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { selectFailures } from '../commands/use-failures.ts';
@@ -29,7 +29,7 @@ export function useShownFailure() {
 }
 
 /** Clients can be affected after the end of a failure, so its period lasts until the next one. */
-export function periodOf(failure: FailureExplanation, failures: readonly FailureExplanation[]): TimeRange {
+export function periodOf(failure: FailureAccount, failures: readonly FailureAccount[]): TimeRange {
   const next = failures.find(({ id }) => id > failure.id);
   return { fromMs: failure.atMs, toMs: next?.atMs ?? Number.POSITIVE_INFINITY };
 }

@@ -1,6 +1,6 @@
 /** The selected event: its explanation, its message's fields and the messages that it sent. */
 import { Undo2 } from 'lucide-react';
-import type { DiagramRow } from '#api/history/explanations.ts';
+import type { DiagramRow } from '#api/history/accounts.ts';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';

@@ -1,6 +1,6 @@
 /** One row of the sequence diagram: the lifelines, and an arrow or an action on a member. */
 import { Check, X } from 'lucide-react';
-import type { DiagramRow, Lifeline, MessageStatus } from '#api/history/explanations.ts';
+import type { DiagramRow, Lifeline, MessageStatus } from '#api/history/accounts.ts';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useLabText } from './use-lab-text.ts';

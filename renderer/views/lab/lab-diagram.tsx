@@ -1,7 +1,7 @@
 /** The history of the Lab's ensemble in the sequence diagram, with the buttons that move through it. */
 import { StepBack, StepForward } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import type { DiagramRow } from '#api/history/explanations.ts';
+import type { DiagramRow } from '#api/history/accounts.ts';
 import { messageParts, sentLabels } from '#features/practice/lab/diagram-row.ts';
 import type { AlgorithmName, LabEvent } from '#features/practice/lab/model.ts';
 import { progressOf, rewind, type Session, stepForward } from '#features/practice/lab/session.ts';

@@ -3,7 +3,7 @@
  * text equivalent.
  */
 import type { ReactNode } from 'react';
-import type { Diagram, DiagramRow } from '#api/history/explanations.ts';
+import type { Diagram, DiagramRow } from '#api/history/accounts.ts';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { EventDetails } from './event-details.tsx';

@@ -1,7 +1,7 @@
 /** The tabs of a local ensemble's Overview: its members, the clients of a failure and the workload. */
 import { Plus } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { clientOutcomes } from '#api/timeline/story.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble, selectIsLive, selectIsPractice } from '#renderer/store/selectors.ts';
@@ -30,7 +30,7 @@ const reservedClientLanes = 3;
 
 export function LocalTabs(props: {
   readonly replay: Replay;
-  readonly failure: FailureExplanation | undefined;
+  readonly failure: FailureAccount | undefined;
   readonly fitted: FailureTimeline;
   /** Above a drill's terminal, the account is a tab, and the tabs fill their column. */
   readonly account: ReactNode;

@@ -1,6 +1,6 @@
 /** Reads the lanes of a failure. The account and the timeline show the same response, so they always agree. */
 import { useEffect } from 'react';
-import type { FailureExplanation } from '#api/history/explanations.ts';
+import type { FailureAccount } from '#api/history/accounts.ts';
 import { returnMsMax } from '#api/history/timeline.ts';
 import { selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -15,7 +15,7 @@ export const clientLanes = 4;
 export type FailureTimeline = ReturnType<typeof useTimeline>;
 
 /** Without a failure, they show the recent past, or in a drill and on a connection the failure that was observed. */
-export function useTimeline(failure: FailureExplanation | undefined) {
+export function useTimeline(failure: FailureAccount | undefined) {
   const isPractice = useSelect(selectIsPractice);
   const endedAtMs = failure?.account?.endedAtMs ?? 0;
   const period = useSelect(({ workload, ensemble, nowMs }) => {

@@ -28,7 +28,7 @@ export async function keepAbandonedSessions(
   const pauseMs = Math.ceil(sessionTimeoutMs / renewalsPerTimeout);
   const servers = parseServers(ensemble.view().connect);
   assert(servers.ok, 'the ensemble has no connection string');
-  const { ephemerals } = ensemble.explanations.clients.sessions;
+  const { ephemerals } = ensemble.accounts.clients.sessions;
   const isAway = ({ id, end, connection }: ObservedSession) =>
     end === null && connection.closedAtMs !== null && ephemerals.pathsOf(id).length > 0;
   let kept = sessions.filter((it) => it.connection.requestedTimeoutMs !== undefined && isAway(it));

@@ -49,7 +49,7 @@ export class ClientTestService {
   }
 
   async start(target: string): Outcome<null> {
-    const { faults, explanations } = this.#source;
+    const { faults, accounts } = this.#source;
     const found = await faults.findClients(target);
     if (this.#view?.isRunning)
       return fail(applicationTestErrors.alreadyRunning({ client: this.#view.client }));
@@ -57,7 +57,7 @@ export class ClientTestService {
       return fail(applicationTestErrors.notReady());
     if (!found.ok) return found;
     const foreign = found.value.find(
-      ({ session }) => explanations.clients.sessions.get(session)?.role !== 'application',
+      ({ session }) => accounts.clients.sessions.get(session)?.role !== 'application',
     );
     if (foreign !== undefined) return fail(applicationTestErrors.notAnApplication({ client: foreign.name }));
     this.#own = new Set(found.value.map(({ session }) => session));
@@ -101,7 +101,7 @@ export class ClientTestService {
 
   /** A new session cannot be attributed to a program. It counts as the client's if one of its sessions has ended. */
   async #observe<Value>(run: (observation: Observation) => Promise<Value>): Promise<Value> {
-    const { sessions } = this.#source.explanations.clients;
+    const { sessions } = this.#source.accounts.clients;
     const earlier = new Set(sessions.live.map(({ id }) => id));
     const vacancies = () =>
       [...this.#own].filter(

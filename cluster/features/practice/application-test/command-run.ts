@@ -84,7 +84,7 @@ export class CommandRun implements TestedApplication {
 
   private constructor(options: RunOptions, context: RunContext, relay: { connect: string; close: Stop }) {
     const { ensemble, processes, signal, restartOf } = context;
-    const exempt = ensemble.explanations.clients.sessions.live.map(({ id }) => id);
+    const exempt = ensemble.accounts.clients.sessions.live.map(({ id }) => id);
     this.observation = new Observation({
       ensemble,
       signal,
@@ -196,11 +196,11 @@ export class CommandRun implements TestedApplication {
     const { ensemble, record } = this.observation;
     // The lanes join the sessions that have the same name.
     for (const [id, instance] of record.instances) {
-      const session = ensemble.explanations.clients.sessions.get(id);
+      const session = ensemble.accounts.clients.sessions.get(id);
       if (session !== undefined) session.name = messages.instance({ instance });
     }
     const range = { failure: null, fromMs: record.startedAtMs, toMs: Date.now(), clients: clientLanes };
-    const read = ensemble.explanations.readLanes(range);
+    const read = ensemble.accounts.readLanes(range);
     if (!read.ok) return null;
     // The account takes the end of a fault for an operator's repair, and does not know the cause of a lost reply.
     const marks = read.value.marks.map((mark) =>

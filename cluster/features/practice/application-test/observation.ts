@@ -90,7 +90,7 @@ export class Observation {
   }
 
   get #applications(): readonly ObservedSession[] {
-    return this.ensemble.explanations.clients.sessions.live.filter((session) => this.#isRecorded(session));
+    return this.ensemble.accounts.clients.sessions.live.filter((session) => this.#isRecorded(session));
   }
 
   #isRecorded({ id, role }: ObservedSession): boolean {
@@ -100,7 +100,7 @@ export class Observation {
   #addTraffic({ connections, atMs }: TrafficReport): void {
     const { record } = this;
     for (const { session: id, openedAtMs, requests = [] } of connections) {
-      const session = this.ensemble.explanations.clients.sessions.get(id);
+      const session = this.ensemble.accounts.clients.sessions.get(id);
       if (session === undefined || !this.#isRecorded(session)) continue;
       const isTested = this.#isTested(session);
       const beforeMs = this.#openedAtMs.get(id) ?? openedAtMs;
@@ -125,7 +125,7 @@ export class Observation {
             ? await this.ensemble.query(null, { kind: 'showSession', id, namesMax: ephemeralsPerSessionMax })
             : null;
         if (shown?.ok === false) return shown;
-        const session = this.ensemble.explanations.clients.sessions.get(id);
+        const session = this.ensemble.accounts.clients.sessions.get(id);
         if (session === undefined) continue;
         states.push({
           id,

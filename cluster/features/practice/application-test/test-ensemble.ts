@@ -7,12 +7,12 @@ import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { Stop } from '#base/scope.ts';
 import type { SessionSource } from '#control/supervisor/query-member.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
-import type { ExplanationService } from '../explanation/explanation-service.ts';
+import type { AccountService } from '../account/account-service.ts';
 import type { FaultService } from '../faults/fault-service.ts';
 
 export interface TestEnsemble {
   readonly faults: Pick<FaultService, 'inject' | 'heal' | 'open' | 'findClients' | 'setApplicationFaults'>;
-  readonly explanations: Pick<ExplanationService, 'clients' | 'readLanes'>;
+  readonly accounts: Pick<AccountService, 'clients' | 'readLanes'>;
   readonly query: SessionSource['query'];
   view(): EnsembleView;
   onTraffic(listener: (report: TrafficReport) => void): Stop;

@@ -16,7 +16,7 @@ import {
   clientRecoveryErrors,
   clientRecoveryMessages as messages,
 } from '#i18n/messages/client-recovery.en.ts';
-import type { ExplanationService } from '../explanation/explanation-service.ts';
+import type { AccountService } from '../account/account-service.ts';
 import type { FaultService } from '../faults/fault-service.ts';
 import type { InspectionService } from '../inspect/inspection-service.ts';
 import { step as buildStep } from '../next-step/steps.ts';
@@ -34,7 +34,7 @@ const pollMs = 100;
 
 interface Source {
   readonly faults: FaultService;
-  readonly explanations: ExplanationService;
+  readonly accounts: AccountService;
   readonly backgroundTasks: BackgroundTasks;
   readonly inspection: Pick<InspectionService, 'expiresInMs'>;
   readonly drill: object | null;
@@ -127,7 +127,7 @@ export class LockExperiment {
     if (!watched.ok) return failed(watched.error.what);
     // A busy member reports its clients with a delay, and the fault takes the holder's name from that report.
     const isReported = () =>
-      this.#source.explanations.clients.sessions.get(String(holder.exactSessionId))?.name === names.holder;
+      this.#source.accounts.clients.sessions.get(String(holder.exactSessionId))?.name === names.holder;
     for (let waitedMs = 0; !isReported() && waitedMs < requestTimeoutMs; waitedMs += pollMs)
       await sleep(pollMs);
     holder.onState(({ kind }) => {
@@ -155,7 +155,7 @@ export class LockExperiment {
 
   async #follow(run: Run, { injectedAtMs }: FaultRecord): Promise<void> {
     const { times } = run;
-    const failure = this.#source.explanations.open;
+    const failure = this.#source.accounts.open;
     const unreported = new Map([
       ['stopped', messages.holderStopped(names)],
       ['acquired', messages.handedOver(names)],

@@ -1,6 +1,6 @@
 /** The rows that the sequence diagram draws. The Lab's events and the members' recorded steps share their form. */
 
-import type { DiagramRow, MessageStatus } from '#api/history/explanations.ts';
+import type { DiagramRow, MessageStatus } from '#api/history/accounts.ts';
 import type { ObservedMessage, ObservedStep } from '#engine/observation/observed-step.ts';
 import { messageFields, messageLabel } from './message-format.ts';
 import type { AlgorithmName } from './model.ts';

@@ -1,6 +1,6 @@
 /** Narrates a step that a running member has recorded. */
 
-import type { DiagramRow } from '#api/history/explanations.ts';
+import type { DiagramRow } from '#api/history/accounts.ts';
 import type { ObservedStep } from '#engine/observation/observed-step.ts';
 import type { LocalizedMessage } from '#i18n/message.ts';
 import { messageParts, sentLabels } from './diagram-row.ts';

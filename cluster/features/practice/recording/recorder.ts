@@ -1,6 +1,6 @@
 /** Records the ensemble's state changes for replay in the console. */
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import type { RecordedFailure } from '#api/history/explanations.ts';
+import type { RecordedFailure } from '#api/history/accounts.ts';
 import { type RecordingOutline, type RecordingPart, recordingRetentionMs } from '#api/history/recording.ts';
 import { Scope } from '#base/scope.ts';
 import type { ConsoleSupervisor } from '#control/console-server/ports.ts';

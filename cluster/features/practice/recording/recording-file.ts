@@ -4,7 +4,7 @@
  */
 import { open, stat } from 'node:fs/promises';
 import { z } from 'zod';
-import { type RecordedFailure, recordedFailure } from '#api/history/explanations.ts';
+import { type RecordedFailure, recordedFailure } from '#api/history/accounts.ts';
 import {
   type NoRecordingReason,
   type RecordingOutline,

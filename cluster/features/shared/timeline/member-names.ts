@@ -1,6 +1,6 @@
 /** Names members as the subject of a sentence. */
 import { type DisplayText, joinText } from '#i18n/message.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 
 export function nameMembers(
   members: readonly number[],

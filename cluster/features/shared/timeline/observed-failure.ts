@@ -8,7 +8,7 @@ import type { EngineName } from '#api/engine/engines.ts';
 import type { ClientLane, LaneMark, Lanes, MemberSpan, TimeRange } from '#api/history/timeline.ts';
 import { writeStops } from '#api/timeline/interruptions.ts';
 import { asTitle, type DisplayText } from '#i18n/message.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { type EnsembleTimeline, withMargins } from './ensemble-timeline.ts';

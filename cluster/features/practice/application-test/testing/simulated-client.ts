@@ -42,7 +42,7 @@ export class SimulatedClient {
     const listing = () => ({ sessions: [{ id: '1', ephemerals: this.owns.length, namingPaths: this.owns }] });
     const ensemble = {
       faults: { inject, open: [], setApplicationFaults: async () => undefined },
-      explanations: { clients: { sessions: { live: [this.#session], get: () => this.#session } } },
+      accounts: { clients: { sessions: { live: [this.#session], get: () => this.#session } } },
       query: async () => ok({ result: listing() }),
       view: () => ({ leader: 1, health: { level: 'healthy', working: 3, total: 3 } }),
       onTraffic: (listener: (report: object) => void) => {

@@ -30,7 +30,7 @@ import { concernsData, stopsServer, vaguenessOf } from './ranking.ts';
 import { followsRequestedStop } from './requested-stop.ts';
 import { selectFix } from './select-fix.ts';
 
-const explanationsMax = 2;
+const accountsMax = 2;
 const errorsMax = 3;
 /** A server that cannot join tries again at least once a minute. */
 const recurrenceMsMax = 120_000;
@@ -112,7 +112,7 @@ function errorNotes(
       what: messages.inDataCode({ fix: fixText('unreadableData') }),
       evidence: [],
     });
-  const explanations = explained.slice(0, explanationsMax);
+  const explanations = explained.slice(0, accountsMax);
   const hasKnownError = explanations.some(({ what }) => knownErrors.some(([known]) => known === what));
   return [
     ...(possible ? [possible.note] : []),

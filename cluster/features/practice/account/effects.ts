@@ -1,8 +1,8 @@
 /** Assigns what happens to the clients and the data to the failure that it belongs to. */
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import type { FailureAccount, FailureSummary } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import type { FailureExplanation, FailureSummary } from '#api/history/explanations.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
 import { namingPathsMax } from '#api/tree/sessions.ts';
 import { isWithin } from '#base/path.ts';
@@ -17,10 +17,10 @@ import { ClientService, isListed } from '../client-history/client-service.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
 import { reportAgeMaxMs } from '../health/context.ts';
+import type { AccountSource } from './account-source.ts';
 import { type Cause, expiryCause, processCause } from './causes.ts';
 import type { Wait } from './client-impact.ts';
 import { Deletions } from './deletions.ts';
-import type { ExplanationSource } from './explanation-source.ts';
 import type { Failure } from './failure.ts';
 import { LossCheck } from './loss-check.ts';
 import { repairText, verdictText } from './repair-text.ts';
@@ -55,7 +55,7 @@ const recoveryEnds: readonly string[] = [
 export class Effects {
   readonly clients: ClientService;
   isRecovering = false;
-  readonly #source: ExplanationSource;
+  readonly #source: AccountSource;
   readonly #failures: FailureList;
   readonly #losses: LossCheck;
   readonly #deletions: Deletions;
@@ -68,7 +68,7 @@ export class Effects {
   #lastExitAtMs = 0;
   #workloadStartedAtMs = 0;
 
-  constructor(source: ExplanationSource, failures: FailureList) {
+  constructor(source: AccountSource, failures: FailureList) {
     this.#source = source;
     this.#failures = failures;
     this.clients = new ClientService(source, {
@@ -88,7 +88,7 @@ export class Effects {
     return !this.isRecovering && !this.#deletions.isInProgress && this.#losses.isChecked(view);
   }
 
-  explain(failure: Failure, { count, comparison, isPaused }: ExplainOptions): FailureExplanation {
+  explain(failure: Failure, { count, comparison, isPaused }: ExplainOptions): FailureAccount {
     const waiting = this.#waitingIn(failure, isPaused);
     const isChecked = failure.endedAtMs !== null || this.#losses.isChecked(this.#source.view());
     return failure.explain({

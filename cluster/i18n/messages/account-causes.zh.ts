@@ -1,8 +1,8 @@
-/** Chinese translation of explanation.en.ts. */
+/** Chinese translation of account-causes.en.ts. */
 import type { Translation } from '../template.ts';
-import type { explanationMessages } from './explanation.en.ts';
+import type { accountCausesMessages } from './account-causes.en.ts';
 
-export const explanation: Translation<typeof explanationMessages> = {
+export const accountCauses: Translation<typeof accountCausesMessages> = {
   member: '成员 {member}',
   leader: '领导者（成员 {member}）',
   members: '成员 {members}、{last}',

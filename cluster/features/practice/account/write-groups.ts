@@ -1,6 +1,6 @@
 /** Counts writes by their client and by the subtree that they are in. */
 
-import type { DataChange } from '#api/history/explanations.ts';
+import type { DataChange } from '#api/history/accounts.ts';
 import { isWithin, parentPath, rootPath } from '#base/path.ts';
 import type { IdentifySession } from '../client-history/session-history.ts';
 

@@ -21,8 +21,8 @@ import { WriteRecorder, writeKinds } from '#engine/observation/write-records.ts'
 import { encodePacket } from '#engine/store/wire/packet.ts';
 import { idleView } from '#features/shared/workload/workload-service.ts';
 import type { FaultEnding } from '../../faults/fault-lifecycle.ts';
-import { ExplanationService } from '../explanation-service.ts';
-import type { ExplanationSource } from '../explanation-source.ts';
+import { AccountService } from '../account-service.ts';
+import type { AccountSource } from '../account-source.ts';
 
 const startMs = 100_000;
 
@@ -49,9 +49,9 @@ export class Scene {
   readonly #expiries = new Map<string, number>();
   readonly #tasks: Promise<void>[] = [];
   workload = idleView;
-  readonly service: ExplanationService;
+  readonly service: AccountService;
 
-  readonly #source: Omit<ExplanationSource, 'isDrill'> = {
+  readonly #source: Omit<AccountSource, 'isDrill'> = {
     nowMs: () => this.nowMs,
     monotonicMs: () => this.nowMs,
     view: () => this.view,
@@ -99,7 +99,7 @@ export class Scene {
   };
 
   constructor(engine: EngineName = 'raft', { isDrill = false } = {}) {
-    this.service = new ExplanationService({ ...this.#source, isDrill });
+    this.service = new AccountService({ ...this.#source, isDrill });
     if (isDrill) this.service.clear();
     this.view = { ...this.view, engine, term: 2 };
     this.set([ledIn(2), follows, follows], 'healthy');

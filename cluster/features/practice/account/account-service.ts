@@ -7,9 +7,9 @@ import type { ApiError } from '#api/errors.ts';
 import type { FaultKind, FaultRecord } from '#api/faults/faults.ts';
 import { findingImpact } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
+import type { FailureAccount, RecordedFailure } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
-import type { FailureExplanation, RecordedFailure } from '#api/history/explanations.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
@@ -20,13 +20,14 @@ import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { readObservedLanes } from '#features/shared/timeline/observed-failure.ts';
 import { termText } from '#i18n/message.ts';
 import { accountErrors } from '#i18n/messages/account.en.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
 import { LocalTimeline } from '../timeline/local-timeline.ts';
+import type { AccountSource } from './account-source.ts';
 import {
   type Cause,
   changeCause,
@@ -41,7 +42,6 @@ import { Comparisons } from './comparisons.ts';
 import { buildDiagram, markOfCause, stepEvent } from './diagram.ts';
 import { settledSinceMs, withoutAnswer } from './drill-lanes.ts';
 import { Effects } from './effects.ts';
-import type { ExplanationSource } from './explanation-source.ts';
 import { Failure } from './failure.ts';
 import { faultRepair, RepairActors } from './repairs.ts';
 import { readVotes } from './zookeeper-votes.ts';
@@ -74,8 +74,8 @@ const slowingFaults: readonly FaultKind[] = [
   'throttleLinks',
 ];
 
-export class ExplanationService {
-  readonly #source: ExplanationSource;
+export class AccountService {
+  readonly #source: AccountSource;
   #failures: Failure[] = [];
   #lastId = 0;
   /** Recent steps while no failure is open. The next cause may claim them. */
@@ -104,7 +104,7 @@ export class ExplanationService {
   #olderMarks: readonly LaneMark[] = [];
   #effects: Effects;
 
-  constructor(source: ExplanationSource) {
+  constructor(source: AccountSource) {
     this.#source = source;
     this.#actors = new RepairActors(source);
     this.#local = this.#createLanes();
@@ -112,7 +112,7 @@ export class ExplanationService {
     this.#forget();
   }
 
-  list(): readonly FailureExplanation[] {
+  list(): readonly FailureAccount[] {
     return this.#failures.map((failure) => this.#explain(failure, clientsListedMax));
   }
 
@@ -120,11 +120,7 @@ export class ExplanationService {
     return this.#effects.clients;
   }
 
-  read({
-    id,
-    all,
-    count,
-  }: CommandInput<'explanation.read'>): Result<readonly FailureExplanation[], ApiError> {
+  read({ id, all, count }: CommandInput<'explanation.read'>): Result<readonly FailureAccount[], ApiError> {
     const chosen = this.#failures.filter((failure) =>
       id === null
         ? all || failure.hasUndismissedLoss || failure === this.#failures.at(-1)
@@ -176,7 +172,7 @@ export class ExplanationService {
     );
   }
 
-  #explain(failure: Failure, count: number): FailureExplanation {
+  #explain(failure: Failure, count: number): FailureAccount {
     return this.#effects.explain(failure, {
       count,
       comparison: this.#comparisons.of(failure),

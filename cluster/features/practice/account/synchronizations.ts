@@ -10,9 +10,9 @@ import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
 import type { IdentifySession } from '../client-history/session-history.ts';
+import type { AccountSource } from './account-source.ts';
 import type { DataOutcome } from './data-outcome.ts';
 import { BoundedEvents } from './diagram.ts';
-import type { ExplanationSource } from './explanation-source.ts';
 import { WriteGroups } from './write-groups.ts';
 import { readVotes } from './zookeeper-votes.ts';
 
@@ -67,7 +67,7 @@ export class Synchronizations {
   }
 
   /** Reads the transactions in a gap of the new leader's history from the ZooKeeper servers that still have them. */
-  async readUncommitted({ view, storage }: ExplanationSource, { after, below }: HistoryGap): Promise<void> {
+  async readUncommitted({ view, storage }: AccountSource, { after, below }: HistoryGap): Promise<void> {
     for (const { id: member } of view().members) {
       const page = await storage.readLog({ member, from: after + 1, count: logViewEntriesMax });
       // For a log that cannot be read, the account says that the discarded transactions are unknown.
@@ -85,7 +85,7 @@ export class Synchronizations {
   }
 
   /** Reads how the ZooKeeper servers have synchronized from their process logs and the leader's transaction log. */
-  async readServerLogs(source: ExplanationSource, fromMs: number): Promise<void> {
+  async readServerLogs(source: AccountSource, fromMs: number): Promise<void> {
     // A search is much faster than reading every line of a long failure.
     const readMethods = (search: string) =>
       readVotes((query) => source.readLogs({ ...query, search }), { fromMs, toMs: source.nowMs() });
@@ -125,7 +125,7 @@ export class Synchronizations {
 
 /** Null unless the leader's log reaches back to the follower's last transaction, and has no gap from there. */
 async function countTransactions(
-  { storage }: ExplanationSource,
+  { storage }: AccountSource,
   member: number,
   { after, to }: { readonly after: number; readonly to: number },
 ): Promise<number | null> {

@@ -1,4 +1,4 @@
-/** What each kind of fault does to its members, as the subject of an explanation. */
+/** What each kind of fault does to its members, as the subject of an account. */
 
 import type { Fault } from '#api/faults/faults.ts';
 import { unreachable } from '#base/assert.ts';
@@ -6,8 +6,8 @@ import { durationText } from '#base/duration-text.ts';
 import { released } from '#base/released-names.ts';
 import { sizeText } from '#base/size-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { clientRecoveryMessages } from '#i18n/messages/client-recovery.en.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
 
 const deletions = {
   directory: messages.lostDirectory,

@@ -1,12 +1,7 @@
 /** The account of one failure, from its first cause until the ensemble is healthy again. */
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import type {
-  FailureAccount,
-  FailureExplanation,
-  FailureSummary,
-  TimeToHealth,
-} from '#api/history/explanations.ts';
+import type { AccountFacts, FailureAccount, FailureSummary, TimeToHealth } from '#api/history/accounts.ts';
 import type { AccountOpening, LaneMark, TimeRange } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
@@ -52,7 +47,7 @@ const markedSessionsMax = 60;
 /** Equal events within this time share a mark. */
 const joinedMs = 1_000;
 
-type AccountEvent = FailureAccount['events'][number];
+type AccountEvent = AccountFacts['events'][number];
 
 /** What an account needs to know of the present. */
 interface Present {
@@ -212,7 +207,7 @@ export class Failure {
     return health.level === 'healthy' && isCurrent && hasCaughtUp && change?.state !== 'running';
   }
 
-  explain(now: Present): FailureExplanation {
+  explain(now: Present): FailureAccount {
     const { id, atMs, endedAtMs } = this;
     const isOver = endedAtMs !== null;
     const { answer: impact, delays, ...affected } = this.clients.describe(now);

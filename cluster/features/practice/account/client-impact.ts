@@ -1,6 +1,6 @@
 /** What each client went through during one failure. */
 
-import type { AffectedClient, FailureSummary } from '#api/history/explanations.ts';
+import type { AffectedClient, FailureSummary } from '#api/history/accounts.ts';
 import { durationText } from '#base/duration-text.ts';
 import { notableWaitMs, type WaitStart } from '#engine/observation/traffic-report.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';

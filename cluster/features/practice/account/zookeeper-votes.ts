@@ -1,12 +1,12 @@
 /** The votes, roles and synchronization that ZooKeeper servers log. Each row is one log line; nothing is inferred. */
 
 import type { ApiError } from '#api/errors.ts';
-import type { Lifeline } from '#api/history/explanations.ts';
+import type { Lifeline } from '#api/history/accounts.ts';
 import type { ProcessLogEntry, ProcessLogPage, ProcessLogQuery } from '#api/history/process-logs.ts';
 import { processLogPageEntriesMax } from '#api/history/process-logs.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { actionRow, BoundedEvents, type TimedEvent } from './diagram.ts';
 
 export type ReadLogs = (query: ProcessLogQuery) => Promise<Result<ProcessLogPage, ApiError>>;

@@ -203,7 +203,7 @@ async function checkAll(engine: EngineName, names: readonly ScenarioName[]): Pro
   for (const name of shuffle(names)) await check(instance, name, shuffle);
 }
 
-describe(`the explanation of a failure, with TEST_SEED=${seed}`, {
+describe(`the account of a failure, with TEST_SEED=${seed}`, {
   tags: ['posix'],
   timeout: 600_000,
 }, () => {

@@ -1,6 +1,6 @@
 /** What the workload's application has experienced during one failure, as one checked sentence. */
 
-import type { FailureSummary } from '#api/history/explanations.ts';
+import type { FailureSummary } from '#api/history/accounts.ts';
 import type { WorkloadProfile, WorkloadView } from '#api/workload/workload.ts';
 import { durationText } from '#base/duration-text.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';

@@ -4,14 +4,14 @@ import { fail, ok } from '#base/result.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
 import type { ConsoleDrills } from '#control/console-server/ports.ts';
 import { accountErrors } from '#i18n/messages/account.en.ts';
-import type { ExplanationService } from './explanation-service.ts';
+import type { AccountService } from './account-service.ts';
 
-export function explanationHandlers(
-  { drill, explanations }: { readonly drill: object | null; readonly explanations: ExplanationService },
+export function accountHandlers(
+  { drill, accounts }: { readonly drill: object | null; readonly accounts: AccountService },
   { recordings }: ConsoleDrills,
 ) {
   // The operator of a drill must find the cause. The debrief then reads the recording.
-  const live = drill === null ? explanations : null;
+  const live = drill === null ? accounts : null;
   return {
     'explanation.list': async ({ run }) =>
       ok(
@@ -23,7 +23,7 @@ export function explanationHandlers(
     'explanation.check': async ({ path }) =>
       live === null ? fail(accountErrors.withheld()) : ok(live.clients.check(path)),
     'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
-    'lanes.read': async (input) => explanations.readLanes(input),
+    'lanes.read': async (input) => accounts.readLanes(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),
     'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),

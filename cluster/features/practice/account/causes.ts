@@ -9,7 +9,7 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';

@@ -7,8 +7,8 @@ import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
+import type { AccountSource } from './account-source.ts';
 import type { DataOutcome } from './data-outcome.ts';
-import type { ExplanationSource } from './explanation-source.ts';
 import { readGaps, startTimeOf, type Takeover } from './leader-history.ts';
 import { WriteGroups } from './write-groups.ts';
 
@@ -17,7 +17,7 @@ const gapsMax = 200;
 const unbounded = Number.POSITIVE_INFINITY;
 
 export class LossCheck {
-  readonly #source: ExplanationSource;
+  readonly #source: AccountSource;
   readonly #clients: ClientService;
   /** The leadership whose history was checked last. Null at the start, and after the history has been replaced. */
   #checked: { readonly key: string; readonly term: number } | null = null;
@@ -30,7 +30,7 @@ export class LossCheck {
   /** A member has exited in this term while it may have had unreported writes. */
   #incompleteTerm = -1;
 
-  constructor(source: ExplanationSource, clients: ClientService) {
+  constructor(source: AccountSource, clients: ClientService) {
     this.#source = source;
     this.#clients = clients;
   }
@@ -162,7 +162,7 @@ export class LossCheck {
 }
 
 /** Null if the leader's log does not have the transaction, or cannot be read. */
-export async function indexOfZxid({ storage }: ExplanationSource, zxid: number): Promise<number | null> {
+export async function indexOfZxid({ storage }: AccountSource, zxid: number): Promise<number | null> {
   const found = await storage.findInLog({ member: null, place: { kind: 'zxid', zxid: String(zxid) } });
   return found.ok ? found.value.index : null;
 }

@@ -1,6 +1,6 @@
 /** What one failure did to the data: which writes were lost or discarded, and which znodes were deleted. */
 
-import type { DataChange, FailureSummary } from '#api/history/explanations.ts';
+import type { DataChange, FailureSummary } from '#api/history/accounts.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';

@@ -13,7 +13,7 @@ import { asTitle, type DisplayText, termText } from '#i18n/message.ts';
 import { repairMessages as messages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
-import type { ExplanationSource } from './explanation-source.ts';
+import type { AccountSource } from './account-source.ts';
 
 type MemberAction = typeof messages.started;
 
@@ -37,11 +37,11 @@ const processActions: ReadonlySet<unknown> = new Set(['start', 'resume', 'restar
 
 /** The events of a process do not say who has caused them. The autopilot announces each action beforehand. */
 export class RepairActors {
-  readonly #source: Pick<ExplanationSource, 'view' | 'isTimingOut'>;
+  readonly #source: Pick<AccountSource, 'view' | 'isTimingOut'>;
   /** The running action of the autopilot on each member. */
   readonly #announced = new Map<number, unknown>();
 
-  constructor(source: Pick<ExplanationSource, 'view' | 'isTimingOut'>) {
+  constructor(source: Pick<AccountSource, 'view' | 'isTimingOut'>) {
     this.#source = source;
   }
 

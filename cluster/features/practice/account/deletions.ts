@@ -7,8 +7,8 @@ import { isContender } from '#features/shared/inspect/session-name.ts';
 import { deletesIn, type Write } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import { deletedMin, deletionWindowMs } from '../health/deletions.ts';
+import type { AccountSource } from './account-source.ts';
 import type { DataOutcome, Deletion } from './data-outcome.ts';
-import type { ExplanationSource } from './explanation-source.ts';
 import { indexOfZxid } from './loss-check.ts';
 import { topLevelName, WriteGroups } from './write-groups.ts';
 
@@ -17,7 +17,7 @@ const deletionsMax = 20;
 const pauseMsMax = 1_000;
 
 export class Deletions {
-  readonly #source: ExplanationSource;
+  readonly #source: AccountSource;
   readonly #clients: ClientService;
   #lastAtMs = 0;
   /** The last time at which the tree was seen to shrink, and its size then. */
@@ -25,7 +25,7 @@ export class Deletions {
   /** Deletes have been reported since the last search. */
   #hasNews = false;
 
-  constructor(source: ExplanationSource, clients: ClientService) {
+  constructor(source: AccountSource, clients: ClientService) {
     this.#source = source;
     this.#clients = clients;
   }

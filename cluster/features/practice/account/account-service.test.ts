@@ -6,12 +6,12 @@ import { ok } from '#base/result.ts';
 import { follows, leads, stopped } from '#control/supervisor/testing/sample-ensemble.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { inChinese } from '#i18n/chinese.ts';
-import { explanationHandlers } from './handlers.ts';
+import { accountHandlers } from './handlers.ts';
 import { down, ledIn, Scene } from './testing/scene.ts';
 
 const faultKinds = Object.keys(faultCatalogue) as FaultKind[];
 
-describe('the explanation of a failure', () => {
+describe('the account of a failure', () => {
   it('names the cause, the new leader and its term', () => {
     const scene = new Scene().killLeader().run(1);
     expect(scene.texts).toEqual([
@@ -251,8 +251,8 @@ describe('the explanation of a failure', () => {
   });
 
   it('is withheld while a drill runs', async () => {
-    const handlers = explanationHandlers(
-      { drill: {}, explanations: new Scene().client(1, 1).killLeader().service },
+    const handlers = accountHandlers(
+      { drill: {}, accounts: new Scene().client(1, 1).killLeader().service },
       noDrills,
     );
     expect(await handlers['explanation.list']({ run: null })).toEqual(ok([]));

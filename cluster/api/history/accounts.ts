@@ -1,4 +1,4 @@
-/** Schemas and commands for the explanations of a local ensemble's failures, and for their sequence diagrams. */
+/** Schemas and commands for the accounts of a local ensemble's failures, and for their sequence diagrams. */
 
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
@@ -143,7 +143,7 @@ const failureSummary = z.object({
 });
 export type FailureSummary = z.infer<typeof failureSummary>;
 
-const failureAccount = z.object({
+const accountFacts = z.object({
   /** It is absent in older recordings. */
   summary: failureSummary.optional(),
   endedAtMs: z.number().nullable(),
@@ -169,9 +169,9 @@ const failureAccount = z.object({
   /** The failure lasts, or some of its effects are not known yet. */
   isChanging: z.boolean(),
 });
-export type FailureAccount = z.infer<typeof failureAccount>;
+export type AccountFacts = z.infer<typeof accountFacts>;
 
-const failureExplanation = z.object({
+const failureAccount = z.object({
   id: z.number(),
   atMs: z.number(),
   /** The time of the last observed cause. It is absent if no cause was observed, and in older recordings. */
@@ -191,19 +191,19 @@ const failureExplanation = z.object({
   /** The ensemble is healthy again. */
   isOver: z.boolean(),
   /** It is absent in older recordings. */
-  account: failureAccount.optional(),
+  account: accountFacts.optional(),
 });
-export type FailureExplanation = z.infer<typeof failureExplanation>;
+export type FailureAccount = z.infer<typeof failureAccount>;
 
-export const recordedFailure = failureExplanation.extend({ diagram });
+export const recordedFailure = failureAccount.extend({ diagram });
 export type RecordedFailure = z.infer<typeof recordedFailure>;
 
-export const explanationCommands = {
+export const accountCommands = {
   'explanation.list': {
     description: 'Explains the latest failures of this ensemble, or of a finished drill run, oldest first.',
     access: 'read',
     input: z.object({ run: recordedRun }),
-    output: z.array(failureExplanation).readonly(),
+    output: z.array(failureAccount).readonly(),
   },
   'explanation.read': {
     description:
@@ -214,7 +214,7 @@ export const explanationCommands = {
       all: z.boolean(),
       count: z.number().int().positive(),
     }),
-    output: z.array(failureExplanation).readonly(),
+    output: z.array(failureAccount).readonly(),
   },
   'explanation.check': {
     description: 'Checks whether the ensemble and the applications in a subtree have recovered.',

@@ -3,7 +3,7 @@
 import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { findingImpact, findingText } from '#api/findings/findings.ts';
-import type { FailureSummary } from '#api/history/explanations.ts';
+import type { FailureSummary } from '#api/history/accounts.ts';
 import type { LaneMark, TimeRange } from '#api/history/timeline.ts';
 import { type Interruption, sumOf, writeStops } from '#api/timeline/interruptions.ts';
 import { durationText } from '#base/duration-text.ts';
@@ -13,7 +13,7 @@ import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import type { Evidence } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import type { LocalTimeline } from '../timeline/local-timeline.ts';
 import type { Cause } from './causes.ts';
 

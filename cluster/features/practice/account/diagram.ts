@@ -1,11 +1,11 @@
 /** Builds the sequence diagram of a failure from the members' events and those that the supervisor saw. */
 
 import type { EmbeddedEngineName } from '#api/engine/engines.ts';
-import type { Diagram, DiagramRow, Lifeline } from '#api/history/explanations.ts';
+import type { Diagram, DiagramRow, Lifeline } from '#api/history/accounts.ts';
 import { type RecordedStep, termOf } from '#engine/observation/observed-step.ts';
 import { explainStep } from '#features/practice/lab/explain-step.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import type { Cause } from './causes.ts';
 
 /** A diagram keeps this many events from the start of a failure, and as many from its end. */

@@ -1,7 +1,7 @@
 /** Compares the times to health of failures with the same causes, with the autopilot off and on. */
 
 import type { AutopilotView } from '#api/ensemble/autopilot.ts';
-import type { FailureSummary, TimeToHealth } from '#api/history/explanations.ts';
+import type { FailureSummary, TimeToHealth } from '#api/history/accounts.ts';
 import { durationText } from '#base/duration-text.ts';
 import { take } from '#base/take.ts';
 import { repairMessages as messages } from '#i18n/messages/repair.en.ts';

@@ -6,7 +6,7 @@ import { eventText } from '#api/history/events.ts';
 import { hexId } from '#base/ids.ts';
 import { released } from '#base/released-names.ts';
 import { asSentence, type DisplayText } from '#i18n/message.ts';
-import { explanationMessages as messages } from '#i18n/messages/explanation.en.ts';
+import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 
 const dataEvents: readonly EnsembleEvent['kind'][] = [
   released.event.logTruncated,

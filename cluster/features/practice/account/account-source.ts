@@ -1,4 +1,4 @@
-/** What the explanation of a failure reads from the supervisor. */
+/** What the account of a failure reads from the supervisor. */
 
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { BackupView } from '#api/recovery/backups.ts';
@@ -6,7 +6,7 @@ import type { WorkloadView } from '#api/workload/workload.ts';
 import type { ClientSource } from '../client-history/client-source.ts';
 import type { ReadLogs } from './zookeeper-votes.ts';
 
-export interface ExplanationSource extends ClientSource {
+export interface AccountSource extends ClientSource {
   /** The clock of the recorded steps. */
   monotonicMs(): number;
   isSuspended(pid: number): boolean;
